@@ -5,6 +5,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The address of a broker, from {@code --bootstrap} or from the broker's metadata. In {@code --bootstrap}, an IPv6 host
@@ -17,8 +20,24 @@ record BootstrapAddress(String host, int port) {
     /** @throws CommandFailure (usage) if the text is not a comma-separated list of {@code HOST:PORT} */
     static List<BootstrapAddress> parse(String bootstrap) {
         return Arrays.stream(bootstrap.split(",", -1))
-                .map(address -> parseOne(address.strip()))
+                .map(address -> parseOne("--bootstrap", address.strip()))
                 .toList();
+    }
+
+    /**
+     * Reads {@code bootstrap.servers} as Kafka's clients do, which also accept {@code SSL://HOST:PORT}.
+     *
+     * @throws CommandFailure (usage) if they would not accept it
+     */
+    static List<BootstrapAddress> parseSetting(String servers) {
+        return Arrays.stream(servers.split(",", 0))
+                .map(address -> parseOneOfSetting(address.strip()))
+                .toList();
+    }
+
+    /** The text that {@link #parse} reads. */
+    static String join(List<BootstrapAddress> addresses) {
+        return addresses.stream().map(BootstrapAddress::toString).collect(Collectors.joining(", "));
     }
 
     /**
@@ -29,10 +48,7 @@ record BootstrapAddress(String host, int port) {
      */
     static void requireReachable(List<BootstrapAddress> addresses) {
         if (addresses.stream().noneMatch(BootstrapAddress::accepts)) {
-            throw CommandFailure.failed("Nothing answers at "
-                    + String.join(
-                            ", ",
-                            addresses.stream().map(BootstrapAddress::toString).toList())
+            throw CommandFailure.failed("Nothing answers at " + join(addresses)
                     + ": start a broker with `barnabas start --dev`, or name one with --bootstrap HOST:PORT.");
         }
     }
@@ -42,23 +58,31 @@ record BootstrapAddress(String host, int port) {
         return host + ":" + port;
     }
 
-    private static BootstrapAddress parseOne(String text) {
+    private static BootstrapAddress parseOneOfSetting(String text) {
+        String host = Utils.getHost(text);
+        String port = text.substring(text.lastIndexOf(':') + 1);
+        String plain = host == null ? text : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return parseOne(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, plain);
+    }
+
+    /** @param source the option or setting that has the text */
+    private static BootstrapAddress parseOne(String source, String text) {
         int colon = text.lastIndexOf(':');
         String host = colon < 0 ? "" : text.substring(0, colon);
         String digits = text.substring(colon + 1);
         boolean bare = host.contains(":") && !(host.startsWith("[") && host.endsWith("]"));
         if (host.isEmpty() || bare || !digits.matches("\\d{1,5}")) {
-            throw notAnAddress(text);
+            throw notAnAddress(source, text);
         }
         int port = Integer.parseInt(digits);
         if (port == 0 || port > LARGEST_PORT) {
-            throw notAnAddress(text);
+            throw notAnAddress(source, text);
         }
         return new BootstrapAddress(host, port);
     }
 
-    private static CommandFailure notAnAddress(String text) {
-        return CommandFailure.usage("--bootstrap '" + text + "' is not HOST:PORT, such as 127.0.0.1:9092.");
+    private static CommandFailure notAnAddress(String source, String text) {
+        return CommandFailure.usage(source + " '" + text + "' is not HOST:PORT, such as 127.0.0.1:9092.");
     }
 
     /**

@@ -3,22 +3,33 @@ package barnabas.cli;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** The options of commands that connect to the cluster as Kafka clients. */
+/**
+ * The options of commands that connect to the cluster as Kafka clients. For each setting, the first of these counts: an
+ * option of its own, such as {@code --bootstrap}; {@code -X}; the file of {@code --client-config}; the default.
+ */
 final class ConnectionOptions {
+    private static final String BOOTSTRAP = "--bootstrap";
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     @Option(
-            names = {"-b", "--bootstrap"},
+            names = {"-b", BOOTSTRAP},
             paramLabel = "HOST:PORT",
             defaultValue = "${env:BARNABAS_BOOTSTRAP:-127.0.0.1:9092}",
-            description = "The address of a broker, or several separated by commas. Default: the environment's"
-                    + " BARNABAS_BOOTSTRAP, else 127.0.0.1:9092")
+            description = "The address of a broker, or several separated by commas. Default: the client's"
+                    + " bootstrap.servers, else the environment's BARNABAS_BOOTSTRAP, else 127.0.0.1:9092")
     private String bootstrap = "";
 
     @Option(
-            names = "-X",
+            names = ManagementAddress.OVERRIDES,
             paramLabel = "KEY=VALUE",
             description = "A setting of the Kafka client, such as -X compression.type=lz4. May be repeated")
     private final Map<String, String> overrides = new LinkedHashMap<>();
@@ -28,38 +39,55 @@ final class ConnectionOptions {
             paramLabel = "FILE",
             defaultValue = "${env:BARNABAS_CLIENT_CONFIG}",
             description = "A file with settings of the Kafka client, such as client.properties from `barnabas certs`."
-                    + " Default: the environment's BARNABAS_CLIENT_CONFIG")
+                    + " Options take precedence over it. Default: the environment's BARNABAS_CLIENT_CONFIG")
     private @Nullable Path clientConfig;
 
     @SuppressWarnings("UnusedVariable") // Main reads it from the parsed command line.
     @Option(names = "--debug", description = "On failure, print the stack trace too")
     private boolean debug;
 
+    /** The file is read once, because it can be a pipe. */
+    private @Nullable Map<String, String> ofFile;
+
     /** The bootstrap addresses, separated by commas. */
     String bootstrap() {
-        return bootstrap;
+        String servers = settings(Map.of()).getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "");
+        return servers.isBlank() || command.commandLine().getParseResult().hasMatchedOption(BOOTSTRAP)
+                ? bootstrap
+                : BootstrapAddress.join(BootstrapAddress.parseSetting(servers));
     }
 
     /** @throws CommandFailure if no broker can be reached */
     Admin admin() {
-        requireReachable();
-        return Admin.create(ClientConfigs.admin(bootstrap, settings()));
+        return Admin.create(ClientConfigs.admin(reachable(), settings(Map.of())));
     }
 
     /** @throws CommandFailure if no broker can be reached */
     Streams streams() {
-        requireReachable();
-        return Streams.open(bootstrap, settings());
+        return streams(Map.of());
     }
 
-    /** Those from the command line take precedence over those from the file. */
-    private Map<String, String> settings() {
-        Map<String, String> settings = new LinkedHashMap<>(ClientConfigs.read(clientConfig));
+    /**
+     * @param ofOptions the settings that the user has chosen with options of the command
+     * @throws CommandFailure if no broker can be reached
+     */
+    Streams streams(Map<String, String> ofOptions) {
+        return Streams.open(reachable(), settings(ofOptions));
+    }
+
+    private Map<String, String> settings(Map<String, String> ofOptions) {
+        if (ofFile == null) {
+            ofFile = ClientConfigs.read(clientConfig);
+        }
+        Map<String, String> settings = new LinkedHashMap<>(ofFile);
         settings.putAll(overrides);
+        settings.putAll(ofOptions);
         return settings;
     }
 
-    private void requireReachable() {
-        BootstrapAddress.requireReachable(BootstrapAddress.parse(bootstrap));
+    private String reachable() {
+        String addresses = bootstrap();
+        BootstrapAddress.requireReachable(BootstrapAddress.parse(addresses));
+        return addresses;
     }
 }

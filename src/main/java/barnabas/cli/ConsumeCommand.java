@@ -6,6 +6,7 @@ import barnabas.model.StartPosition;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -39,6 +40,7 @@ import picocli.CommandLine.TypeConversionException;
         })
 final class ConsumeCommand implements Callable<Integer> {
     private static final int BUFFER_BYTES = 64 * 1024;
+    private static final StartPosition BEGINNING = new StartPosition.Beginning();
 
     private final Terminal terminal;
 
@@ -51,11 +53,10 @@ final class ConsumeCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "beginning|end|OFFSET|@TIMESTAMP",
-            defaultValue = "beginning",
             converter = FromConverter.class,
             description = "Where to start, in every partition that is read; a timestamp is an ISO instant, seconds or"
-                    + " milliseconds. Default: beginning")
-    private StartPosition from = new StartPosition.Beginning();
+                    + " milliseconds. Default: beginning, or with --group the client's auto.offset.reset")
+    private @Nullable StartPosition from;
 
     @Option(names = "--max", paramLabel = "N", description = "End after N records")
     private @Nullable Long max;
@@ -94,15 +95,15 @@ final class ConsumeCommand implements Callable<Integer> {
             throw CommandFailure.usage("--max " + max + " is negative: give the number of records to read.");
         }
         if (group != null) {
-            return readInGroup(group);
+            return readInGroup();
         }
-        try (Streams streams = connection.streams();
+        try (Streams streams = connection.streams(settings());
                 var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
             TopicMetadata metadata = streams.metadata(Map.of());
             Set<TopicPartition> partitions = metadata.require(topic, partition);
             if (max == null || max > 0) {
                 var sink = new Printing(terminal.out(), progress);
-                var reader = new TopicReader(streams, topic, metadata.starts(partitions, from));
+                var reader = new TopicReader(streams, topic, metadata.starts(partitions, start()));
                 if (exitAtEnd) {
                     reader.readTo(metadata.ends(partitions), sink);
                 } else {
@@ -113,18 +114,31 @@ final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    private int readInGroup(String name) throws InterruptedException {
-        boolean anywhere = from instanceof StartPosition.Beginning || from instanceof StartPosition.End;
+    private StartPosition start() {
+        return from == null ? BEGINNING : from;
+    }
+
+    /** The settings of the consumer for the options that the user has given. */
+    private Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>();
+        if (group != null) {
+            settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
+        }
+        if (from != null) {
+            // Without a group, this applies if records are deleted before they are read.
+            boolean latest = group != null && from instanceof StartPosition.End;
+            settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, latest ? "latest" : "earliest");
+        }
+        return settings;
+    }
+
+    private int readInGroup() throws InterruptedException {
+        boolean anywhere = start() instanceof StartPosition.Beginning || start() instanceof StartPosition.End;
         if (partition != null || !anywhere) {
             throw CommandFailure.usage("With --group, the group determines the partitions and offsets: leave out"
                     + " --partition, and use `barnabas group seek` in place of --from OFFSET.");
         }
-        Map<String, String> settings = Map.of(
-                ConsumerConfig.GROUP_ID_CONFIG,
-                name,
-                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                from instanceof StartPosition.End ? "latest" : "earliest");
-        try (Streams streams = connection.streams();
+        try (Streams streams = connection.streams(settings());
                 var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
             TopicMetadata metadata = streams.metadata(Map.of());
             Set<TopicPartition> partitions = metadata.require(topic, null);
@@ -132,7 +146,6 @@ final class ConsumeCommand implements Callable<Integer> {
                 AutoSubscription all = Subscriptions.topics(topic);
                 GroupReader.read(
                         streams,
-                        settings,
                         exitAtEnd ? all.until(metadata.ends(partitions)) : all,
                         new Printing(terminal.out(), progress));
             }
@@ -153,7 +166,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
         @Override
         public boolean wants(ConsumerRecord<byte[], byte[]> record) {
-            return from.includes(record.offset());
+            return start().includes(record.offset());
         }
 
         @Override

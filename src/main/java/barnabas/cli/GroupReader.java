@@ -28,12 +28,11 @@ final class GroupReader {
      * Reads until the sink has enough records, or to the end of the subscription. On Ctrl-C it leaves the group, so
      * that the other members need not wait for a session timeout.
      *
-     * @param settings the consumer settings for the group
+     * @param streams with the group in their settings
      */
-    static void read(Streams streams, Map<String, String> settings, AutoSubscription subscription, RecordSink sink)
-            throws InterruptedException {
+    static void read(Streams streams, AutoSubscription subscription, RecordSink sink) throws InterruptedException {
         Consumer.DrainingControl<Done> control = Consumer.committableSource(
-                        streams.consumerSettings(settings), subscription)
+                        streams.consumerSettings(Map.of()), subscription)
                 .via(sink.flow(CommittableMessage::record))
                 .mapAsync(1, GroupReader::commit)
                 .toMat(Sink.<Done>ignore(), Consumer::createDrainingControl)

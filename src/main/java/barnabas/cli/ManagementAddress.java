@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
@@ -36,6 +37,7 @@ class ManagementAddress {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(40);
     private static final int OK = 200;
     static final String CLIENT_CONFIG = "--client-config";
+    static final String OVERRIDES = "-X";
     private static final String HTTP = "http://";
     private static final String HTTPS = "https://";
     private static final String DATA = "data:";
@@ -130,7 +132,7 @@ class ManagementAddress {
         try {
             HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_MAX);
             if (isEncrypted()) {
-                client.sslContext(Trust.of(clientConfig(), ca));
+                client.sslContext(Trust.of(withOverrides(clientConfig()), ca));
             }
             return client.build().send(request.build(), body);
         } catch (SSLException e) {
@@ -188,6 +190,16 @@ class ManagementAddress {
                 || clientConfig()
                         .getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
                         .endsWith("SSL");
+    }
+
+    /** {@code -X} corrects the file. Without a file, it concerns Kafka ports only, which may have other certificates. */
+    private Map<String, String> withOverrides(Map<String, String> ofFile) {
+        OptionSpec option = command == null ? null : command.findOption(OVERRIDES);
+        Map<String, String> settings = new HashMap<>(ofFile);
+        if (option != null && !ofFile.isEmpty()) {
+            settings.putAll(option.<Map<String, String>>getValue());
+        }
+        return settings;
     }
 
     /** The command has this option for its connections to Kafka ports, or from {@link Management}. */

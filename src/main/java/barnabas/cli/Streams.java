@@ -70,9 +70,9 @@ final class Streams implements AutoCloseable {
                 .withProperties(ClientConfigs.producer(bootstrap, overrides));
     }
 
-    /** @param own the command's own settings; those of the user take precedence */
-    ConsumerSettings<byte[], byte[]> consumerSettings(Map<String, String> own) {
-        Map<String, String> all = new LinkedHashMap<>(own);
+    /** @param defaults those of the command; the user's settings take precedence */
+    ConsumerSettings<byte[], byte[]> consumerSettings(Map<String, String> defaults) {
+        Map<String, String> all = new LinkedHashMap<>(defaults);
         all.putAll(overrides);
         return ConsumerSettings.create(system, new ByteArrayDeserializer(), new ByteArrayDeserializer())
                 .withProperties(ClientConfigs.consumer(bootstrap, all));
@@ -86,10 +86,10 @@ final class Streams implements AutoCloseable {
         return SendProducer.create(producerSettings().withParallelism(refusing), system)::send;
     }
 
-    /** @param own the command's own settings; those of the user take precedence */
-    TopicMetadata metadata(Map<String, String> own) {
+    /** @param defaults those of the command; the user's settings take precedence */
+    TopicMetadata metadata(Map<String, String> defaults) {
         Duration timeout = Duration.ofMillis(ClientConfigs.TIMEOUT_MS);
-        return new TopicMetadata(MetadataClient.create(consumerSettings(own), timeout, system));
+        return new TopicMetadata(MetadataClient.create(consumerSettings(defaults), timeout, system));
     }
 
     @Override

@@ -29,6 +29,14 @@ class BootstrapAddressTest {
     }
 
     @Test
+    void theSettingMayHaveEveryFormThatKafkasClientsAccept() {
+        assertThat(BootstrapAddress.join(BootstrapAddress.parseSetting("SASL_SSL://a:1 , [::1]:2,::1:3,")))
+                .isEqualTo("a:1, [::1]:2, [::1]:3");
+        assertThatThrownBy(() -> BootstrapAddress.parseSetting("a:1,b"))
+                .hasMessageStartingWith("bootstrap.servers 'b' is not HOST:PORT");
+    }
+
+    @Test
     void oneReachableAddressIsEnough() throws IOException {
         try (var listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var addresses = List.of(

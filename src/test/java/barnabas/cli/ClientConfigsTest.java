@@ -40,4 +40,11 @@ class ClientConfigsTest {
                 .containsEntry("acks", "1")
                 .containsEntry("client.id", "mine");
     }
+
+    @Test
+    void ourTimeoutsYieldToALongerRequestTimeoutOfTheUser() {
+        Map<String, String> patient = Map.of("request.timeout.ms", "60000", "linger.ms", "5");
+        assertThat(ClientConfigs.admin(BOOTSTRAP, patient)).containsEntry("default.api.timeout.ms", 60_000);
+        assertThat(ClientConfigs.producer(BOOTSTRAP, patient)).containsEntry("delivery.timeout.ms", "60005");
+    }
 }

@@ -121,6 +121,21 @@ class ManagementTest {
     }
 
     @Test
+    void aSettingOnTheCommandLineCorrectsTheClientConfig() throws Exception {
+        Path file = Files.writeString(
+                dir.resolve("stranger.properties"),
+                "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.location="
+                        + certificates.pem("stranger"));
+        String doctor = "doctor -b 127.0.0.1:" + ClosedPort.find() + " -m " + address + " --client-config " + file;
+
+        assertThat(CommandRun.of(doctor).out()).contains("is not trusted");
+        assertThat(CommandRun.of(doctor + " -X ssl.truststore.location=" + certificates.pem("broker"))
+                        .out())
+                .contains("bootstrap")
+                .doesNotContain("is not trusted", "cannot be read");
+    }
+
+    @Test
     void anyOtherCertificateIsRejectedWithAdvice() {
         assertThat(voters("--management", "https://" + address)).isEqualTo(1);
         assertThat(voters(
