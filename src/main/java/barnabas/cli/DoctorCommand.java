@@ -27,8 +27,8 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         description = {
             "Check from this machine: the bootstrap address, the metadata, each broker's advertised address, the"
-                    + " clocks, free disk space, open ports, expiring certificates, and partitions without a leader"
-                    + " or with missing replicas.",
+                    + " clocks, free disk space, open ports, expiring certificates, doubtful times in the"
+                    + " configuration, and partitions without a leader or with missing replicas.",
             "The exit code is 1 if there is a problem."
         },
         footer = {"", "Examples:", "  barnabas doctor", "  barnabas doctor --bootstrap log-1.example.org:9092"})

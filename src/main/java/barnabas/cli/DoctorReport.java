@@ -90,8 +90,13 @@ final class DoctorReport {
             ok("security", "no warnings");
         }
         for (JsonNode warning : security.path("warnings")) {
-            String[] parts = warning.asText().split(": ", 2);
-            bad("security", parts[0], parts[parts.length - 1]);
+            // The advice follows the last colon. The place in a file, which comes earlier, has one too.
+            String text = warning.asText();
+            int colon = text.lastIndexOf(": ");
+            bad(
+                    text.startsWith("barnabas.") ? "configuration" : "security",
+                    colon < 0 ? text : text.substring(0, colon),
+                    colon < 0 ? text : text.substring(colon + 2));
         }
     }
 

@@ -24,7 +24,8 @@ public final class AccessRows {
     public static final Setting<Config> USERS = ROWS.setting("security.users", ValueType.SECTION, ConfigFactory.empty())
             .says("Users and their credentials from `barnabas hash-password --scram`.");
 
-    public static final Setting<Duration> SESSION_MAX = ROWS.time("security.session-max", Duration.ZERO)
+    public static final Setting<Duration> SESSION_MAX = ROWS.setting(
+                    "security.session-max", ValueType.TIME_OR_UNLIMITED, Duration.ZERO)
             .variable("BARNABAS_SECURITY_SESSION_MAX")
             .says("After this time, clients with a password or token have to authenticate again. 0 for never.");
 

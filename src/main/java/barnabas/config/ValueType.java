@@ -47,11 +47,18 @@ record ValueType<T>(ConfigDef.Type ofKafka, BiFunction<Config, String, T> reader
     static final ValueType<Duration> TIME = new ValueType<>(
             ConfigDef.Type.LONG, Config::getDuration, parsed -> Duration.ofMillis(((Number) parsed).longValue()));
 
-    /** -1 if there is no limit. */
+    /** Zero if there is no limit. Every negative time means that too. */
+    static final ValueType<Duration> TIME_OR_UNLIMITED = new ValueType<>(
+            ConfigDef.Type.LONG,
+            (node, path) -> node.getDuration(path).isNegative() ? Duration.ZERO : node.getDuration(path),
+            TIME.converter());
+
+    /** -1 if there is no limit. As in Kafka, every negative time means that. */
     static final ValueType<Long> MILLIS_OR_UNLIMITED = new ValueType<>(
             ConfigDef.Type.LONG,
-            (node, path) ->
-                    isUnlimited(node, path) ? -1 : node.getDuration(path).toMillis(),
+            (node, path) -> node.getDuration(path).isNegative()
+                    ? -1
+                    : node.getDuration(path).toMillis(),
             parsed -> ((Number) parsed).longValue());
 
     static final ValueType<String> TEXT =
@@ -73,6 +80,10 @@ record ValueType<T>(ConfigDef.Type ofKafka, BiFunction<Config, String, T> reader
     /** Settings with names that the user chooses. */
     static final ValueType<Config> SECTION =
             new ValueType<>(ConfigDef.Type.STRING, Config::getConfig, Config.class::cast);
+
+    boolean isTime() {
+        return equals(TIME) || equals(TIME_OR_UNLIMITED) || equals(MILLIS_OR_UNLIMITED);
+    }
 
     private static boolean isUnlimited(Config node, String path) {
         return "-1".equals(node.getValue(path).unwrapped().toString());

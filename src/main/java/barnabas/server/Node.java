@@ -4,6 +4,7 @@ import akka.Done;
 import barnabas.config.ConfigException;
 import barnabas.server.NodeConfig.Endpoint;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +126,7 @@ public final class Node {
     }
 
     private Incarnation begin() {
-        ExposedPorts.of(config).forEach(LOG::warn);
+        SecurityWarnings.of(config, Instant.now()).forEach(LOG::warn);
         Incarnation incarnation = Incarnation.begin(config);
         incarnation.started().whenComplete((servers, failure) -> onStarted(incarnation, servers, failure));
         incarnation.ended().whenComplete((done, failure) -> onEnded(incarnation));

@@ -4,6 +4,7 @@ import barnabas.broker.Scrubber;
 import barnabas.broker.TransactionRepair;
 import barnabas.config.AccessRows;
 import barnabas.config.ConfigException;
+import barnabas.config.DoubtfulTimes;
 import barnabas.config.GroupRows;
 import barnabas.config.KnownKeys;
 import barnabas.config.LimitRows;
@@ -105,6 +106,7 @@ record NodeConfigReader(Config node) {
                 threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,
                 all,
                 certificates.all());
+        DoubtfulTimes.requireHarmless(node);
         requireSeedsOf(read);
         List<String> exposed = ExposedPorts.of(read);
         if (!exposed.isEmpty() && read(AccessRows.EXPOSED).equals("refuse")) {

@@ -1,6 +1,7 @@
 package barnabas.server;
 
 import barnabas.access.Authorizer;
+import barnabas.config.DoubtfulTimes;
 import barnabas.tls.LiveCertificates;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds what makes a running broker less safe than it could be. */
+/** Finds what makes a running broker, or its data, less safe than it could be. */
 final class SecurityWarnings {
     /** Time to renew a certificate. */
     private static final Duration EXPIRES_SOON = Duration.ofDays(30);
@@ -33,6 +34,7 @@ final class SecurityWarnings {
                         + " at " + end + ": replace the file, and the broker uses the new one without a restart");
             }
         });
+        warnings.addAll(DoubtfulTimes.warnings(config.config().getConfig("barnabas")));
         return warnings;
     }
 }

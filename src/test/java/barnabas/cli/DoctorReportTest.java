@@ -22,6 +22,16 @@ class DoctorReportTest {
     private final DoctorReport findings = new DoctorReport();
 
     @Test
+    void aWarningAboutASettingKeepsItsPlaceInTheFile() {
+        findings.security(new ObjectMapper()
+                .valueToTree(
+                        Map.of("warnings", List.of("barnabas.log.segment-age (node.conf: 3) has no unit: add one"))));
+
+        assertThat(findings.text())
+                .contains("BAD  configuration: barnabas.log.segment-age (node.conf: 3) has no unit\n     -> add one\n");
+    }
+
+    @Test
     void anUnreachableAddressIsReportedWithAdvice() throws Exception {
         try (ServerSocket open = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(findings.hop("broker 1", new BootstrapAddress("127.0.0.1", open.getLocalPort()), "unused"))
