@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class RoutePermissions implements Function<HttpRequest, CompletionStage<HttpResponse>> {
     private static final long serialVersionUID = 1L;
 
-    private static final Set<String> OPEN = Set.of("alive", "ready", "openapi.json");
+    /** Whole paths, because a topic or a group can have any of these names. */
+    private static final Set<List<String>> OPEN =
+            Set.of(List.of("alive"), List.of("ready"), List.of("api", "openapi.json"));
 
     private final transient Function<HttpRequest, CompletionStage<HttpResponse>> routes;
 
@@ -68,8 +70,7 @@ final class RoutePermissions implements Function<HttpRequest, CompletionStage<Ht
     /** Null if the route needs no permission, or looks for permissions itself. */
     private static @Nullable Wanted wanted(boolean reads, boolean deletes, List<String> path, HttpRequest request) {
         String first = path.isEmpty() ? "" : path.get(0);
-        String last = path.isEmpty() ? "" : path.get(path.size() - 1);
-        if (OPEN.contains(last) || Console.serves(request.getUri().path())) {
+        if (OPEN.contains(path) || Console.serves(request.getUri().path())) {
             return null;
         }
         if (!first.equals("api") || path.size() < 2) {

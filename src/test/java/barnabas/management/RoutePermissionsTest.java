@@ -13,14 +13,9 @@ import barnabas.events.Events;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import barnabas.model.Secret;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,8 +30,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Anna may read the topic 'orders', and nothing else. */
+/** Anna may read the topic 'orders', and nothing else. Bert has no ACL. */
 class RoutePermissionsTest {
     private static TestNode node;
     private static ManagementServer server;
@@ -53,10 +49,10 @@ class RoutePermissionsTest {
                             List.of(new PartitionImage(0, List.of(new BrokerId(1)))),
                             Map.of())));
         }
-        Users users = Users.NONE.with(
-                "anna",
-                ScramMechanism.SCRAM_SHA_256,
-                Credentials.write(Credentials.create(ScramMechanism.SCRAM_SHA_256, "pears")));
+        Secret pears = Credentials.write(Credentials.create(ScramMechanism.SCRAM_SHA_256, "pears"));
+        Users users = Users.NONE
+                .with("anna", ScramMechanism.SCRAM_SHA_256, pears)
+                .with("bert", ScramMechanism.SCRAM_SHA_256, pears);
         Acls acls = Acls.NONE.with(new Acl(
                 ResourceType.TOPIC,
                 PatternType.LITERAL,
@@ -84,20 +80,31 @@ class RoutePermissionsTest {
         node.close();
     }
 
-    private static HttpResponse<String> send(String method, String path, String credentials) throws Exception {
-        return HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(URI.create(
-                                        "http://127.0.0.1:" + server.address().getPort() + path))
-                                .header(
-                                        "Authorization",
-                                        "Basic "
-                                                + Base64.getEncoder()
-                                                        .encodeToString(credentials.getBytes(StandardCharsets.UTF_8)))
-                                .header("Content-Type", "application/json")
-                                .method(method, BodyPublishers.ofString(method.equals("POST") ? "{}" : ""))
-                                .build(),
-                        BodyHandlers.ofString());
+    private static HttpResponse<String> send(String method, String path, String credentials) {
+        return send(method, path, method.equals("POST") ? "{\"name\":\"new\"}" : "", credentials);
+    }
+
+    private static HttpResponse<String> send(String method, String path, String body, String credentials) {
+        return node.send(TestNode.request(server, path)
+                .header("Authorization", TestNode.basic(credentials))
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofString(body)));
+    }
+
+    /** The names are those of the open paths, and of the other segments by which routes differ. */
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "ready", "alive", "openapi.json", "transactions", "messages", "stream"})
+    void aUserWithoutAclsIsRefusedEveryOperationButTheListsAndTheDescription(String name) {
+        List<String> served = Operation.all().stream()
+                .filter(operation -> send(operation.method(), operation.pathFor(name), operation.body(), "bert:pears")
+                                .statusCode()
+                        != 403)
+                .map(Operation::toString)
+                .toList();
+
+        assertThat(served)
+                .containsExactlyInAnyOrder(
+                        "GET /api/topics", "GET /api/groups", "GET /api/transactions", "GET /api/openapi.json");
     }
 
     @ParameterizedTest
@@ -124,7 +131,10 @@ class RoutePermissionsTest {
         "GET, /metrics, 403",
         "GET, /cluster/members, 403",
         "GET, /bootstrap/seed-nodes, 403",
+        "GET, /cluster/members/ready, 403",
+        "GET, /cluster/shards/alive, 403",
         "GET, /topics/secret, 403",
+        "GET, /topics/ready, 403",
         "GET, /api/openapi.json, 200",
         "GET, /alive, 200"
     })

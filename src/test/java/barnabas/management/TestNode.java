@@ -35,7 +35,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -202,20 +204,29 @@ final class TestNode implements AutoCloseable {
         return send(request);
     }
 
-    private static HttpRequest.Builder request(ManagementServer server, String path) {
+    static HttpRequest.Builder request(ManagementServer server, String path) {
         return HttpRequest.newBuilder(
                 URI.create("http://127.0.0.1:" + server.address().getPort() + path));
     }
 
-    private HttpResponse<String> send(HttpRequest.Builder builder) {
+    HttpResponse<String> send(HttpRequest.Builder builder) {
+        return send(builder, BodyHandlers.ofString());
+    }
+
+    <T> HttpResponse<T> send(HttpRequest.Builder builder, HttpResponse.BodyHandler<T> body) {
         HttpRequest request = builder.timeout(Duration.ofSeconds(30)).build();
         try {
-            return client.send(request, BodyHandlers.ofString());
+            return client.send(request, body);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** The value of the header {@code Authorization} for {@code USER:PASSWORD}. */
+    static String basic(String credentials) {
+        return "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
