@@ -294,6 +294,12 @@ public final class Replica {
         return state.log.membershipBefore(state.log.start());
     }
 
+    /** The epoch of the batch at the log start; {@link #leaderEpoch} if the log is empty (rule C3). */
+    public int epochAtStart() {
+        long start = state.log.start();
+        return start < state.log.end() ? state.log.epochs().epochBefore(start + 1) : leaderEpoch();
+    }
+
     /** The replica's epoch, which can be that of an election under way. */
     public int term() {
         return state.term();

@@ -29,7 +29,7 @@ final class EpochHistory {
             // Retention has emptied the log, so only the epoch of its last batch is known.
             return new EpochEnd(epoch, view.startOffset());
         }
-        BatchHeader before = view.headerBelow(above.baseOffset());
+        BatchHeader before = above.baseOffset() <= view.startOffset() ? null : view.headerBelow(above.baseOffset());
         int known = before == null ? epoch : before.leaderEpoch();
         return new EpochEnd(known, Math.max(above.baseOffset(), view.startOffset()));
     }

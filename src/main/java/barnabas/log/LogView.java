@@ -441,7 +441,7 @@ public final class LogView {
     /**
      * Epoch of the last batch that begins below an offset. If that batch is gone, the epoch of the log's last batch.
      */
-    int epochBelow(long offset) throws IOException {
+    public int epochBelow(long offset) throws IOException {
         try {
             BatchHeader below = headerBelow(offset);
             return below == null ? end.epoch() : below.leaderEpoch();

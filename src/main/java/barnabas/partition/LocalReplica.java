@@ -401,10 +401,12 @@ final class LocalReplica implements Replica {
             return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE));
         }
         if (timestamp == LATEST) {
-            return CompletableFuture.completedFuture(end(now, now.end(isolation)));
+            return CompletableFuture.completedFuture(
+                    new OffsetAndTimestamp(Errors.NONE, now.end(isolation), -1, now.leaderEpoch()));
         }
         if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-            return CompletableFuture.completedFuture(end(now, now.earliestOffset()));
+            return CompletableFuture.completedFuture(
+                    new OffsetAndTimestamp(Errors.NONE, now.earliestOffset(), -1, now.earliestEpoch()));
         }
         return CompletableFuture.supplyAsync(() -> byTime(now, timestamp, now.end(isolation)), shared.blocking());
     }
@@ -414,16 +416,16 @@ final class LocalReplica implements Replica {
             Optional<OffsetAtTime> found = timestamp == MAX_TIMESTAMP
                     ? now.log().offsetOfMaxTimestamp(end)
                     : now.log().offsetForTimestamp(timestamp, end);
-            return found.map(at -> new OffsetAndTimestamp(Errors.NONE, at.offset(), at.timestamp(), now.leaderEpoch()))
-                    .orElse(new OffsetAndTimestamp(Errors.NONE, -1, -1, -1));
+            if (found.isEmpty()) {
+                return new OffsetAndTimestamp(Errors.NONE, -1, -1, -1);
+            }
+            OffsetAtTime at = found.get();
+            return new OffsetAndTimestamp(
+                    Errors.NONE, at.offset(), at.timestamp(), now.log().epochBelow(at.offset() + 1));
         } catch (IOException broken) {
             cannotRead(broken);
             return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);
         }
-    }
-
-    private static OffsetAndTimestamp end(Published now, long offset) {
-        return new OffsetAndTimestamp(Errors.NONE, offset, -1, now.leaderEpoch());
     }
 
     @Override
@@ -433,19 +435,12 @@ final class LocalReplica implements Replica {
         if (wrong != Errors.NONE) {
             return new EpochEnd(wrong, -1, -1);
         }
-        if (!now.leads()) {
+        // A leader without a lease may have been replaced, and must not deny the epoch of its successor.
+        if (!now.leads() || (leaderEpoch > now.leaderEpoch() && !serves(now))) {
             return new EpochEnd(Errors.NOT_LEADER_OR_FOLLOWER, -1, -1);
         }
-        LogView log = now.log();
-        if (leaderEpoch == now.leaderEpoch()) {
-            // The current epoch may have no batch yet. It ends at the end of the log, where the next epoch will begin.
-            return new EpochEnd(Errors.NONE, leaderEpoch, log.endOffset());
-        }
-        if (leaderEpoch > now.leaderEpoch()) {
-            return new EpochEnd(Errors.NONE, -1, -1);
-        }
         try {
-            barnabas.log.EpochEnd end = log.endOffsetFor(Math.min(leaderEpoch, log.latestEpoch()));
+            barnabas.log.EpochEnd end = EpochEnds.of(now.log(), now.leaderEpoch(), leaderEpoch);
             return new EpochEnd(Errors.NONE, end.epoch(), end.endOffset());
         } catch (IOException broken) {
             cannotRead(broken);

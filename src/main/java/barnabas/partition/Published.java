@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param coversElection whether the leader has committed everything that its log held at the election (rule C2)
  * @param lastStableOffset below it, all transactions are decided (rule X25)
  * @param earliestOffset where clients see the log begin, see {@link ClientOffsets}
+ * @param earliestEpoch the epoch of the first batch; the leader's if there is none (rule C3)
  * @param latestOffset where clients see the log end
  * @param latestStableOffset where clients that read only committed records see it end
  */
@@ -24,6 +25,7 @@ record Published(
         long highWatermark,
         long lastStableOffset,
         long earliestOffset,
+        int earliestEpoch,
         long latestOffset,
         long latestStableOffset,
         TopicSettings settings,
@@ -40,6 +42,7 @@ record Published(
                 highWatermark,
                 lastStableOffset,
                 earliestOffset,
+                earliestEpoch,
                 latestOffset,
                 latestStableOffset,
                 settings,

@@ -67,6 +67,7 @@ final class ReaderView {
                 highWatermark,
                 lastStableOffset,
                 appender.clientOffsets().shown(log.startOffset()),
+                status.epochAtStart(),
                 latestOffset,
                 lastStableOffset == highWatermark
                         ? latestOffset

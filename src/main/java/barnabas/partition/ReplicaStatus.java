@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The state of consensus after a step.
  *
  * @param leaderEpoch the epoch of the newest leader that is known, or -1 (rule C1)
+ * @param epochAtStart the epoch of the first batch; {@code leaderEpoch} if there is none
  * @param lease the condition of the leader's lease; null if this replica does not lead
  * @param coversElection whether this leader has committed everything that its log held at the election (rule C2)
  * @param ackThrough requests with acks=all are answered up to this offset (rule A4)
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record ReplicaStatus(
         Kind kind,
         int leaderEpoch,
+        int epochAtStart,
         Membership membership,
         @Nullable LeaseCondition lease,
         boolean coversElection,
@@ -28,13 +30,22 @@ record ReplicaStatus(
     /** The state before the first step of a replica that was just opened. */
     static ReplicaStatus opened(Replica replica, long highWatermark) {
         return new ReplicaStatus(
-                replica.kind(), replica.leaderEpoch(), replica.membership(), null, false, highWatermark, 0, 0);
+                replica.kind(),
+                replica.leaderEpoch(),
+                replica.epochAtStart(),
+                replica.membership(),
+                null,
+                false,
+                highWatermark,
+                0,
+                0);
     }
 
     static ReplicaStatus after(Output output, Replica replica) {
         return new ReplicaStatus(
                 replica.kind(),
                 replica.leaderEpoch(),
+                replica.epochAtStart(),
                 replica.membership(),
                 replica.leaseTerms().orElse(null),
                 replica.coversElection(),

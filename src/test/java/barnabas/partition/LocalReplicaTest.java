@@ -103,6 +103,7 @@ class LocalReplicaTest {
                 highWatermark,
                 lastStableOffset,
                 0,
+                1,
                 highWatermark,
                 lastStableOffset,
                 settings,
@@ -202,6 +203,14 @@ class LocalReplicaTest {
         assertThat(replica.endOfEpoch(-1, written)).isEqualTo(new Replica.EpochEnd(Errors.NONE, written, 4));
         assertThat(replica.endOfEpoch(-1, EPOCH)).isEqualTo(new Replica.EpochEnd(Errors.NONE, EPOCH, 4));
         assertThat(replica.endOfEpoch(-1, EPOCH + 1)).isEqualTo(new Replica.EpochEnd(Errors.NONE, -1, -1));
+    }
+
+    /** Rule C3: a consumer takes an unknown epoch for a truncation. */
+    @Test
+    void aLeaderWithoutALeaseDoesNotDenyALaterEpoch() {
+        replica.show(new MemoryLinks().of(host.shared.brokerId()).join(ORDERS.group(), new LinkMember(actor)));
+        assertThat(replica.snapshot().leading()).isFalse();
+        assertThat(replica.endOfEpoch(-1, EPOCH + 1).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test

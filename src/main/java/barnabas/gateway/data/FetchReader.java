@@ -168,14 +168,33 @@ final class FetchReader {
 
     private static PartitionResult read(
             Replica replica, PartitionFetch fetch, int left, boolean atLeastOne, Allowance allowance) {
-        EpochEndOffset divergence = divergence(replica, fetch);
-        int maxBytes = divergence == null ? Math.max(0, Math.min(left, fetch.maxBytes())) : 0;
+        if (fetch.lastFetchedEpoch() < 0) {
+            return batches(replica, fetch, left, atLeastOne, allowance);
+        }
+        Replica.EpochEnd end = replica.endOfEpoch(fetch.currentLeaderEpoch(), fetch.lastFetchedEpoch());
+        return switch (Divergence.of(fetch, end, replica.snapshot().earliestOffset())) {
+            case NONE -> batches(replica, fetch, left, atLeastOne, allowance);
+            case FOUND -> diverging(replica, fetch, end, allowance);
+            case UNKNOWN_EPOCH -> refused(fetch, Errors.OFFSET_OUT_OF_RANGE);
+        };
+    }
+
+    /** The client's own offset may lie beyond the log, so the watermarks come from a read at the end of its epoch. */
+    private static PartitionResult diverging(
+            Replica replica, PartitionFetch fetch, Replica.EpochEnd end, Allowance allowance) {
+        PartitionFetch atEnd = new PartitionFetch(fetch.key(), end.endOffset(), fetch.currentLeaderEpoch(), -1, 0);
+        PartitionResult result = batches(replica, atEnd, 0, false, allowance);
+        result.data()
+                .setDivergingEpoch(
+                        new EpochEndOffset().setEpoch(end.leaderEpoch()).setEndOffset(end.endOffset()));
+        return result;
+    }
+
+    private static PartitionResult batches(
+            Replica replica, PartitionFetch fetch, int left, boolean atLeastOne, Allowance allowance) {
+        int maxBytes = Math.max(0, Math.min(left, fetch.maxBytes()));
         FetchResult found = replica.fetchToSend(
-                fetch.offset(),
-                fetch.currentLeaderEpoch(),
-                maxBytes,
-                atLeastOne && divergence == null,
-                allowance.isolation());
+                fetch.offset(), fetch.currentLeaderEpoch(), maxBytes, atLeastOne, allowance.isolation());
         if (found.error() == Errors.NOT_LEADER_OR_FOLLOWER && !allowance.rack().isEmpty() && replica.inStep()) {
             found = atEndOfFollower(replica.snapshot(), fetch.offset());
         }
@@ -187,9 +206,6 @@ final class FetchReader {
                 .setLogStartOffset(found.logStartOffset())
                 .setAbortedTransactions(allowance.isolation() == IsolationLevel.READ_COMMITTED ? aborted(found) : null)
                 .setRecords(RecordBatches.wire(found.batches()));
-        if (divergence != null) {
-            data.setDivergingEpoch(divergence);
-        }
         return new PartitionResult(fetch.key(), data, found.batches().size());
     }
 
@@ -218,17 +234,6 @@ final class FetchReader {
                         follower.lastStableOffset(),
                         follower.earliestOffset(),
                         null);
-    }
-
-    /** KIP-595: where the client's log differs from this one, if the client has sent the epoch of its last record. */
-    private static @Nullable EpochEndOffset divergence(Replica replica, PartitionFetch fetch) {
-        if (fetch.lastFetchedEpoch() < 0) {
-            return null;
-        }
-        Replica.EpochEnd end = replica.endOfEpoch(fetch.currentLeaderEpoch(), fetch.lastFetchedEpoch());
-        boolean same = end.error() != Errors.NONE
-                || (end.leaderEpoch() == fetch.lastFetchedEpoch() && end.endOffset() >= fetch.offset());
-        return same ? null : new EpochEndOffset().setEpoch(end.leaderEpoch()).setEndOffset(end.endOffset());
     }
 
     private static PartitionResult refused(PartitionFetch fetch, Errors error) {
