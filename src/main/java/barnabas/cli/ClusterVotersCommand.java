@@ -119,7 +119,7 @@ final class ClusterVotersCommand implements Callable<Integer> {
         public Integer call() throws Exception {
             ManagementAddress.Answer answer = management.post(PATH, "{\"" + verb + "\":" + broker + "}");
             if (answer.error() != null) {
-                throw CommandFailure.failed("The voters were not changed: " + answer.error());
+                throw CommandFailure.failed("The request to change the voters has failed: " + answer.error());
             }
             terminal.print("Broker " + broker + " " + done + ".\n" + table(answer.body()));
             return 0;

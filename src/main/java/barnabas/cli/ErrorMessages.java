@@ -11,6 +11,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -100,6 +101,22 @@ final class ErrorMessages {
         }
         String reason = of(failure);
         return Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + ".";
+    }
+
+    /** Such as {@code was not deleted}, or {@code may or may not have been deleted} if the outcome is unknown. */
+    static String notDone(String done, Throwable failure) {
+        return (isOutcomeUnknown(failure) ? "may or may not have been " : "was not ") + done;
+    }
+
+    /** Whether the broker may have carried out what has failed. Our client says so; Kafka's admin client does not. */
+    static boolean isOutcomeUnknown(Throwable failure) {
+        for (Throwable each = failure; each != null; each = each.getCause()) {
+            if (each instanceof ClientException known) {
+                return known.advice() == ClientException.Advice.OUTCOME_UNKNOWN;
+            }
+        }
+        Throwable cause = unwrapped(failure);
+        return cause instanceof TimeoutException || cause instanceof DisconnectException;
     }
 
     /** The exit code for a failure. A setting that the Kafka client rejects counts as wrong usage. */

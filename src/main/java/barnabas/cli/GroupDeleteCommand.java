@@ -66,7 +66,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
                 Objects.requireNonNull(results.get(group), group).get();
                 terminal.print("Group '" + group + "' was deleted.\n");
             } catch (ExecutionException e) {
-                exitCode = refused(group, "was not deleted", e);
+                exitCode = refused(group, ErrorMessages.notDone("deleted", e), e);
             }
         }
         return exitCode;

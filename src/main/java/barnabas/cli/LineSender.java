@@ -14,28 +14,22 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends lines to one topic and counts the results. One thread sends, and waits while too many lines are unacknowledged.
+ * Sends lines to one topic and counts the results. One thread sends, and waits while the {@link SendWindow} is full.
  * Acknowledgements arrive on another thread. The first line that cannot be written stops the sending, so that no later
  * line is written out of order.
  */
 final class LineSender {
-    /** Limit on unacknowledged lines. */
-    static final int LINES_MAX = 10_000;
-
-    /** Limit on unacknowledged bytes. A single line may exceed it. */
-    static final long BYTES_MAX = 32L << 20;
-
-    private record Unwritten(long line, Throwable cause) {}
+    private record FailedLine(long line, Throwable cause) {}
 
     private final Function<ProducerRecord<byte[], byte[]>, CompletionStage<RecordMetadata>> producer;
     private final String topic;
     private final Executor acknowledgements;
     private final ObjLongConsumer<RecordMetadata> acknowledged;
+    private final SendWindow window = new SendWindow(System.nanoTime());
     private long sent;
     private long written;
-    private int linesOnTheirWay;
-    private long bytesOnTheirWay;
-    private @Nullable Unwritten unwritten;
+    private long maybeWritten;
+    private @Nullable FailedLine firstFailed;
 
     /**
      * @param producer such as {@link SendProducer#send}
@@ -76,10 +70,10 @@ final class LineSender {
      * @throws CommandFailure if a line could not be written
      */
     synchronized void finish() throws InterruptedException {
-        while (linesOnTheirWay > 0) {
+        while (!window.isEmpty()) {
             wait();
         }
-        Unwritten first = unwritten;
+        FailedLine first = firstFailed;
         if (first != null && first.cause() instanceof UncheckedIOException unheard) {
             throw unheard; // the line is written, but reporting it failed
         }
@@ -98,18 +92,15 @@ final class LineSender {
         return written;
     }
 
-    /** Waits until the next line may be sent, and returns its number. Returns -1 if an earlier line was not written. */
+    /** Waits until the next line may be sent, and returns its number. Returns -1 if an earlier line has failed. */
     private synchronized long takeOff(int bytes) throws InterruptedException {
-        while (unwritten == null
-                && linesOnTheirWay > 0
-                && (linesOnTheirWay >= LINES_MAX || bytesOnTheirWay + bytes > BYTES_MAX)) {
+        while (firstFailed == null && !window.hasRoomFor(bytes)) {
             wait();
         }
-        if (unwritten != null) {
+        if (firstFailed != null) {
             return -1;
         }
-        linesOnTheirWay++;
-        bytesOnTheirWay += bytes;
+        window.sent(bytes);
         return sent++;
     }
 
@@ -126,22 +117,26 @@ final class LineSender {
     }
 
     private synchronized void landed(long line, int bytes, @Nullable Throwable cause) {
-        linesOnTheirWay--;
-        bytesOnTheirWay -= bytes;
+        window.answered(bytes, System.nanoTime());
         if (cause == null) {
             written++;
-        } else if (unwritten == null || line < unwritten.line()) {
-            unwritten = new Unwritten(line, cause);
+        } else {
+            maybeWritten += ErrorMessages.isOutcomeUnknown(cause) ? 1 : 0;
+            if (firstFailed == null || line < firstFailed.line()) {
+                firstFailed = new FailedLine(line, cause);
+            }
         }
         notifyAll();
     }
 
-    private String sentence(Unwritten first) {
-        String counts = String.format(Locale.ROOT, " (%,d of %,d lines were written)", written, sent);
+    private String sentence(FailedLine first) {
+        String more = maybeWritten == 0 ? "" : String.format(Locale.ROOT, ", and %,d more may have been", maybeWritten);
+        String counts = String.format(Locale.ROOT, " (%,d of %,d lines were written%s)", written, sent, more);
         Throwable cause = ErrorMessages.unwrapped(first.cause());
         boolean unheard = cause instanceof TimeoutException || cause instanceof UnknownTopicOrPartitionException;
         String reason = unheard && written == 0 ? unheardOf(topic) : ErrorMessages.of(cause);
-        return "Line " + (first.line() + 1) + " was not written: " + reason + counts + ".";
+        return "Line " + (first.line() + 1) + " " + ErrorMessages.notDone("written", first.cause()) + ": " + reason
+                + counts + ".";
     }
 
     /** Explains why nothing can be written to a topic. */

@@ -89,12 +89,15 @@ final class ProduceCommand implements Callable<Integer> {
                     streams.sender(), topic, acknowledgements, verbose ? inOrder() : (written, line) -> {});
             var chosen = new ChosenPartition(streams);
             var lines = new Lines(terminal.in());
-            for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                var keyed = separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator);
-                sender.send(keyed, chosen.of(keyed, sender.sent()));
-                progress.at(sender.written());
+            try {
+                for (byte[] line = lines.next(); line != null; line = lines.next()) {
+                    var keyed = separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator);
+                    sender.send(keyed, chosen.of(keyed, sender.sent()));
+                    progress.at(sender.written());
+                }
+            } finally {
+                sender.finish(); // also if the input fails, because the earlier lines would have no known outcome
             }
-            sender.finish();
             if (terminal.inIsTerminal()) {
                 terminal.err().printf(Locale.ROOT, "%,d lines were written.%n", sender.written());
             }

@@ -24,7 +24,10 @@ final class Streams implements AutoCloseable {
     /** The threads on which a stream may wait for the disk or a terminal. */
     static final String BLOCKING_DISPATCHER = "akka.actor.default-blocking-io-dispatcher";
 
-    /** Turns off what Akka offers for long-running services, because it would slow down the start. */
+    /**
+     * Turns off what Akka offers for long-running services, because it would slow down the start. A quota slows a
+     * command down, and does not make it fail.
+     */
     private static final Config SYSTEM = ConfigFactory.parseString(
             """
             akka {
@@ -43,6 +46,7 @@ final class Streams implements AutoCloseable {
               # Answers need not change threads.
               io.tcp.worker-dispatcher = akka.actor.default-dispatcher
             }
+            barnabas.client.producer.wait-for-quota = on
             """);
 
     private final String bootstrap;
@@ -82,7 +86,7 @@ final class Streams implements AutoCloseable {
     Function<ProducerRecord<byte[], byte[]>, CompletionStage<RecordMetadata>> sender() {
         // SendProducer refuses records above its limit. LineSender waits at its own limit, but may see an
         // acknowledgement a moment before SendProducer counts it. So the limit here is twice as high.
-        int refusing = 2 * LineSender.LINES_MAX;
+        int refusing = 2 * SendWindow.LINES_MAX;
         return SendProducer.create(producerSettings().withParallelism(refusing), system)::send;
     }
 

@@ -24,7 +24,8 @@ final class TopicResults {
                 terminal.print("Topic '" + topic + "' was " + done + ".\n");
             } catch (ExecutionException e) {
                 terminal.err()
-                        .println("barnabas: Topic '" + topic + "' was not " + done + ": " + ErrorMessages.of(e) + ".");
+                        .println("barnabas: Topic '" + topic + "' " + ErrorMessages.notDone(done, e) + ": "
+                                + ErrorMessages.of(e) + ".");
                 exitCode = CommandFailure.FAILED;
             }
         }

@@ -104,7 +104,10 @@ final class VerifyCommand implements Callable<Integer> {
             admin.createTopics(List.of(newTopic)).all().get();
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
-                throw CommandFailure.failed("Topic '" + topic + "' was not created: " + ErrorMessages.of(e) + ".", e);
+                throw CommandFailure.failed(
+                        "Topic '" + topic + "' " + ErrorMessages.notDone("created", e) + ": " + ErrorMessages.of(e)
+                                + ".",
+                        e);
             }
         }
     }

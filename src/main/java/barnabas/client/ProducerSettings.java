@@ -254,6 +254,7 @@ public final class ProducerSettings<K, V> {
                     parsed.number(ProducerConfig.LINGER_MS_CONFIG),
                     parsed.integer(ProducerConfig.MAX_REQUEST_SIZE_CONFIG),
                     deliveryTimeoutMs(parsed),
+                    producer.hasPath("wait-for-quota") && producer.getBoolean("wait-for-quota"),
                     parsed.number(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG),
                     parsed.number(ProducerConfig.MAX_BLOCK_MS_CONFIG),
                     acks,

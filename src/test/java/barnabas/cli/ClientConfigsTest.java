@@ -25,7 +25,7 @@ class ClientConfigsTest {
     void theLongestLineFitsIntoARequestAndTheInFlightLimit() {
         String largest = ClientConfigs.producer(BOOTSTRAP, Map.of()).get(ProducerConfig.MAX_REQUEST_SIZE_CONFIG);
         assertThat(Integer.parseInt(largest)).isGreaterThan(Lines.LONGEST_BYTES);
-        assertThat(LineSender.BYTES_MAX).isGreaterThanOrEqualTo(Lines.LONGEST_BYTES);
+        assertThat(SendWindow.BYTES_MAX).isGreaterThanOrEqualTo(Lines.LONGEST_BYTES);
     }
 
     @Test

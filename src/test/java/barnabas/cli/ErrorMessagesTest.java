@@ -11,6 +11,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +59,14 @@ class ErrorMessagesTest {
         assertThat(ErrorMessages.exitCode(failure)).isEqualTo(2);
         assertThat(ErrorMessages.sentence(failure)).startsWith("A setting is invalid: Invalid value FOO");
         assertThat(ErrorMessages.exitCode(new TopicExistsException("x"))).isEqualTo(1);
+    }
+
+    @Test
+    void aChangeWithoutAnAnswerMayHaveHappened() {
+        assertThat(ErrorMessages.notDone("deleted", new ExecutionException(new TimeoutException("late"))))
+                .isEqualTo("may or may not have been deleted");
+        assertThat(ErrorMessages.notDone("created", new ExecutionException(new TopicExistsException("x"))))
+                .isEqualTo("was not created");
     }
 
     @Test

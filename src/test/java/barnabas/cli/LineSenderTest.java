@@ -3,6 +3,7 @@ package barnabas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.client.ClientFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -45,12 +46,26 @@ class LineSenderTest {
         sender.send(LINE, 0);
         sender.send(LINE, 0);
         sender.send(LINE, 0);
-        asked.get(2).completeExceptionally(new TimeoutException("late"));
+        asked.get(2).completeExceptionally(ClientFailures.unsent(new TimeoutException("late")));
         asked.get(1).completeExceptionally(new RecordTooLargeException("1 byte"));
         written(0);
         assertThatThrownBy(sender::finish)
                 .hasMessage("Line 2 was not written: it is larger than the topic allows; raise the topic's"
                         + " max.message.bytes or split it (1 of 3 lines were written).");
+    }
+
+    @Test
+    void linesThatWereSentWithoutAnAnswerMayHaveBeenWritten() throws Exception {
+        for (int line = 0; line < 4; line++) {
+            sender.send(LINE, 0);
+        }
+        written(0);
+        asked.get(1).completeExceptionally(ClientFailures.unanswered(new TimeoutException("late")));
+        asked.get(2).completeExceptionally(ClientFailures.unanswered(new TimeoutException("late")));
+        asked.get(3).completeExceptionally(ClientFailures.unsent(new TimeoutException("late")));
+        assertThatThrownBy(sender::finish)
+                .hasMessageStartingWith("Line 2 may or may not have been written: the broker did not answer in time")
+                .hasMessageEndingWith("(1 of 4 lines were written, and 2 more may have been).");
     }
 
     @Test
@@ -70,7 +85,7 @@ class LineSenderTest {
 
     @Test
     void aLineWaitsWhileTooManyBytesAreInFlight() throws Exception {
-        var large = KeyedLine.withoutKey(new byte[(int) LineSender.BYTES_MAX - 1]);
+        var large = KeyedLine.withoutKey(new byte[(int) SendWindow.BYTES_MIN - 1]);
         sender.send(large, 0);
         sender.send(LINE, 0);
         var third = new Thread(() -> {

@@ -16,6 +16,8 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -45,11 +47,7 @@ public final class Channel implements Link.Listener {
         void onRefused(Channel channel, String reason, RuntimeException cause);
     }
 
-    private record Sent(Call call, short version, int correlationId, long sentMs) {
-        long deadlineMs() {
-            return sentMs + call.timeoutMs();
-        }
-    }
+    private record Sent(Call call, short version, int correlationId, long sentMs) {}
 
     private static final String SOFTWARE = "barnabas-client";
     private static final int API_VERSIONS_MAX = 3;
@@ -69,6 +67,9 @@ public final class Channel implements Link.Listener {
     private boolean ready;
     private @Nullable Cancellable alarm;
     private long alarmMs;
+    /** The broker reads no request of this connection before this time, because of a quota (KIP-219). */
+    private long throttledUntilMs = Long.MIN_VALUE;
+
     private int correlationId;
     private boolean closed;
 
@@ -100,10 +101,18 @@ public final class Channel implements Link.Listener {
         }
     }
 
-    /** When the oldest request without a response was sent; {@link Long#MAX_VALUE} if there is none. */
+    /** From when the broker owes the oldest response that is missing; {@link Long#MAX_VALUE} if none is missing. */
     public long waitingSinceMs() {
         Sent oldest = sent.peekFirst();
-        return oldest == null ? Long.MAX_VALUE : oldest.sentMs();
+        return oldest == null ? Long.MAX_VALUE : owedFromMs(oldest);
+    }
+
+    private long owedFromMs(Sent request) {
+        return Math.max(request.sentMs(), throttledUntilMs);
+    }
+
+    private long deadlineMs(Sent request) {
+        return owedFromMs(request) + request.call().timeoutMs();
     }
 
     public boolean isReady() {
@@ -271,7 +280,7 @@ public final class Channel implements Link.Listener {
                 header, call.api().requestHeaderVersion(version), call.body().of(version), version);
         Sent request = new Sent(call, version, id, loop.nowMs());
         sent.add(request);
-        setAlarm(request.deadlineMs());
+        setAlarm(deadlineMs(request));
         if (link != null) {
             link.send(bytes(pieces));
             if (!call.answered()) {
@@ -335,7 +344,19 @@ public final class Channel implements Link.Listener {
             return;
         }
         sent.removeFirst();
+        int throttleMs = throttleMs(response);
+        if (throttleMs > 0) {
+            throttledUntilMs = loop.nowMs() + throttleMs;
+        }
         request.call().reply().on(response, version);
+    }
+
+    /** Only the quotas for bytes cause waits that can exceed the timeout of a request. */
+    private static int throttleMs(ApiMessage response) {
+        if (response instanceof ProduceResponseData produced) {
+            return produced.throttleTimeMs();
+        }
+        return response instanceof FetchResponseData fetched ? fetched.throttleTimeMs() : 0;
     }
 
     /**
@@ -357,12 +378,12 @@ public final class Channel implements Link.Listener {
         alarm = null;
         long now = loop.nowMs();
         for (Sent request : sent) {
-            if (now >= request.deadlineMs()) {
+            if (now >= deadlineMs(request)) {
                 close("no response within ms=" + request.call().timeoutMs());
                 return;
             }
         }
-        sent.stream().mapToLong(Sent::deadlineMs).min().ifPresent(this::setAlarm);
+        sent.stream().mapToLong(this::deadlineMs).min().ifPresent(this::setAlarm);
     }
 
     @Override

@@ -8,6 +8,7 @@ package barnabas.client.produce;
  * @param lingerMs how long a batch that is not full waits for more records
  * @param requestBytesMax size limit of a request, and of a single record
  * @param deliveryTimeoutMs time limit from the arrival of a record to its acknowledgement
+ * @param waitForQuota whether that limit begins anew when the broker ends a pause that a quota has caused
  * @param requestTimeoutMs time limit for the response to one request
  * @param topicTimeoutMs how long a record waits for the metadata of its topic, or for its partition to appear there
  * @param acks -1, 1 or 0
@@ -21,6 +22,7 @@ public record ProduceOptions(
         long lingerMs,
         int requestBytesMax,
         long deliveryTimeoutMs,
+        boolean waitForQuota,
         long requestTimeoutMs,
         long topicTimeoutMs,
         short acks,

@@ -32,6 +32,8 @@ final class ProduceOutcomes {
     private final Function<TopicPartition, Lineup> lineups;
     private final LongConsumer settled;
     private final @Nullable WriteGate gate;
+    /** The end of the last pause that a broker has asked for when it acknowledged a batch. */
+    private long throttledUntilMs = Long.MIN_VALUE;
 
     /**
      * @param settled called with the {@link ProducerBatch#weight} of each batch whose result is known
@@ -70,12 +72,25 @@ final class ProduceOutcomes {
                         response,
                         null);
             } else if (result.errorCode() == Errors.NONE.code()) {
+                throttled(response.throttleTimeMs());
                 acked(part, result.baseOffset(), result.logAppendTimeMs());
             } else {
                 String said = result.errorMessage() == null ? "" : result.errorMessage();
                 onError(part, Errors.forCode(result.errorCode()), said, response, result);
             }
         });
+    }
+
+    /** Failed attempts use up the quota too. Their pauses do not count, or they could be repeated for ever. */
+    private void throttled(int millis) {
+        if (millis > 0) {
+            throttledUntilMs = Math.max(throttledUntilMs, loop.nowMs() + millis);
+        }
+    }
+
+    /** Whether batches must not expire yet, because a quota has held them back. */
+    boolean waitsForQuota(long nowMs) {
+        return options.waitForQuota() && throttledUntilMs >= nowMs - options.deliveryTimeoutMs();
     }
 
     private void acked(ProduceCall.Part part, long baseOffset, long logAppendTime) {

@@ -368,7 +368,9 @@ public final class RecordSender {
         tick = null;
         long now = loop.nowMs();
         failUnplaced(now);
-        lineups.values().forEach(lineup -> expire(lineup, now));
+        if (!outcomes.waitsForQuota(now)) {
+            lineups.values().forEach(lineup -> expire(lineup, now));
+        }
         if (gate == null
                 && lineups.values().removeIf(lineup -> lineup.queue.isEmpty() && isGone(lineup.queue.partition()))) {
             // If the partition appears again, its sequence numbers begin anew. With the old producer id, brokers would

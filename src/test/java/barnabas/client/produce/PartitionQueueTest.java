@@ -20,7 +20,8 @@ class PartitionQueueTest {
     private static PartitionQueue queue(long lingerMs) {
         PartitionQueue queue = new PartitionQueue(
                 new TopicPartition("orders", 0),
-                new ProduceOptions("none", 200, lingerMs, 1 << 20, 120_000, 30_000, 60_000, (short) -1, true, 5, true));
+                new ProduceOptions(
+                        "none", 200, lingerMs, 1 << 20, 120_000, false, 30_000, 60_000, (short) -1, true, 5, true));
         queue.identify(IDENTITY);
         return queue;
     }

@@ -50,10 +50,15 @@ class RecordSenderTest {
     private long producerId = 77;
 
     private RecordSender sender(WriteGate gate) {
+        return sender(gate, false);
+    }
+
+    private RecordSender sender(WriteGate gate, boolean waitForQuota) {
         return new RecordSender(
                 loop,
                 brokers,
-                new ProduceOptions("none", 100, 0, 1 << 20, 10_000, 30_000, 60_000, (short) -1, true, 5, true),
+                new ProduceOptions(
+                        "none", 100, 0, 1 << 20, 10_000, waitForQuota, 30_000, 60_000, (short) -1, true, 5, true),
                 connection.stallAfter(),
                 () -> new Backoff(100, 1000),
                 failure -> heard.add(failure.message()),
@@ -140,6 +145,38 @@ class RecordSenderTest {
         loop.settle();
         assertThat(heard).containsExactly("a@0");
         assertThat(asked()).containsExactly("9001#1", "9001#2", "9001#3", "9001#4", "9001#5");
+    }
+
+    @Test
+    void aPauseForAQuotaCountsForTheDeliveryTimeout() {
+        send("a", "b");
+        fake.next().answer(answer(Errors.NONE, 0).setThrottleTimeMs(100_000));
+        loop.settle();
+        loop.pass(Duration.ofSeconds(11));
+        assertThat(heard).containsExactly("a@0", "b UNKNOWN_OUTCOME");
+    }
+
+    @Test
+    void aSenderThatWaitsForQuotasNeitherRepeatsNorFailsRecordsDuringAPause() {
+        sender = sender(null, true);
+        send("a", "b");
+        fake.next().answer(answer(Errors.NONE, 0).setThrottleTimeMs(100_000));
+        loop.settle();
+        loop.pass(Duration.ofSeconds(109));
+        assertThat(heard).containsExactly("a@0");
+        assertThat(asked()).containsExactly("9001#1");
+        loop.pass(Duration.ofSeconds(2));
+        assertThat(heard).containsExactly("a@0", "b UNKNOWN_OUTCOME");
+    }
+
+    @Test
+    void aPauseAfterAFailedAttemptDoesNotPutOffTheDeliveryTimeout() {
+        sender = sender(null, true);
+        send("a");
+        fake.next().answer(answer(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, -1).setThrottleTimeMs(100_000));
+        loop.settle();
+        loop.pass(Duration.ofSeconds(11));
+        assertThat(heard).containsExactly("a UNKNOWN_OUTCOME");
     }
 
     @Test
