@@ -4,6 +4,7 @@ import barnabas.model.Secret;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.MessageDigest;
+import java.util.List;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -16,7 +17,11 @@ public final class Credentials {
 
     public static final int ITERATIONS_MAX = 16_384;
     /** For new credentials. */
-    static final int ITERATIONS = 8192;
+    public static final int ITERATIONS = 8192;
+
+    /** All mechanisms, the strongest first. */
+    public static final List<ScramMechanism> MECHANISMS =
+            List.of(ScramMechanism.SCRAM_SHA_512, ScramMechanism.SCRAM_SHA_256);
 
     private Credentials() {}
 

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * metadata. If both have a user, the file counts. Thread-safe.
  */
 public final class KnownUsers {
-    private static final ScramMechanism[] MECHANISMS = {ScramMechanism.SCRAM_SHA_512, ScramMechanism.SCRAM_SHA_256};
-
     private final Users configured;
     private final Supplier<Users> stored;
     private final RecentPasswords recent = new RecentPasswords(System::nanoTime);
@@ -71,7 +69,7 @@ public final class KnownUsers {
 
     /** Takes as long for an unknown user. */
     private @Nullable Proof prove(String user, String password) {
-        for (ScramMechanism mechanism : MECHANISMS) {
+        for (ScramMechanism mechanism : Credentials.MECHANISMS) {
             ScramCredential credential = known(mechanism, user);
             if (credential != null) {
                 return Credentials.matches(mechanism, credential, password)

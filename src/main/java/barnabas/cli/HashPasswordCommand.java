@@ -3,7 +3,7 @@ package barnabas.cli;
 import barnabas.access.Credentials;
 import barnabas.management.PasswordHash;
 import java.util.concurrent.Callable;
-import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,7 +20,7 @@ final class HashPasswordCommand implements Callable<Integer> {
     @Option(
             names = "--scram",
             description =
-                    "Print the credential of a Kafka client for barnabas.security.users, instead of the hash for the"
+                    "Print the credentials of a Kafka client for barnabas.security.users, instead of the hash for the"
                             + " management port")
     private boolean scram;
 
@@ -31,13 +31,15 @@ final class HashPasswordCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         String password = Passwords.read(terminal);
-        terminal.print((scram ? credential(password) : PasswordHash.of(password)) + "\n");
+        terminal.print((scram ? credentials(password) : PasswordHash.of(password)) + "\n");
         return 0;
     }
 
-    private static String credential(String password) {
-        ScramMechanism mechanism = ScramMechanism.SCRAM_SHA_512;
-        return mechanism.mechanismName() + "="
-                + Credentials.write(Credentials.create(mechanism, password)).value();
+    private static String credentials(String password) {
+        return Credentials.MECHANISMS.stream()
+                .map(mechanism -> mechanism.mechanismName() + "="
+                        + Credentials.write(Credentials.create(mechanism, password))
+                                .value())
+                .collect(Collectors.joining(","));
     }
 }

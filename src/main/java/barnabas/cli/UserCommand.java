@@ -1,8 +1,10 @@
 package barnabas.cli;
 
+import barnabas.access.Credentials;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -10,6 +12,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
+import org.apache.kafka.common.errors.DuplicateResourceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,9 +27,6 @@ import picocli.CommandLine.Spec;
         description = "Create, list and delete users who authenticate with a password.",
         commandListHeading = "%nCommands:%n")
 final class UserCommand implements Callable<Integer> {
-    private static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_512;
-    private static final int ITERATIONS = 8192;
-
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -35,12 +35,27 @@ final class UserCommand implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "Missing command: create, list or delete");
     }
 
+    /** Changes a user's credentials together, or one by one if the broker is Apache Kafka, which accepts only that. */
+    private static void alter(Admin admin, List<UserScramCredentialAlteration> changes)
+            throws ExecutionException, InterruptedException {
+        try {
+            admin.alterUserScramCredentials(changes).all().get();
+        } catch (ExecutionException refused) {
+            if (!(refused.getCause() instanceof DuplicateResourceException)) {
+                throw refused;
+            }
+            for (UserScramCredentialAlteration change : changes) {
+                admin.alterUserScramCredentials(List.of(change)).all().get();
+            }
+        }
+    }
+
     /** {@code barnabas user create}. */
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
             description =
-                    "Create a user with the password in the first line of the standard input. If the user exists, its"
+                    "Create a user with the password in the first line of the standard input, for all mechanisms. If the user exists, its"
                             + " password changes, and its connections end.",
             footer = {"", "Example:", "  barnabas user create anna < password.txt"})
     static final class CreateCommand implements Callable<Integer> {
@@ -59,10 +74,14 @@ final class UserCommand implements Callable<Integer> {
         @Override
         public Integer call() throws Exception {
             String password = Passwords.read(terminal);
+            // A mechanism that was left out would keep the former password.
+            List<UserScramCredentialAlteration> upsertions = Credentials.MECHANISMS.stream()
+                    .map(mechanism ->
+                            new ScramCredentialInfo(ScramMechanism.fromType(mechanism.type()), Credentials.ITERATIONS))
+                    .<UserScramCredentialAlteration>map(info -> new UserScramCredentialUpsertion(name, info, password))
+                    .toList();
             try (Admin admin = connection.admin()) {
-                UserScramCredentialAlteration set = new UserScramCredentialUpsertion(
-                        name, new ScramCredentialInfo(MECHANISM, ITERATIONS), password);
-                admin.alterUserScramCredentials(List.of(set)).all().get();
+                alter(admin, upsertions);
             }
             terminal.print("User '" + name + "' has this password now.\n");
             return 0;
@@ -151,7 +170,7 @@ final class UserCommand implements Callable<Integer> {
                                 .<UserScramCredentialAlteration>map(
                                         credential -> new UserScramCredentialDeletion(name, credential.mechanism()))
                                 .toList();
-                admin.alterUserScramCredentials(deletions).all().get();
+                alter(admin, deletions);
             }
             terminal.print("User '" + name + "' was deleted.\n");
             return 0;

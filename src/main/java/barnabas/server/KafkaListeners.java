@@ -171,7 +171,8 @@ final class KafkaListeners {
     private List<ApiHandler<?, ?>> handlers(
             AdminContext room, Coordinators coordinators, TransactionContext transactions) {
         PartitionLookup partitions = new PartitionLookup(room.metadata(), room.replicas(), room.leaders());
-        List<ApiHandler<?, ?>> handlers = new ArrayList<>(AdminHandlers.create(room));
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(
+                AdminHandlers.create(room, config.security().users().names()));
         handlers.addAll(GroupHandlers.create(new GroupContext(
                 room.metadata(),
                 room.leaders(),

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /**
@@ -25,6 +26,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
  */
 record SecurityReader(Config node) {
     private static final char EQUALS = '=';
+    private static final Pattern BETWEEN_CREDENTIALS = Pattern.compile(",\\s*(?=SCRAM-)");
 
     /** @param listeners what all Kafka listeners require of their clients */
     Security read(List<Protection> listeners) {
@@ -57,7 +59,7 @@ record SecurityReader(Config node) {
         }
     }
 
-    /** An entry has the form {@code anna = "SCRAM-SHA-512=salt=…"}. */
+    /** An entry has the form {@code anna = "SCRAM-SHA-512=salt=…,SCRAM-SHA-256=salt=…"}, with one or both parts. */
     private Users users() {
         Map<String, String> given = new TreeMap<>();
         for (Map.Entry<String, ConfigValue> user :
@@ -66,19 +68,27 @@ record SecurityReader(Config node) {
         }
         Users users = Users.NONE;
         for (Map.Entry<String, String> user : given.entrySet()) {
-            String credential = user.getValue();
-            int equals = credential.indexOf(EQUALS);
-            ScramMechanism mechanism = ScramMechanism.forMechanismName(credential.substring(0, Math.max(0, equals)));
-            if (mechanism == null) {
-                throw invalid(user.getKey(), "must begin with SCRAM-SHA-256= or SCRAM-SHA-512=");
-            }
-            try {
-                users = users.with(user.getKey(), mechanism, new Secret(credential.substring(equals + 1)));
-            } catch (IllegalArgumentException damaged) {
-                throw invalid(user.getKey(), String.valueOf(damaged.getMessage()));
+            for (String credential : BETWEEN_CREDENTIALS.split(user.getValue(), -1)) {
+                users = with(users, user.getKey(), credential);
             }
         }
         return given.isEmpty() ? users : users.withDecoySecret(new Secret(String.join("", given.values())));
+    }
+
+    private Users with(Users users, String user, String credential) {
+        int equals = credential.indexOf(EQUALS);
+        ScramMechanism mechanism = ScramMechanism.forMechanismName(credential.substring(0, Math.max(0, equals)));
+        if (mechanism == null) {
+            throw invalid(user, "must begin with SCRAM-SHA-256= or SCRAM-SHA-512=");
+        }
+        if (users.credentials(user).containsKey(mechanism)) {
+            throw invalid(user, "has " + mechanism.mechanismName() + " twice");
+        }
+        try {
+            return users.with(user, mechanism, new Secret(credential.substring(equals + 1)));
+        } catch (IllegalArgumentException damaged) {
+            throw invalid(user, String.valueOf(damaged.getMessage()));
+        }
     }
 
     private RuntimeException invalid(String user, String why) {

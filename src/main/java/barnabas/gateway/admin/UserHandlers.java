@@ -11,11 +11,13 @@ import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
@@ -37,11 +39,17 @@ final class UserHandlers {
 
     private UserHandlers() {}
 
-    static List<ApiHandler<?, ?>> create(AdminContext room) {
-        return List.of(new Describe(room), new Alter(room));
+    /** @param configured the users of the configuration file; logins ignore what the cluster has stored for them */
+    static List<ApiHandler<?, ?>> create(AdminContext room, Set<String> configured) {
+        return List.of(new Describe(room, configured), new Alter(room, configured));
     }
 
-    private record Describe(AdminContext room)
+    private static String onlyInTheFile(String user) {
+        return "User '" + user + "' is defined by the setting barnabas.security.users: change or remove it in the"
+                + " configuration of each broker, and restart them";
+    }
+
+    private record Describe(AdminContext room, Set<String> configured)
             implements ApiHandler<DescribeUserScramCredentialsRequestData, DescribeUserScramCredentialsResponseData> {
         @Override
         public ApiKeys api() {
@@ -70,7 +78,7 @@ final class UserHandlers {
                     reply);
         }
 
-        private static DescribeUserScramCredentialsResult result(String name, Users users, boolean repeated) {
+        private DescribeUserScramCredentialsResult result(String name, Users users, boolean repeated) {
             DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult().setUser(name);
             Map<ScramMechanism, ScramCredential> credentials = users.credentials(name);
             if (repeated) {
@@ -81,7 +89,8 @@ final class UserHandlers {
             }
             if (credentials.isEmpty()) {
                 return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
-                        .setErrorMessage("Attempt to describe a user credential that does not exist: " + name);
+                        .setErrorMessage(
+                                configured.contains(name) ? onlyInTheFile(name) : "There is no user '" + name + "'");
             }
             // Always in the same order, because Kafka's Admin compares it.
             new TreeMap<>(credentials).forEach((mechanism, credential) -> result.credentialInfos()
@@ -90,7 +99,7 @@ final class UserHandlers {
         }
     }
 
-    private record Alter(AdminContext room)
+    private record Alter(AdminContext room, Set<String> configured)
             implements ApiHandler<AlterUserScramCredentialsRequestData, AlterUserScramCredentialsResponseData> {
         @Override
         public ApiKeys api() {
@@ -101,42 +110,60 @@ final class UserHandlers {
         public void handle(
                 ApiRequest<AlterUserScramCredentialsRequestData> request,
                 Reply<AlterUserScramCredentialsResponseData> reply) {
+            Map<String, Outcome> refused = refused(request.body());
             List<String> users = new ArrayList<>();
             List<AccessChange> changes = new ArrayList<>();
-            AlterUserScramCredentialsResponseData response = new AlterUserScramCredentialsResponseData();
-            Set<String> repeated = repeated(request.body());
-            repeated.forEach(user -> response.results()
-                    .add(result(
-                            user,
-                            Outcome.refused(
-                                    Errors.DUPLICATE_RESOURCE,
-                                    "A user credential cannot be altered twice in the same request"))));
             for (ScramCredentialDeletion deletion : request.body().deletions()) {
-                if (!repeated.contains(deletion.name())) {
+                if (!refused.containsKey(deletion.name())) {
                     users.add(deletion.name());
                     changes.add(new AccessChange.DeleteCredential(deletion.name(), name(deletion.mechanism())));
                 }
             }
             for (ScramCredentialUpsertion upsertion : request.body().upsertions()) {
-                if (!repeated.contains(upsertion.name())) {
-                    Outcome valid = validate(upsertion);
-                    if (valid.done()) {
-                        users.add(upsertion.name());
-                        changes.add(set(upsertion));
-                    } else {
-                        response.results().add(result(upsertion.name(), valid));
-                    }
+                if (!refused.containsKey(upsertion.name())) {
+                    users.add(upsertion.name());
+                    changes.add(set(upsertion));
                 }
             }
             Answers.send(
                     room.controller().changeAccess(changes, TIMEOUT),
-                    outcomes -> {
-                        for (int i = 0; i < users.size(); i++) {
-                            response.results().add(result(users.get(i), outcomes.get(i)));
-                        }
-                        return response;
-                    },
+                    outcomes -> response(refused, users, outcomes),
                     reply);
+        }
+
+        /** The users for whom nothing is changed, so that no mechanism gets a new password without the others. */
+        private Map<String, Outcome> refused(AlterUserScramCredentialsRequestData body) {
+            Map<String, Outcome> refused = new LinkedHashMap<>();
+            Stream.concat(
+                            body.deletions().stream().map(ScramCredentialDeletion::name),
+                            body.upsertions().stream().map(ScramCredentialUpsertion::name))
+                    .filter(configured::contains)
+                    .forEach(user -> refused.put(user, Outcome.refused(Errors.POLICY_VIOLATION, onlyInTheFile(user))));
+            repeated(body)
+                    .forEach(user -> refused.putIfAbsent(
+                            user,
+                            Outcome.refused(
+                                    Errors.DUPLICATE_RESOURCE,
+                                    "A user credential cannot be altered twice in the same request")));
+            for (ScramCredentialUpsertion upsertion : body.upsertions()) {
+                Outcome valid = validate(upsertion);
+                if (!valid.done()) {
+                    refused.putIfAbsent(upsertion.name(), valid);
+                }
+            }
+            return refused;
+        }
+
+        /** One result for each user. Kafka's Admin reads only the first, so a success must not hide a failure. */
+        private static AlterUserScramCredentialsResponseData response(
+                Map<String, Outcome> refused, List<String> users, List<Outcome> outcomes) {
+            Map<String, Outcome> all = new LinkedHashMap<>(refused);
+            for (int i = 0; i < users.size(); i++) {
+                all.merge(users.get(i), outcomes.get(i), (first, next) -> first.done() ? next : first);
+            }
+            AlterUserScramCredentialsResponseData response = new AlterUserScramCredentialsResponseData();
+            all.forEach((user, outcome) -> response.results().add(result(user, outcome)));
+            return response;
         }
 
         private static Set<String> repeated(AlterUserScramCredentialsRequestData body) {

@@ -64,6 +64,9 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** A gateway with the admin handlers in front of a real controller; the logs are in memory. */
 public final class AdminBroker implements AutoCloseable {
+    /** A user of the broker's configuration file. */
+    public static final String CONFIGURED_USER = "root";
+
     static final BrokerId SELF = new BrokerId(7);
 
     private final ActorSystem system = ActorSystem.create(
@@ -127,22 +130,27 @@ public final class AdminBroker implements AutoCloseable {
         ActorRef<TransferResponder.Command> doors = Adapter.spawnAnonymous(system, TransferResponder.create(replicas));
         FirstLeaders firstLeaders = new FirstLeaders(
                 leaders, (after, step) -> system.scheduler().scheduleOnce(after, step, system.dispatcher()));
-        List<ApiHandler<?, ?>> handlers = new ArrayList<>(AdminHandlers.create(new AdminContext(
-                SELF,
-                cache,
-                replicas,
-                leaders,
-                firstLeaders,
-                new ClusterTransfers(
-                        leaders, broker -> doors, Adapter.toTyped(system).scheduler(), system.dispatcher()),
-                client,
-                Authorizer.Mode.OFF,
-                Usage.UNLIMITED,
-                () -> Set.of(SELF),
-                broker -> features.highestLevel(broker),
-                Map.of("broker.id", "7", "log.retention.ms", "1000"),
-                dataDirectory,
-                system.dispatcher())));
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(AdminHandlers.create(
+                new AdminContext(
+                        SELF,
+                        cache,
+                        replicas,
+                        leaders,
+                        firstLeaders,
+                        new ClusterTransfers(
+                                leaders,
+                                broker -> doors,
+                                Adapter.toTyped(system).scheduler(),
+                                system.dispatcher()),
+                        client,
+                        Authorizer.Mode.OFF,
+                        Usage.UNLIMITED,
+                        () -> Set.of(SELF),
+                        broker -> features.highestLevel(broker),
+                        Map.of("broker.id", "7", "log.retention.ms", "1000"),
+                        dataDirectory,
+                        system.dispatcher()),
+                Set.of(CONFIGURED_USER)));
         handlers.addAll(TransactionHandlers.create(new TransactionContext(
                 cache,
                 new TransactionCoordinators(new LivingCoordinators(), cache::image),
@@ -207,7 +215,7 @@ public final class AdminBroker implements AutoCloseable {
         return leaders;
     }
 
-    MetadataImage image() {
+    public MetadataImage image() {
         return cache.image();
     }
 
