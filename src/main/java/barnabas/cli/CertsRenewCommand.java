@@ -17,11 +17,19 @@ import picocli.CommandLine.Parameters;
         name = "renew",
         mixinStandardHelpOptions = true,
         description = {
-            "Renew the certificates of brokers and users for another year. Their keys stay the same.",
+            "Renew the certificates of brokers and users for another year. Their keys stay the same, unless you"
+                    + " give --new-keys.",
             "To replace the CA, run this command three times: with --add-ca, without an option, and with"
-                    + " --remove-old-ca. Copy the files each time before you go on."
+                    + " --remove-old-ca. Copy the files each time before you go on.",
+            "To replace a leaked key, replace the CA, and give --new-keys the second time."
         },
-        footer = {"", "Examples:", "  barnabas certs renew", "  barnabas certs renew broker-2 alice"})
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas certs renew",
+            "  barnabas certs renew broker-2 alice",
+            "  barnabas certs renew --new-keys"
+        })
 final class CertsRenewCommand implements Callable<Integer> {
     /** The first and the last step of a change of the CA. */
     private static final class OfCa {
@@ -40,6 +48,9 @@ final class CertsRenewCommand implements Callable<Integer> {
     @ArgGroup
     private final OfCa ofCa = new OfCa();
 
+    @Option(names = "--new-keys", description = "Create a new key for each renewed certificate")
+    private boolean newKeys;
+
     @Parameters(paramLabel = "NAME", description = "The certificates to renew, such as broker-2 (default: all)")
     private List<String> names = List.of();
 
@@ -53,21 +64,36 @@ final class CertsRenewCommand implements Callable<Integer> {
         if ((ofCa.add || ofCa.removeOld) && !names.isEmpty()) {
             throw CommandFailure.usage("A change of the CA concerns all certificates: name none.");
         }
+        if ((ofCa.add || ofCa.removeOld) && newKeys) {
+            throw CommandFailure.usage("--new-keys is a step of its own, between --add-ca and --remove-old-ca.");
+        }
         if (ofCa.add) {
             renewal.addCa(LocalDate.now(ZoneId.systemDefault()));
             terminal.print(
                     """
                     Created a new CA. ca.pem contains both, and so does the client.properties of each user.
                     1. Copy ca.pem to all brokers and client.properties to all clients. Brokers need no restart.
-                    2. Run `barnabas certs renew`, and copy the new certificates.
+                    2. Run `barnabas certs renew`, and copy the new certificates. If a key has leaked, add --new-keys.
                     3. Run `barnabas certs renew --remove-old-ca`, and copy ca.pem and client.properties again.
                     """);
         } else if (ofCa.removeOld) {
             renewal.removeOldCa();
             terminal.print("ca.pem contains only the new CA. Copy it to all brokers, and client.properties to all"
                     + " clients.\n");
+        } else if (newKeys) {
+            List<String> renewed = chosen(renewal);
+            for (String name : renewed) {
+                renewal.renewWithNewKey(name);
+            }
+            terminal.print(
+                    """
+                    Renewed %s with new keys.
+                    Copy key.pem and certificate.pem to each broker, which needs no restart, and client.properties to the clients.
+                    The former keys work until their certificates expire, or --remove-old-ca removes the CA that signed them.
+                    """
+                            .formatted(String.join(", ", renewed)));
         } else {
-            List<String> renewed = names.isEmpty() ? renewal.names() : names;
+            List<String> renewed = chosen(renewal);
             for (String name : renewed) {
                 renewal.renew(name);
             }
@@ -76,5 +102,9 @@ final class CertsRenewCommand implements Callable<Integer> {
                     + " Copy client.properties to the clients.\n");
         }
         return 0;
+    }
+
+    private List<String> chosen(Renewal renewal) throws IOException {
+        return names.isEmpty() ? renewal.names() : names;
     }
 }

@@ -54,7 +54,8 @@ public record Authority(Path folder) {
 
     static Identity createCa(String name) throws IOException {
         return inStore((tool, store) -> {
-            tool.generate(CA, name, CA_DAYS, "-ext", "bc:c=ca:true,pathlen:0", "-ext", "ku:c=keyCertSign,cRLSign");
+            tool.generate(
+                    CA, "CN=" + name, CA_DAYS, "-ext", "bc:c=ca:true,pathlen:0", "-ext", "ku:c=keyCertSign,cRLSign");
             return stored(tool, CA);
         });
     }
@@ -110,17 +111,22 @@ public record Authority(Path folder) {
         if (Files.exists(made)) {
             throw new IllegalArgumentException("'" + made + "' is there already");
         }
-        Identity signed = inStore((tool, store) -> {
-            keepCa(tool, store);
-            List<String> all = new ArrayList<>(List.of("-signer", CA));
-            all.addAll(List.of(options));
-            tool.generate(SIGNED, name, DAYS, all.toArray(String[]::new));
-            return stored(tool, SIGNED);
-        });
+        Identity signed = issue("CN=" + name, options);
         DurableFiles.createFolders(made);
         Identity.write(made.resolve("key.pem"), signed.keyPem());
         Identity.write(made.resolve("certificate.pem"), signed.certificatePem());
         return signed;
+    }
+
+    /** Creates a key, and signs a certificate for it. */
+    Identity issue(String subject, String[] options) throws IOException {
+        return inStore((tool, store) -> {
+            keepCa(tool, store);
+            List<String> all = new ArrayList<>(List.of("-signer", CA));
+            all.addAll(List.of(options));
+            tool.generate(SIGNED, subject, DAYS, all.toArray(String[]::new));
+            return stored(tool, SIGNED);
+        });
     }
 
     /** Signs a certificate for the same key and name. */

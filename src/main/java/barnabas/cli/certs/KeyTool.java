@@ -16,14 +16,14 @@ record KeyTool(Path store, String password) {
     private static final int SECONDS_MAX = 60;
 
     /** Creates a key with a certificate in the store. {@code options} say who signs it and what it contains. */
-    void generate(String alias, String name, int days, String... options) throws IOException {
+    void generate(String alias, String subject, int days, String... options) throws IOException {
         run(
                 options,
                 "-genkeypair",
                 "-alias",
                 alias,
                 "-dname",
-                "CN=" + name,
+                subject,
                 "-validity",
                 Integer.toString(days),
                 "-keyalg",

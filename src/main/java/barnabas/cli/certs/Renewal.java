@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Renews the certificates that an {@link Authority} has signed, and replaces its CA. Keys stay the same, so that each
- * broker needs only one new file, which is valid at every moment.
+ * Renews the certificates that an {@link Authority} has signed, and replaces its CA. {@link #renew} keeps the key, so
+ * that each broker needs only one new file, which is valid at every moment.
  *
  * <p>one CA --{@link #addCa}--> two, of which the new one signs --{@link #removeOldCa}--> one CA
  */
@@ -39,6 +39,19 @@ public record Renewal(Authority authority) {
     public void renew(String name) throws IOException {
         Path folder = folder(name);
         Identity renewed = authority.renew(identity(folder), options(identity(folder)));
+        replace(folder.resolve("certificate.pem"), renewed.certificatePem());
+        updateClient(folder);
+    }
+
+    /** The same with a new key. The former certificate stays valid as long as its CA is trusted. */
+    public void renewWithNewKey(String name) throws IOException {
+        Path folder = folder(name);
+        Identity before = identity(folder);
+        String subject = ((X509Certificate) before.certificate())
+                .getSubjectX500Principal()
+                .getName();
+        Identity renewed = authority.issue(subject, options(before));
+        replace(folder.resolve("key.pem"), renewed.keyPem());
         replace(folder.resolve("certificate.pem"), renewed.certificatePem());
         updateClient(folder);
     }

@@ -3,11 +3,13 @@ package barnabas.cli.certs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.cli.WholeCommand;
 import barnabas.tls.BrokerCertificates;
 import barnabas.tls.CertificateFiles;
 import barnabas.tls.LiveCertificates;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AuthorityTest {
     private static final String NAME = "barnabas-broker";
+    private static final String ALTERNATIVE_NAMES = "2.5.29.17";
 
     @TempDir
     static Path dir;
@@ -134,6 +137,31 @@ class AuthorityTest {
                 .containsEntry("client.id", "billing")
                 .containsEntry("ssl.truststore.certificates", text(changing.certificate()))
                 .containsEntry("ssl.keystore.certificate.chain", text(renewedUser.resolve("certificate.pem")));
+    }
+
+    @Test
+    void aCertificateCanGetANewKeyAndKeepsItsNames() throws Exception {
+        Path folder = dir.resolve("leaked");
+        copy(authority.folder(), folder);
+        String[] command = {"certs", "renew", "--out", folder.toString(), "--new-keys"};
+
+        assertThat(WholeCommand.create().execute(command)).isZero();
+
+        for (Path former : List.of(broker, user)) {
+            Path renewed = folder.resolve(former.getFileName());
+            X509Certificate before = read(former.resolve("certificate.pem"));
+            X509Certificate after = read(renewed.resolve("certificate.pem"));
+            assertThat(after.getPublicKey()).isNotEqualTo(before.getPublicKey());
+            assertThat(after.getSubjectX500Principal()).isEqualTo(before.getSubjectX500Principal());
+            assertThat(after.getExtendedKeyUsage()).isEqualTo(before.getExtendedKeyUsage());
+            assertThat(after.getExtensionValue(ALTERNATIVE_NAMES))
+                    .isEqualTo(before.getExtensionValue(ALTERNATIVE_NAMES));
+            // Reading the files tries the key and the certificate in a handshake.
+            certificates(renewed).files().verify(new X509Certificate[] {after});
+        }
+        Properties client = new Properties();
+        client.load(new StringReader(Files.readString(folder.resolve("alice/client.properties"))));
+        assertThat(client).containsEntry("ssl.keystore.key", text(folder.resolve("alice/key.pem")));
     }
 
     private static String text(Path pem) throws IOException {
