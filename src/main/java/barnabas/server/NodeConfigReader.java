@@ -108,6 +108,7 @@ record NodeConfigReader(Config node) {
                 certificates.all());
         DoubtfulTimes.requireHarmless(node);
         requireSeedsOf(read);
+        new CertificateUses(read).declare();
         List<String> exposed = ExposedPorts.of(read);
         if (!exposed.isEmpty() && read(AccessRows.EXPOSED).equals("refuse")) {
             throw bad(AccessRows.EXPOSED, exposed.get(0));

@@ -14,7 +14,7 @@ public final class CertificateCache {
      * @throws IllegalArgumentException if a file cannot be used; the message says which one, and why
      */
     public LiveCertificates read(CertificateFiles files) {
-        return read.computeIfAbsent(files, LiveCertificates::read);
+        return read.computeIfAbsent(files, missing -> new LiveCertificates(missing, this::all));
     }
 
     /** Everything that was read. */

@@ -6,13 +6,15 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -42,6 +44,9 @@ final class Certificates {
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
+    /** What Java tells a trust manager in a handshake of TLS 1.3. */
+    private static final String TLS_13_KEY_EXCHANGE = "UNKNOWN";
+
     private static final ConfigDef WITH_DEFAULTS = new ConfigDef();
 
     static {
@@ -51,15 +56,38 @@ final class Certificates {
     private final DefaultSslEngineFactory engines;
     private final SSLContext unverified;
     private final X509TrustManager trusted;
+    private final List<List<X509Certificate>> chains;
 
     private Certificates(DefaultSslEngineFactory engines, String password) throws GeneralSecurityException {
         this.engines = engines;
         this.trusted = trusted(engines.truststore());
+        this.chains = chains(engines.keystore());
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(engines.keystore(), password.isEmpty() ? null : password.toCharArray());
         this.unverified = SSLContext.getInstance("TLS");
         unverified.init(
                 keys.getKeyManagers(), new TrustManager[] {new TrustEverything(trusted.getAcceptedIssuers())}, null);
+    }
+
+    /** A key store can have several keys. The chain of each begins with its own certificate. */
+    private static List<List<X509Certificate>> chains(KeyStore own) throws KeyStoreException {
+        List<List<X509Certificate>> chains = new ArrayList<>();
+        for (String alias : Collections.list(own.aliases())) {
+            Certificate[] chain = own.getCertificateChain(alias);
+            if (chain != null) {
+                chains.add(Stream.of(chain).map(X509Certificate.class::cast).toList());
+            }
+        }
+        return chains;
+    }
+
+    /** The CAs that Java trusts. */
+    static X509TrustManager publicCas() {
+        try {
+            return trusted(null);
+        } catch (GeneralSecurityException unreadable) {
+            throw new IllegalArgumentException("cannot read the CAs of Java: " + unreadable.getMessage(), unreadable);
+        }
     }
 
     private static X509TrustManager trusted(@Nullable KeyStore authorities) throws GeneralSecurityException {
@@ -125,20 +153,38 @@ final class Certificates {
         }
     }
 
-    /** When the first of the port's own certificates expires. */
-    Instant expires() {
+    /** The port's own certificates. */
+    List<X509Certificate> leaves() {
+        return chains.stream().map(chain -> chain.get(0)).toList();
+    }
+
+    /** The port's own certificates, and their issuers in the same file. */
+    List<X509Certificate> presented() {
+        return chains.stream().flatMap(List::stream).toList();
+    }
+
+    /** The CAs that sign the certificates of the other side. */
+    List<X509Certificate> authorities() {
+        return List.of(trusted.getAcceptedIssuers());
+    }
+
+    X509TrustManager trusted() {
+        return trusted;
+    }
+
+    /** Whether a client that trusts these CAs accepts the port's certificates, apart from their names. */
+    boolean areSignedBy(X509TrustManager authorities) {
+        // Without a CA, Java throws an unchecked exception.
+        if (authorities.getAcceptedIssuers().length == 0) {
+            return false;
+        }
         try {
-            KeyStore own = engines.keystore();
-            Instant first = Instant.MAX;
-            for (String alias : Collections.list(own.aliases())) {
-                if (own.getCertificate(alias) instanceof X509Certificate certificate) {
-                    Instant end = certificate.getNotAfter().toInstant();
-                    first = end.isBefore(first) ? end : first;
-                }
+            for (List<X509Certificate> chain : chains) {
+                authorities.checkServerTrusted(chain.toArray(X509Certificate[]::new), TLS_13_KEY_EXCHANGE);
             }
-            return first;
-        } catch (KeyStoreException unreadable) {
-            throw new IllegalStateException(unreadable);
+            return true;
+        } catch (CertificateException untrusted) {
+            return false;
         }
     }
 

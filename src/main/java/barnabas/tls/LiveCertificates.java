@@ -6,25 +6,39 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates in some files. When the files change, new connections get the new ones. If those cannot be used, the
- * old ones stay in use. Thread-safe.
+ * The certificates in some files. When the files change, new connections get the new ones. If those cannot be used, or
+ * would be refused where the old ones are accepted ({@link Replacement}), the old ones stay in use. Thread-safe.
  */
 public final class LiveCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(LiveCertificates.class);
 
     private final CertificateFiles files;
+    private final Supplier<List<LiveCertificates>> ofAllPorts;
+    private final Set<String> hosts = new LinkedHashSet<>();
+    private Replacement.@Nullable Broker broker;
     private volatile Certificates current;
     private String used;
     private String refused = "";
     private int refusals;
 
-    private LiveCertificates(CertificateFiles files) {
+    /** Why the files are not in use; null if they are. */
+    private volatile @Nullable String refusal;
+
+    LiveCertificates(CertificateFiles files, Supplier<List<LiveCertificates>> ofAllPorts) {
         this.files = files;
+        this.ofAllPorts = ofAllPorts;
         this.used = fingerprint();
         this.current = Certificates.read(files);
     }
@@ -35,7 +49,17 @@ public final class LiveCertificates {
      * @throws IllegalArgumentException if a file cannot be used; the message says which one, and why
      */
     public static LiveCertificates read(CertificateFiles files) {
-        return new LiveCertificates(files);
+        return new CertificateCache().read(files);
+    }
+
+    /** A certificate that is valid for this name or address is not replaced by one that is not. */
+    public synchronized void useForHost(String host) {
+        hosts.add(host);
+    }
+
+    /** The same for what other brokers require: see {@link BrokerCertificates}. */
+    public synchronized void useForBroker(int id, String name) {
+        broker = new Replacement.Broker(id, name);
     }
 
     /** A new engine for a connection that was accepted. */
@@ -62,14 +86,41 @@ public final class LiveCertificates {
         current.verify(chain);
     }
 
-    /** When the certificate expires that new connections use. */
-    public Instant expires() {
-        return current.expires();
+    /** A sentence if the file of the CA is of no use. It says what to do. */
+    public Optional<String> lackOfCa() {
+        return files.ca() != null && current.authorities().isEmpty()
+                ? Optional.of("'" + files.ca() + "' contains no trusted certificate: use the CA's PEM file, or add it"
+                        + " with `keytool -importcert`")
+                : Optional.empty();
     }
 
-    /** The file with the certificate. */
-    public Path file() {
-        return files.certificate();
+    /** What needs the operator's attention, one sentence each. It says what to do. */
+    public List<String> warnings(Instant now) {
+        Certificates inUse = current;
+        List<String> warnings = new ArrayList<>();
+        for (X509Certificate each : inUse.presented()) {
+            String name = inUse.leaves().contains(each) ? "the certificate" : "the issuer " + Dates.name(each) + " in";
+            Dates.warning(each, now).ifPresent(date -> warnings.add(outdated(name, files.certificate(), date)));
+        }
+        Path ca = files.ca();
+        if (ca != null) {
+            for (X509Certificate each : inUse.authorities()) {
+                Dates.warning(each, now)
+                        .ifPresent(date -> warnings.add(outdated("the CA " + Dates.name(each) + " in", ca, date)));
+            }
+        }
+        lackOfCa().ifPresent(warnings::add);
+        String why = refusal;
+        if (why != null) {
+            warnings.add("the former certificate and CA stay in use, because " + why
+                    + ": correct the files, or restart the broker if the change is intended");
+        }
+        return warnings;
+    }
+
+    private static String outdated(String name, Path file, String date) {
+        return name + " '" + file + "' " + date
+                + ": replace the file, and the broker uses the new one without a restart";
     }
 
     /** Reads the files again if they have changed. Call this regularly, on a thread that may wait for the disk. */
@@ -78,18 +129,33 @@ public final class LiveCertificates {
         try {
             found = fingerprint();
             if (!found.equals(used)) {
-                current = Certificates.read(files);
+                current = checked(Certificates.read(files));
                 used = found;
                 LOG.info("certificate={} has changed, new connections use it", files.certificate());
             }
+            refusals = 0;
+            refusal = null;
         } catch (IllegalArgumentException unusable) {
             refusals = found.equals(refused) ? refusals + 1 : 1;
             refused = found;
             // A certificate and its key are not written at the same moment, so the first failure may mean nothing.
             if (refusals == 2) {
+                refusal = unusable.getMessage();
                 LOG.error("the former certificate stays in use: {}", unusable.getMessage());
             }
         }
+    }
+
+    private Certificates checked(Certificates next) {
+        List<Certificates> known =
+                ofAllPorts.get().stream().map(port -> port.current).toList();
+        Optional<String> objection = new Replacement(hosts, broker, known, Instant.now()).objection(current, next);
+        if (objection.isPresent()) {
+            throw new IllegalArgumentException("the certificate '" + files.certificate() + "'"
+                    + (files.ca() == null ? "" : " with the CA '" + files.ca() + "'") + " cannot be used: "
+                    + objection.get());
+        }
+        return next;
     }
 
     private String fingerprint() {

@@ -1,0 +1,56 @@
+package barnabas.server;
+
+import barnabas.config.ConfigException;
+import barnabas.management.Tls;
+import barnabas.server.NodeConfig.Endpoint;
+import barnabas.server.NodeConfig.Protection;
+import barnabas.tls.BrokerCertificates;
+import barnabas.tls.LiveCertificates;
+import barnabas.tls.PortCertificates;
+import java.util.Optional;
+
+/** Declares what each certificate of a broker is used for, so that none is replaced by one that is unfit for that. */
+record CertificateUses(NodeConfig config) {
+    /** Throws a {@link ConfigException} if nobody could connect to a port. */
+    void declare() {
+        listener("kafka", config.protection(), config.advertised());
+        config.listeners()
+                .forEach((name, listener) ->
+                        listener("kafka.listeners." + name, listener.protection(), listener.advertised()));
+        Tls management = config.tls();
+        if (management != null) {
+            management.port().files().useForHost(config.management().host());
+            // The seeds also name the other brokers, for which this certificate need not be valid.
+            config.seeds().stream()
+                    .map(Endpoint::host)
+                    .filter(host -> host.equals(config.cluster().host())
+                            || host.equals(config.advertised().host()))
+                    .forEach(management.port().files()::useForHost);
+        }
+        BrokerCertificates brokers = config.brokerCertificates();
+        if (brokers != null) {
+            brokers.files().useForBroker(config.brokerId().value(), brokers.name());
+            if (!config.isAlone()) {
+                requireCa("tls", brokers.files());
+            }
+        }
+    }
+
+    private void listener(String section, Protection protection, Endpoint advertised) {
+        PortCertificates port = protection.certificates();
+        if (port == null) {
+            return;
+        }
+        port.files().useForHost(advertised.host());
+        if (port.areRequiredOfClients()) {
+            requireCa(section, port.files());
+        }
+    }
+
+    private static void requireCa(String section, LiveCertificates files) {
+        Optional<String> lack = files.lackOfCa();
+        if (lack.isPresent()) {
+            throw new ConfigException("nobody could connect with the CA of 'barnabas." + section + "': " + lack.get());
+        }
+    }
+}
