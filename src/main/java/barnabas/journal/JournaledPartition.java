@@ -4,9 +4,7 @@ import akka.actor.ActorRef;
 import akka.persistence.PersistentRepr;
 import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.log.Checkpoint;
-import barnabas.log.CheckpointFile;
-import barnabas.log.EpochEnd;
-import barnabas.log.LogView;
+import barnabas.log.Checkpoints;
 import barnabas.log.PartitionLog;
 import barnabas.log.SegmentFiles;
 import java.io.IOException;
@@ -34,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class JournaledPartition {
     private final PartitionPersistenceId id;
     private final Path folder;
+    private final Checkpoints checkpoints;
     private final SegmentFiles files;
     private final OpenLogs openLogs;
     private final ActorRef journal;
@@ -48,6 +47,7 @@ final class JournaledPartition {
             PartitionPersistenceId id, Path partitions, SegmentFiles files, OpenLogs openLogs, ActorRef journal) {
         this.id = id;
         this.folder = partitions.resolve(id.folder().name());
+        this.checkpoints = new Checkpoints(folder);
         this.files = files;
         this.openLogs = openLogs;
         this.journal = journal;
@@ -79,7 +79,7 @@ final class JournaledPartition {
     long recover(EventRange range, Consumer<PersistentRepr> replayed) throws IOException {
         try {
             PartitionLog recovered = openLog();
-            Checkpoint checkpoint = checkpoint(recovered.view());
+            Checkpoint checkpoint = checkpoints.load(recovered.view());
             recovered.restoreTransactions(checkpoint);
             long sequenceNr = new PartitionReplay(id.value(), range, replayed).run(checkpoint, recovered);
             OpenLog next = new OpenLog(id, recovered, checkpoint, sequenceNr, formerWriter, journal);
@@ -105,26 +105,6 @@ final class JournaledPartition {
                 PartitionLog.open(folder, opening.options(), opening.recorded(), files, InstantSource.system());
         log = opened;
         return opened;
-    }
-
-    private Checkpoint checkpoint(LogView view) throws IOException {
-        Checkpoint checkpoint = CheckpointFile.read(folder).orElse(Checkpoint.NONE);
-        if (holds(checkpoint, view)) {
-            return checkpoint;
-        }
-        // A crash has removed batches that this checkpoint includes. What is written there next will be different.
-        CheckpointFile.delete(folder);
-        return Checkpoint.NONE;
-    }
-
-    private static boolean holds(Checkpoint checkpoint, LogView view) throws IOException {
-        if (checkpoint.sequenceNr() == 0) {
-            return true;
-        }
-        EpochEnd end = view.endOffsetFor(checkpoint.position().epoch());
-        return checkpoint.endOffset() <= view.endOffset()
-                && end.epoch() == checkpoint.position().epoch()
-                && checkpoint.endOffset() <= end.endOffset();
     }
 
     /**
@@ -176,27 +156,23 @@ final class JournaledPartition {
 
     /** Stores a checkpoint. This touches no segment, so writes need not wait for it. */
     @Nullable Void keep(OpenLog.TakeCheckpoint take) throws IOException {
-        take.log().log().flushTransactions(take.checkpoint().endOffset());
-        CheckpointFile.write(folder, take.checkpoint());
+        checkpoints.store(take.log().log(), take.checkpoint());
         return null;
     }
 
     @Nullable Void truncate(OpenLog.Truncate cut) throws IOException {
-        Checkpoint checkpoint = CheckpointFile.read(folder).orElse(Checkpoint.NONE);
-        if (cut.endOffset() < checkpoint.endOffset()) {
-            CheckpointFile.delete(folder);
-        }
+        checkpoints.truncating(cut.endOffset());
         cut.log().log().truncateTo(cut.endOffset());
         return null;
     }
 
     @Nullable Void beginAnew(OpenLog.BeginAnew anew) throws IOException {
-        CheckpointFile.delete(folder);
-        anew.log().log().beginAnew(anew.origin());
-        if (!anew.producers().isEmpty()) {
-            // Sequence number 1, because a checkpoint with number 0 counts as none.
-            CheckpointFile.write(folder, new Checkpoint(anew.origin().position(), 1, anew.producers()));
-        }
+        checkpoints.beginAnew(anew.log().log(), anew.origin(), anew.producers());
+        return null;
+    }
+
+    @Nullable Void advanceStart(OpenLog.AdvanceStart advance) throws IOException {
+        checkpoints.advanceStart(advance.log().log(), advance.offset(), advance.voters(), advance.producers());
         return null;
     }
 

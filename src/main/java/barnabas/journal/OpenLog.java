@@ -4,8 +4,11 @@ import akka.actor.ActorRef;
 import barnabas.log.Checkpoint;
 import barnabas.log.LogOrigin;
 import barnabas.log.PartitionLog;
+import barnabas.log.ProducerLimits;
 import barnabas.log.ProducerStates;
+import barnabas.log.ReplicaRecord.Vote;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,14 @@ public final class OpenLog {
 
     record BeginAnew(
             OpenLog log, LogOrigin origin, ProducerStates.Snapshot producers, CompletableFuture<@Nullable Void> done)
+            implements Request {}
+
+    record AdvanceStart(
+            OpenLog log,
+            long offset,
+            List<Vote> voters,
+            ProducerLimits producers,
+            CompletableFuture<@Nullable Void> done)
             implements Request {}
 
     record TakeCheckpoint(OpenLog log, Checkpoint checkpoint, CompletableFuture<@Nullable Void> done)
@@ -80,12 +91,24 @@ public final class OpenLog {
     }
 
     /**
-     * Does something that must not overlap with an append, such as retention, moving the log start, or changing
+     * Does something that must not overlap with an append, such as closing a segment or changing
      * options. It runs on the journal's blocking pool, and writes that arrive meanwhile wait for it.
      */
     public <T> CompletionStage<T> exclusively(Work<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
         journal.tell(new Exclusive<>(this, work, done), ActorRef.noSender());
+        return done;
+    }
+
+    /**
+     * Raises the log's start to a committed offset, and deletes the segments below it. A recovery still knows their
+     * producers (rule L9). Writes that arrive meanwhile wait for this.
+     *
+     * @param voters the voters at this offset
+     */
+    public CompletionStage<@Nullable Void> advanceStart(long offset, List<Vote> voters, ProducerLimits producers) {
+        CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+        journal.tell(new AdvanceStart(this, offset, voters, producers, done), ActorRef.noSender());
         return done;
     }
 

@@ -188,6 +188,8 @@ public final class PartitionJournalActor extends AbstractActor {
             run(persistenceId, exclusive);
         } else if (request instanceof OpenLog.TakeCheckpoint take) {
             checkpoints.then(persistenceId, () -> partition.keep(take), take.done());
+        } else if (request instanceof OpenLog.AdvanceStart advance) {
+            work.then(persistenceId, () -> partition.advanceStart(advance), advance.done());
         } else if (request instanceof OpenLog.Truncate truncate) {
             partition.shut();
             work.then(persistenceId, () -> partition.truncate(truncate), truncate.done());

@@ -455,15 +455,16 @@ public final class PartitionLog implements AutoCloseable {
      * new start is on disk. A lower start than the current one changes nothing.
      */
     public void advanceStart(long newStart) throws IOException {
-        advanceStart(newStart, votersAtStart());
+        advanceStart(newStart, votersAtStart(), () -> {});
     }
 
     /**
      * Like {@link #advanceStart(long)}.
      *
      * @param voters the voters at the new start: see {@link LogOrigin}
+     * @param beforeDeletion runs if segments are to be deleted, when the new start is on disk and the view still has them
      */
-    public void advanceStart(long newStart, List<Vote> voters) throws IOException {
+    void advanceStart(long newStart, List<Vote> voters, Runnable beforeDeletion) throws IOException {
         requireUsable();
         LogView now = view;
         if (newStart > now.endOffset()) {
@@ -474,7 +475,7 @@ public final class PartitionLog implements AutoCloseable {
             drop++;
         }
         if (newStart > now.startOffset() || (newStart == now.startOffset() && drop > 0)) {
-            dropOldest(now, drop, newStart, voters);
+            dropOldest(now, drop, newStart, voters, drop > 0 ? beforeDeletion : () -> {});
         }
     }
 
@@ -651,7 +652,8 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters) throws IOException {
+    private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, Runnable beforeDeletion)
+            throws IOException {
         synchronized (flushLock) {
             try {
                 // BEFORE segments are deleted, the remaining one must be safe from a power failure, and the new start
@@ -662,6 +664,7 @@ public final class PartitionLog implements AutoCloseable {
                 DurableFiles.createFolders(directory);
                 LogOrigin start = new LogOrigin(new Position(now.epochBelow(newStart), newStart), voters);
                 files.toFreeRoom(() -> StartFile.write(directory, start));
+                beforeDeletion.run();
                 Segment[] rest = Arrays.copyOfRange(now.segments(), drop, now.segments().length);
                 long dropped = 0;
                 for (int i = 0; i < drop; i++) {

@@ -79,6 +79,10 @@ final class ProducerEntry {
                 coordinatorEpoch);
     }
 
+    ProducerEntry withoutTransaction() {
+        return new ProducerEntry(epoch, lastTimestamp, batches, NO_TRANSACTION, coordinatorEpoch);
+    }
+
     /** The known batch with exactly this range of sequences. */
     Optional<ProducerStates.Duplicate> duplicate(int baseSequence, int lastSequence) {
         for (int at = 0; at < batches.length; at += WORDS) {

@@ -92,6 +92,13 @@ public final class ProducerStates {
             return new Snapshot(before);
         }
 
+        /** The same producers, of which the given ones have no open transaction. */
+        Snapshot ending(Set<Long> producerIds) {
+            Map<Long, ProducerEntry> after = new LinkedHashMap<>(producers);
+            after.replaceAll((id, producer) -> producerIds.contains(id) ? producer.withoutTransaction() : producer);
+            return new Snapshot(after);
+        }
+
         /** The last offsets of the batches that hold this state. */
         Set<Long> lastOffsets() {
             Set<Long> offsets = new HashSet<>();

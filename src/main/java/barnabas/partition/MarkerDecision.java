@@ -40,8 +40,9 @@ enum MarkerDecision {
      * @param hasWritten whether its log contains a batch of this epoch, or no other replica can become leader. Otherwise
      *     another replica can win the next election with a longer log, in which a batch of the transaction reappears
      *     (rule L2)
+     * @param logStart where its log begins
      */
-    record Leader(int epoch, boolean hasWritten) {}
+    record Leader(int epoch, boolean hasWritten, long logStart) {}
 
     /**
      * Decides in the order of rule X14. A transaction that the leader itself ends must not have changed (rule X43).
@@ -60,9 +61,11 @@ enum MarkerDecision {
             return OLD_COORDINATOR;
         }
         if (known.transactionStart() < 0) {
+            // Rule X24: only this replica may have dropped a transaction whose batches are all deleted.
+            boolean deleted = known.lastOffset() >= 0 && known.lastOffset() < leader.logStart();
             // A marker with an older epoch would let a fenced producer continue. It is not necessary either: no log
             // contains a batch of that epoch after a later one.
-            return leader.hasWritten() || request.producerEpoch() < known.epoch() ? HAS_ENDED : WRITE;
+            return (leader.hasWritten() && !deleted) || request.producerEpoch() < known.epoch() ? HAS_ENDED : WRITE;
         }
         if (request.transaction() != EndRequest.UNKNOWN && request.transaction() < transaction) {
             return IS_LATE;

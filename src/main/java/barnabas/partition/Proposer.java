@@ -183,7 +183,8 @@ final class Proposer {
         ReplicaStatus status = outputs.status();
         boolean hasWritten = appender.end().epoch() == status.leaderEpoch()
                 || status.membership().size() == 1;
-        return new MarkerDecision.Leader(status.leaderEpoch(), hasWritten);
+        return new MarkerDecision.Leader(
+                status.leaderEpoch(), hasWritten, appender.view().startOffset());
     }
 
     /** Why no batch can be appended with {@code acks=all}; empty if it can. */

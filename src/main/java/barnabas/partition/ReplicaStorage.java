@@ -225,11 +225,9 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
      *     restart never shows a later start than readers have seen
      * @param there the voters at this offset
      */
-    CompletionStage<Long> deleteBelow(CompletionStage<?> recorded, OpenLog open, long offset, Membership there) {
-        return recorded.thenCompose(stored -> open.exclusively(log -> {
-            log.advanceStart(offset, voters(there));
-            return log.startOffset();
-        }));
+    CompletionStage<@Nullable Void> deleteBelow(
+            CompletionStage<?> recorded, OpenLog open, long offset, Membership there) {
+        return recorded.thenCompose(stored -> open.advanceStart(offset, voters(there), shared.producers()));
     }
 
     /** Applies changed sizes and ages of the topic. */

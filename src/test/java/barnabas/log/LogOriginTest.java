@@ -58,7 +58,7 @@ class LogOriginTest {
         try (PartitionLog log = open()) {
             fill(log, 10, 2);
             fill(log, 10, 4);
-            log.advanceStart(33, VOTERS);
+            log.advanceStart(33, VOTERS, () -> {});
             assertThat(log.view().epochStarts()).containsExactly(entry(33L, 4));
             assertThat(log.origin()).isEqualTo(new LogOrigin(new Position(4, 33), VOTERS));
         }
@@ -71,7 +71,7 @@ class LogOriginTest {
     void retentionKeepsTheVotersAtTheLogStart() throws IOException {
         try (PartitionLog log = open()) {
             fill(log, 20, 2);
-            log.advanceStart(6, VOTERS);
+            log.advanceStart(6, VOTERS, () -> {});
             log.advanceStart(30);
             assertThat(log.origin().voters()).isEqualTo(VOTERS);
         }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** Rule X14. The producer has epoch 5, and its last marker came from coordinator epoch 3. */
 class MarkerDecisionTest {
-    private static final Leader LEADER = new Leader(8, true);
-    private static final Leader QUIET_LEADER = new Leader(8, false);
+    private static final Leader LEADER = new Leader(8, true, 0);
+    private static final Leader QUIET_LEADER = new Leader(8, false, 0);
     private static final Active OPEN = producer(100);
     private static final Active ENDED = producer(-1);
     private static final long NUMBER = 70;

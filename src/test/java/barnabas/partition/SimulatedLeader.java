@@ -108,7 +108,7 @@ public final class SimulatedLeader {
         while (!isWriting && (requests.next() != null || requests.markers().areWaiting())) {
             Proposal proposal = new Proposal(NO_BATCHES, host.producers(), -1);
             if (requests.markers().areWaiting()) {
-                MarkerDecision.Leader leader = new MarkerDecision.Leader(epoch, host.hasWritten());
+                MarkerDecision.Leader leader = new MarkerDecision.Leader(epoch, host.hasWritten(), 0);
                 selection.chooseMarkers(proposal, leader, host.producers(), host.endOffset(), host.nowMs());
             }
             selection.chooseBatches(
