@@ -34,6 +34,14 @@ public final class BrokerConfigs {
         return setting == null ? null : setting.brokerKey(name);
     }
 
+    /** Whether Kafka's tools can set the key while the broker runs, and the broker does more than store it. */
+    public static boolean takesEffectAtRunTime(String name) {
+        Setting<?> setting = Settings.OF_BROKER.get(name);
+        return setting != null
+                && setting.change() != Change.NEVER
+                && !StoredRows.all().contains(setting);
+    }
+
     /** Whether a value from a node's configuration equals Kafka's default. */
     public static boolean isDefault(String name, String value) {
         ConfigKey key = key(name);

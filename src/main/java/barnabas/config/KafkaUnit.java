@@ -20,7 +20,7 @@ public enum KafkaUnit {
         this.unit = unit;
     }
 
-    static KafkaUnit of(String kafkaName) {
+    public static KafkaUnit of(String kafkaName) {
         return switch (kafkaName.substring(kafkaName.lastIndexOf('.') + 1)) {
             case "ms" -> MILLISECONDS;
             case "minutes" -> MINUTES;

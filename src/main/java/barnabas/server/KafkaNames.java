@@ -10,8 +10,6 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,19 +25,12 @@ final class KafkaNames {
             Settings.ofFile().flatMap(setting -> setting.aliases().stream()).toList();
 
     /** Only {@link KafkaProperties} translates these. */
-    static final List<KafkaName> UNUSABLE =
+    private static final List<KafkaName> UNUSABLE =
             Settings.ofFile().flatMap(setting -> setting.unusable().stream()).toList();
 
     private static final String SECTION = "barnabas";
 
     private KafkaNames() {}
-
-    /** Finds a setting by Kafka's name, even if a configuration file cannot use this name. */
-    static Optional<KafkaName> find(String kafka) {
-        return Stream.concat(ALL.stream(), UNUSABLE.stream())
-                .filter(name -> name.kafka().equals(kafka))
-                .findFirst();
-    }
 
     /** Replaces Kafka's names in a configuration file by ours. */
     static Config translate(Config given) {

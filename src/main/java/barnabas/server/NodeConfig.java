@@ -188,10 +188,10 @@ public record NodeConfig(
 
     private static Config parse(Path file) {
         try {
-            KafkaProperties.explain(Files.readString(file)).ifPresent(instead -> {
+            KafkaProperties.explain(Files.readAllBytes(file)).ifPresent(instead -> {
                 throw new ConfigException("cannot use '" + file + "': " + instead);
             });
-        } catch (IOException noText) {
+        } catch (IOException unreadable) {
             // The parser reports what is wrong with the file.
         }
         return ConfigFactory.parseFile(

@@ -15,10 +15,10 @@ import java.util.Map;
  * @param node the section {@code barnabas}, resolved
  */
 record ProtectionReader(Config node, CertificateCache certificates) {
-    private static final List<String> MECHANISMS =
+    static final List<String> MECHANISMS =
             List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN", BearerSaslServer.MECHANISM);
     /** What these send would help everyone who reads it. */
-    private static final Map<String, String> OPEN = Map.of("PLAIN", "passwords", BearerSaslServer.MECHANISM, "tokens");
+    static final Map<String, String> OPEN = Map.of("PLAIN", "passwords", BearerSaslServer.MECHANISM, "tokens");
 
     /** @param section the listener's, {@code kafka} for the main one. Each of its settings has a value */
     Protection of(String section) {

@@ -25,8 +25,8 @@ public record CertificateFiles(
         Path certificate, @Nullable Path key, String password, @Nullable Path ca, String caPassword) {
 
     /** {@code PKCS12}, {@code JKS} or {@code PEM}. */
-    static String type(Path file) {
-        String name = file.toString().toLowerCase(Locale.ROOT);
+    public static String type(String file) {
+        String name = file.toLowerCase(Locale.ROOT);
         return name.endsWith(".p12") || name.endsWith(".pfx") ? "PKCS12" : name.endsWith(".jks") ? "JKS" : "PEM";
     }
 

@@ -109,7 +109,7 @@ final class Certificates {
     static Certificates read(CertificateFiles files) {
         Map<String, Object> ssl = new HashMap<>();
         ssl.put(SslConfigs.SSL_CIPHER_SUITES_CONFIG, CIPHERS);
-        String type = CertificateFiles.type(files.certificate());
+        String type = CertificateFiles.type(files.certificate().toString());
         ssl.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, type);
         if (type.equals("PEM")) {
             ssl.put(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG, text(files.certificate()));
@@ -123,7 +123,7 @@ final class Certificates {
         }
         Path ca = files.ca();
         if (ca != null) {
-            String caType = CertificateFiles.type(ca);
+            String caType = CertificateFiles.type(ca.toString());
             ssl.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, caType);
             if (caType.equals("PEM")) {
                 ssl.put(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, text(ca));

@@ -36,6 +36,11 @@ public final class KafkaTools {
         return run(folder, input, TOOLS + "/*", tool, arguments);
     }
 
+    /** The same for a program of the tests that uses the classes of Kafka's broker. */
+    public static String run(Path folder, Class<?> program, String... arguments) throws Exception {
+        return run(folder, "", TOOLS + "/*" + File.pathSeparator + classes(program), program.getName(), arguments);
+    }
+
     /** Starts a process for many tools. */
     public static ToolSession session() throws Exception {
         return new ToolSession(new ProcessBuilder(command(

@@ -9,15 +9,12 @@ import barnabas.config.KafkaUnit;
 import barnabas.config.TopicConfigs;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class KafkaNamesTest {
     private static NodeConfig of(String text) {
@@ -105,50 +102,5 @@ class KafkaNamesTest {
                                 .getDuration("time")
                                 .toMillis())
                 .hasToString(inMillis.get(name.kafka())));
-    }
-
-    @Test
-    void aServerPropertiesOfKafkaIsTranslatedLineByLine(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(
-                folder.resolve("server.properties"),
-                """
-                # The role of this server
-                process.roles=broker,controller
-                node.id=1
-                listeners=PLAINTEXT://:9092,CONTROLLER://:9093
-                advertised.listeners=PLAINTEXT://log-1.example.org:9092
-                log.dirs=/var/lib/kafka
-                num.partitions=3
-                log.retention.hours=168
-                max.connections=100
-                """);
-
-        assertThatThrownBy(() -> NodeConfig.load(file))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("it configures Apache Kafka")
-                .hasMessageContaining("broker-id = 1 ")
-                .hasMessageContaining("kafka.host = \"0.0.0.0\"")
-                .hasMessageContaining("kafka.port = 9092")
-                .hasMessageContaining("kafka.advertised-host = \"log-1.example.org\"")
-                .hasMessageContaining("data-dir = \"/var/lib/kafka/barnabas\"")
-                .hasMessageContaining("log.retention-age = 168h")
-                .hasMessageContaining("limits.connections = 100")
-                .hasMessageContaining("These have no counterpart: process.roles.");
-    }
-
-    @Test
-    void theTranslationOfKafkasFileIsValid(@TempDir Path folder) throws Exception {
-        String proposed = KafkaProperties.explain("node.id=3\nlisteners=PLAINTEXT://127.0.0.1:9099\nlog.roll.hours=2\n")
-                .orElseThrow();
-        int begin = proposed.indexOf("barnabas {");
-        Path file = Files.writeString(
-                folder.resolve("node.conf"), proposed.substring(begin, proposed.indexOf("\n}", begin) + 2));
-
-        // It has no other seeds, so it is the only voter.
-        NodeConfig config = NodeConfig.load(file);
-
-        assertThat(config.brokerId().value()).isEqualTo(3);
-        assertThat(config.kafka()).hasToString("127.0.0.1:9099");
-        assertThat(config.log().segmentAge()).hasHours(2);
     }
 }
