@@ -10,19 +10,22 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.Host;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.function.Function;
-import barnabas.access.Permissions;
-import java.util.Optional;
+import akka.pattern.Patterns;
+import barnabas.management.console.Console;
+import barnabas.management.console.SameOrigin;
+import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks every request to the management port before any route gets it: the {@code Host} header, the credentials, and
- * whether changes are allowed. It also turns plain text errors into JSON.
+ * Checks every request to the management port before any route gets it: the {@code Host} header, the origin of a change,
+ * the credentials, and whether changes are allowed. It also turns plain text errors into JSON.
  *
  * <p>This covers the routes of akka-management too. Its own {@code withAuth} is not used, because it lets requests
  * without credentials through.
@@ -36,16 +39,15 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
     /** What a broker may read with its certificate. {@code bin/health} uses it too. */
     private static final Set<String> FOR_BROKERS = Set.of(SEED_NODES, "/alive", "/ready");
 
-    /** How many passwords are checked at the same time. Each keeps a processor busy. */
-    private static final int AT_ONCE = 2;
+    /** As on the Kafka ports, so that nobody can try many passwords in a short time. */
+    static final Duration FAILURE_DELAY = Duration.ofMillis(100);
 
     private final transient Access access;
     private final transient Visitors visitors;
     private final transient HostHeaderCheck names;
     private final transient Function<HttpRequest, CompletionStage<HttpResponse>> routes;
-    private final transient Executor slow;
+    private final transient LoginQueue logins;
     private final transient ClassicActorSystemProvider system;
-    private final Semaphore looking = new Semaphore(AT_ONCE);
 
     /**
      * The last credentials of the port's own user that were right. With them, a client that asks every second does not
@@ -56,7 +58,7 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
     /**
      * @param visitors the users of the cluster, besides the port's own one
      * @param names the host names that the port accepts
-     * @param slow runs the password checks
+     * @param slow checks passwords and tokens
      */
     AccessFilter(
             Access access,
@@ -69,7 +71,7 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
         this.visitors = visitors;
         this.names = names;
         this.routes = routes;
-        this.slow = slow;
+        this.logins = new LoginQueue(slow);
         this.system = system;
     }
 
@@ -83,6 +85,16 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
                             "This port answers only to localhost, its own address, and management.host. To use any"
                                     + " other host name, set management.password."));
         }
+        // The console has a stricter check for its forms, and answers with a page.
+        if (isChange(request)
+                && SameOrigin.isForeign(request)
+                && !Console.serves(request.getUri().path())) {
+            return refused(
+                    request,
+                    Json.failure(
+                            StatusCodes.FORBIDDEN,
+                            "A page of another origin has sent this request. Nothing was changed."));
+        }
         if (!access.identifiesClients() || isBroker(request)) {
             return admitted(request, visitors.unlimited());
         }
@@ -90,39 +102,76 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
         if (given.isEmpty()) {
             return withoutPassword(request);
         }
-        String right = known;
-        if (right != null && Access.same(given, right)) {
-            return admitted(request, visitors.unlimited());
-        }
-        Permissions recent = visitors.recent(request, given);
+        Visitor recent = recent(request, given);
         if (recent != null) {
             return admitted(request, recent);
         }
-        if (!looking.tryAcquire()) {
-            return refused(
-                    request,
-                    Json.failure(StatusCodes.TOO_MANY_REQUESTS, "Too many logins at the same time. Try again."));
-        }
-        return CompletableFuture.supplyAsync(() -> check(request, given), slow)
-                .thenCompose(found -> found.map(may -> admitted(request, may)).orElseGet(() -> {
-                    visitors.refused(request, null);
-                    return unauthorized(request, "Wrong user name or password.");
-                }));
+        return login(request, given)
+                .handle((visitor, failure) -> failure == null ? admitted(request, visitor) : failed(request, failure))
+                .thenCompose(response -> response);
+    }
+
+    private static boolean isChange(HttpRequest request) {
+        return !CHANGE_NOTHING.contains(request.method().name());
     }
 
     private CompletionStage<HttpResponse> withoutPassword(HttpRequest request) {
         try {
-            Permissions certified = visitors.certified(request);
+            Visitor certified = visitors.certified(request);
             return certified == null
                     ? unauthorized(
                             request,
                             "This port requires " + (access.certificates() ? "a certificate, or " : "")
+                                    + (visitors.tokens() == null ? "" : "a token, or ")
                                     + "a user name and a password.")
                     : admitted(request, certified);
-        } catch (IllegalArgumentException invalid) {
-            visitors.refused(request, invalid);
-            return unauthorized(request, invalid.getMessage() + ".");
+        } catch (WrongCredentials wrong) {
+            return failed(request, wrong);
         }
+    }
+
+    private CompletionStage<Visitor> login(HttpRequest request, String given) {
+        InetAddress from = Visitors.address(request);
+        String token = visitors.token(given);
+        if (token == null) {
+            return logins.submit(from, () -> byPassword(request, given));
+        }
+        // A token that waits for the provider's keys does so outside of the queue.
+        return logins.submit(from, () -> visitors.prepare(token))
+                .thenCompose(keys -> keys)
+                .thenCompose(ready -> logins.submit(from, () -> visitors.byToken(request, token)));
+    }
+
+    private Visitor byPassword(HttpRequest request, String given) {
+        // Another request may have proved the same password while this one has waited.
+        Visitor recent = recent(request, given);
+        if (recent != null) {
+            return recent;
+        }
+        if (access.admits(given)) {
+            known = given;
+            return visitors.unlimited();
+        }
+        return visitors.byPassword(request, given);
+    }
+
+    /** Null if the credentials have to be checked. */
+    private @Nullable Visitor recent(HttpRequest request, String given) {
+        String right = known;
+        return right != null && Access.same(given, right) ? visitors.unlimited() : visitors.recent(request, given);
+    }
+
+    private CompletionStage<HttpResponse> failed(HttpRequest request, Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof WrongCredentials wrong) {
+            visitors.refused(request, wrong);
+            return Patterns.after(
+                    FAILURE_DELAY, system, () -> unauthorized(request, String.valueOf(wrong.getMessage())));
+        }
+        return cause instanceof TimeoutException
+                ? refused(
+                        request, Json.failure(StatusCodes.TOO_MANY_REQUESTS, "Too many logins are waiting. Try again."))
+                : CompletableFuture.failedFuture(failure);
     }
 
     /**
@@ -133,18 +182,6 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
         return request.getHeader(Host.class)
                 .filter(host -> !names.have(host.host()))
                 .isPresent();
-    }
-
-    private Optional<Permissions> check(HttpRequest request, String given) {
-        try {
-            if (access.admits(given)) {
-                known = given;
-                return Optional.of(visitors.unlimited());
-            }
-            return visitors.check(request, given);
-        } finally {
-            looking.release();
-        }
     }
 
     /** Whether a broker requests something that brokers may read. */
@@ -164,8 +201,8 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
                         .isPresent();
     }
 
-    private CompletionStage<HttpResponse> admitted(HttpRequest request, Permissions may) {
-        if (!access.writable() && !CHANGE_NOTHING.contains(request.method().name())) {
+    private CompletionStage<HttpResponse> admitted(HttpRequest request, Visitor visitor) {
+        if (!access.writable() && isChange(request)) {
             return refused(
                     request,
                     Json.failure(
@@ -173,18 +210,20 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
                             "Changes are disabled: barnabas.management.writable is false on this broker."));
         }
         try {
-            return routes.apply(Visitor.note(request, may)).thenApply(AccessFilter::inJson);
+            return routes.apply(visitor.noteOn(request)).thenApply(AccessFilter::inJson);
         } catch (Exception e) {
             throw new CompletionException(e);
         }
     }
 
     private CompletionStage<HttpResponse> unauthorized(HttpRequest request, String sentence) {
+        HttpResponse refusal = Json.failure(StatusCodes.UNAUTHORIZED, sentence);
+        if (visitors.tokens() != null) {
+            refusal = refusal.addHeader(RawHeader.create("WWW-Authenticate", "Bearer realm=\"barnabas\""));
+        }
         return refused(
                 request,
-                Json.failure(StatusCodes.UNAUTHORIZED, sentence)
-                        .addHeader(
-                                RawHeader.create("WWW-Authenticate", "Basic realm=\"barnabas\", charset=\"UTF-8\"")));
+                refusal.addHeader(RawHeader.create("WWW-Authenticate", "Basic realm=\"barnabas\", charset=\"UTF-8\"")));
     }
 
     private CompletionStage<HttpResponse> refused(HttpRequest request, HttpResponse refusal) {

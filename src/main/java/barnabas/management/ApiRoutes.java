@@ -7,7 +7,6 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
-import barnabas.access.Permissions;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
@@ -72,7 +71,7 @@ final class ApiRoutes extends AllDirectives {
                         path("groups", () -> get(() -> limited(this::groups))),
                         path(
                                 segment("groups").slash(segment()),
-                                name -> concat(get(() -> completeWithFuture(group(name))), groupChanges.delete(name))),
+                                name -> concat(get(() -> group(name)), groupChanges.delete(name))),
                         path(segment("groups").slash(segment()).slash("offsets"), groupChanges::seek),
                         path("topics", () -> concat(get(() -> limited(this::topics)), changes.create())),
                         path(
@@ -104,20 +103,24 @@ final class ApiRoutes extends AllDirectives {
     private Route groups(int limit) {
         return extractRequest(request -> parameterOptional(
                 "after",
-                after -> completeWithFuture(groups.groups(limit, after.orElse(""))
-                        .thenApply(page -> Json.ok(seen(Visitor.of(request), page))))));
+                after -> completeWithFuture(groupsOf(Visitor.of(request))
+                        .page(limit, after.orElse(""))
+                        .thenApply(page -> Json.ok(new Views.Groups(page.items(), page.incomplete(), page.next()))))));
     }
 
-    private static Views.Groups seen(Permissions may, Views.Groups page) {
-        return new Views.Groups(
-                page.groups().stream()
-                        .filter(group -> may.show(AclOperation.DESCRIBE, ResourceType.GROUP, group.name()))
-                        .toList(),
-                page.incomplete(),
-                page.next());
+    private VisibleList<Views.GroupSummary> groupsOf(Visitor visitor) {
+        return new VisibleList<>(
+                (limit, after) -> groups.groups(limit, after)
+                        .thenApply(page -> new VisibleList.Page<>(page.groups(), page.incomplete(), page.next())),
+                Views.GroupSummary::name,
+                name -> visitor.mayDescribe(ResourceType.GROUP, name));
     }
 
-    private CompletionStage<HttpResponse> group(String name) {
+    private Route group(String name) {
+        return extractRequest(request -> completeWithFuture(group(Visitor.of(request), name)));
+    }
+
+    private CompletionStage<HttpResponse> group(Visitor visitor, String name) {
         return groups.group(name).thenApply(found -> {
             if (found.error() != Errors.NONE) {
                 return Json.failure(
@@ -127,29 +130,31 @@ final class ApiRoutes extends AllDirectives {
             }
             return found.group() == null
                     ? Json.failure(StatusCodes.NOT_FOUND, "There is no group '" + name + "'.")
-                    : Json.ok(found.group());
+                    : Json.ok(VisibleGroup.of(visitor, found.group()));
         });
     }
 
     private Route topics(int limit) {
         return extractRequest(request -> {
-            Permissions may = Visitor.of(request);
+            Visitor visitor = Visitor.of(request);
             return parameterMap(given -> complete(Json.ok(cluster.topics(
                     limit,
                     given.getOrDefault("after", ""),
                     name -> name.contains(given.getOrDefault("contains", ""))
-                            && may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, name)))));
+                            && visitor.mayDescribe(ResourceType.TOPIC, name)))));
         });
     }
 
     private Route topic(String name, int limit) {
-        return number("after", 0, Integer.MAX_VALUE, -1, after -> {
+        return extractRequest(request -> number("after", 0, Integer.MAX_VALUE, -1, after -> {
             Views.Topic topic = cluster.topic(name, limit, after);
-            return complete(
-                    topic == null
-                            ? Json.failure(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.")
-                            : Json.ok(topic));
-        });
+            if (topic == null) {
+                return complete(Json.failure(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'."));
+            }
+            boolean withConfigs =
+                    Visitor.of(request).may().show(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name);
+            return complete(Json.ok(withConfigs ? topic : topic.withoutConfigs()));
+        }));
     }
 
     private Route limited(IntFunction<Route> inner) {

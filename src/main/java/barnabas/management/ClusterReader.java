@@ -112,6 +112,7 @@ final class ClusterReader {
                 topic.name(),
                 topic.id().toString(),
                 TopicConfigs.normalized(topic.configs()),
+                false,
                 page,
                 more ? page.get(limit - 1).partition() : null);
     }

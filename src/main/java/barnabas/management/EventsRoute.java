@@ -12,6 +12,7 @@ import akka.japi.Pair;
 import akka.pattern.Patterns;
 import akka.stream.javadsl.Source;
 import barnabas.broker.ClusterEvents;
+import barnabas.events.Event;
 import barnabas.events.EventJson;
 import barnabas.events.KeptEvent;
 import barnabas.model.BrokerId;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * {@code GET /api/events} returns past events of all brokers. {@code GET /api/events/stream}, or the parameter
@@ -53,30 +55,54 @@ final class EventsRoute extends AllDirectives {
     Route route() {
         return pathPrefix(
                 "events",
-                () -> get(() -> parameterMap(parameters -> {
+                () -> get(() -> extractRequest(request -> parameterMap(parameters -> {
                     EventsQuery query = EventsQuery.parse(parameters);
+                    Visitor visitor = Visitor.of(request);
                     return concat(
-                            pathEnd(() -> query.follow() ? stream(query) : completeWithFuture(last(query))),
-                            path("stream", () -> stream(query)));
-                })));
+                            pathEnd(() ->
+                                    query.follow() ? stream(visitor, query) : completeWithFuture(last(visitor, query))),
+                            path("stream", () -> stream(visitor, query)));
+                }))));
     }
 
-    private CompletionStage<HttpResponse> last(EventsQuery query) {
+    private CompletionStage<HttpResponse> last(Visitor visitor, EventsQuery query) {
         return events.last(query.filter(), query.broker())
                 .thenApply(found -> Json.raw("{\"events\":["
-                        + found.events().stream().map(EventJson::encode).collect(Collectors.joining(","))
+                        + found.events().stream()
+                                .map(kept -> json(visitor, kept))
+                                .collect(Collectors.joining(","))
                         + "],\"silent\":"
                         + found.silent() + "}"));
     }
 
+    /** DESCRIBE on the cluster shows the names of topics and groups, but no transactional ids (decision 37). */
+    private static String json(Visitor visitor, KeptEvent kept) {
+        Event event = kept.event();
+        Map<String, String> details = new TreeMap<>(event.details());
+        String id = details.remove("transactionalId");
+        if (id == null || visitor.mayDescribe(ResourceType.TRANSACTIONAL_ID, id)) {
+            return EventJson.encode(kept);
+        }
+        Event anonymous = new Event(
+                event.timeMs(),
+                event.kind(),
+                event.topic(),
+                event.partition(),
+                event.group(),
+                event.cause(),
+                event.tookMs(),
+                details);
+        return EventJson.encode(new KeptEvent(kept.sequence(), kept.broker(), anonymous));
+    }
+
     // streams
 
-    private Route stream(EventsQuery query) {
+    private Route stream(Visitor visitor, EventsQuery query) {
         return optionalHeaderValueByName(RESUMES, resumes -> {
             EventsQuery asked = resumes.isPresent() || query.filter().sinceMs() > 0
                     ? query
                     : query.since(System.currentTimeMillis());
-            return streams.hold(() -> follow(asked, EventsCursor.parse(resumes.orElse(""))))
+            return streams.hold(() -> follow(visitor, asked, EventsCursor.parse(resumes.orElse(""))))
                     .<Route>map(told -> completeOK(told, EventStreamMarshalling.toEventStream()))
                     .orElseGet(() -> complete(Json.failure(
                             StatusCodes.TOO_MANY_REQUESTS,
@@ -92,8 +118,8 @@ final class EventsRoute extends AllDirectives {
      */
     private record Place(Map<BrokerId, Long> since, boolean rests) {}
 
-    private Source<ServerSentEvent, NotUsed> follow(EventsQuery query, Map<BrokerId, Long> since) {
-        return Source.unfoldAsync(new Place(since, false), place -> look(query, place))
+    private Source<ServerSentEvent, NotUsed> follow(Visitor visitor, EventsQuery query, Map<BrokerId, Long> since) {
+        return Source.unfoldAsync(new Place(since, false), place -> look(visitor, query, place))
                 .mapConcat(some -> some)
                 .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat);
     }
@@ -102,13 +128,15 @@ final class EventsRoute extends AllDirectives {
      * Queries the next events. The pause comes BEFORE the query, not after it, so that events are sent as soon as they
      * are found.
      */
-    private CompletionStage<Optional<Pair<Place, List<ServerSentEvent>>>> look(EventsQuery query, Place place) {
+    private CompletionStage<Optional<Pair<Place, List<ServerSentEvent>>>> look(
+            Visitor visitor, EventsQuery query, Place place) {
         return (place.rests()
                         ? Patterns.after(LOOK_EVERY, system.classicSystem(), () -> next(query, place))
                         : next(query, place))
                 .thenApply(found -> {
                     boolean all = found.events().size() < query.filter().limit();
-                    return Optional.of(Pair.create(new Place(found.ends(), all), said(found.events(), place.since())));
+                    return Optional.of(
+                            Pair.create(new Place(found.ends(), all), said(visitor, found.events(), place.since())));
                 });
     }
 
@@ -117,13 +145,13 @@ final class EventsRoute extends AllDirectives {
     }
 
     /** The id of each event contains the position on all brokers, so that another stream can continue from there. */
-    private static List<ServerSentEvent> said(List<KeptEvent> found, Map<BrokerId, Long> since) {
+    private static List<ServerSentEvent> said(Visitor visitor, List<KeptEvent> found, Map<BrokerId, Long> since) {
         Map<BrokerId, Long> told = new TreeMap<>(since);
         List<ServerSentEvent> said = new ArrayList<>();
         for (KeptEvent kept : found) {
             told.put(new BrokerId(kept.broker()), kept.sequence());
             said.add(ServerSentEvent.create(
-                    EventJson.encode(kept),
+                    json(visitor, kept),
                     Optional.of(kept.event().kind().label()),
                     Optional.of(EventsCursor.format(told)),
                     java.util.OptionalInt.empty()));

@@ -1,6 +1,7 @@
 package barnabas.management;
 
 import akka.actor.typed.Scheduler;
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
@@ -22,14 +23,14 @@ final class GroupChanges extends AllDirectives {
     }
 
     Route seek(String group) {
-        return new JsonPost().route(body -> seek(group, body));
+        return extractRequest(request -> new JsonPost().route(body -> seek(request, group, body)));
     }
 
     Route delete(String group) {
         return delete(() -> completeWithFuture(answered(() -> seeks.delete(group))));
     }
 
-    private CompletionStage<HttpResponse> seek(String group, JsonNode body) {
+    private CompletionStage<HttpResponse> seek(HttpRequest request, String group, JsonNode body) {
         SeekOrder order;
         try {
             order = SeekOrder.parse(body);
@@ -37,7 +38,7 @@ final class GroupChanges extends AllDirectives {
             return CompletableFuture.completedFuture(
                     Json.failure(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage())));
         }
-        return answered(() -> seeks.seek(group, order));
+        return answered(() -> seeks.seek(request, group, order));
     }
 
     private static <V> CompletionStage<HttpResponse> answered(Supplier<CompletionStage<V>> change) {

@@ -1,6 +1,7 @@
 package barnabas.management;
 
 import akka.actor.typed.ActorRef;
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import barnabas.broker.Leaders.Leader;
@@ -19,7 +20,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +44,31 @@ final class GroupSeeks {
         this.doors = doors;
     }
 
-    /** Sets the offsets. If the order is a dry run, nothing is stored. */
-    CompletionStage<Views.Sought> seek(String group, SeekOrder order) {
-        return committed(group).thenCompose(before -> target(group, before, order)
-                .thenCompose(after -> stored(group, after, order))
+    /**
+     * Sets the offsets. If the order is a dry run, nothing is stored. The visitor needs what OffsetFetch and OffsetCommit
+     * require, and does not see or change offsets in topics that it may not describe.
+     */
+    CompletionStage<Views.Sought> seek(HttpRequest request, String group, SeekOrder order) {
+        // BEFORE anything is looked up, because an error would reveal what exists.
+        if (order.toGroup() != null) {
+            Visitor.require(request, AclOperation.DESCRIBE, ResourceType.GROUP, order.toGroup());
+        }
+        order.topics().forEach(topic -> requireRead(request, topic));
+        order.partitions().forEach(partition -> requireRead(request, partition.topic()));
+        Visitor visitor = Visitor.of(request);
+        return committed(visitor, group).thenCompose(before -> target(visitor, group, before, order)
+                .thenCompose(after -> {
+                    after.keySet().stream()
+                            .map(TopicPartition::topic)
+                            .distinct()
+                            .forEach(topic -> requireRead(request, topic));
+                    return stored(group, after, order);
+                })
                 .thenApply(after -> sought(group, before, after, order)));
+    }
+
+    private static void requireRead(HttpRequest request, String topic) {
+        Visitor.require(request, AclOperation.READ, ResourceType.TOPIC, topic);
     }
 
     /** Deletes the group and all its offsets. */
@@ -59,7 +82,7 @@ final class GroupSeeks {
                 });
     }
 
-    private CompletionStage<SortedMap<TopicPartition, Long>> committed(String group) {
+    private CompletionStage<SortedMap<TopicPartition, Long>> committed(Visitor visitor, String group) {
         return doors.ask(
                         coordinator(group),
                         (ActorRef<GroupsResponder.Described> replyTo) ->
@@ -73,6 +96,7 @@ final class GroupSeeks {
                     (found == null ? List.<Views.GroupOffset>of() : found.offsets())
                             .stream()
                                     .filter(offset -> offset.committed() >= 0) // a negative offset is no position
+                                    .filter(offset -> visitor.mayDescribe(ResourceType.TOPIC, offset.topic()))
                                     .forEach(offset -> offsets.put(
                                             new TopicPartition(offset.topic(), offset.partition()),
                                             offset.committed()));
@@ -81,11 +105,11 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> target(
-            String group, SortedMap<TopicPartition, Long> before, SeekOrder order) {
+            Visitor visitor, String group, SortedMap<TopicPartition, Long> before, SeekOrder order) {
         StartPosition to = order.to();
         if (to == null) {
             String other = String.valueOf(order.toGroup());
-            return committed(other).thenApply(offsets -> {
+            return committed(visitor, other).thenApply(offsets -> {
                 offsets.keySet().removeIf(partition -> !order.isOf(partition));
                 requireSome(other, offsets.keySet());
                 return offsets;

@@ -51,10 +51,7 @@ final class ManagementRoutes extends AllDirectives {
     private Console console(boolean writable, ActorSystem<?> system, Executor threads) {
         Function<HttpRequest, CompletionStage<HttpResponse>> permitted = new RoutePermissions(api().function(system));
         return Console.create(
-                (visit, request) -> permitted.apply(Visitor.note(request, Visitor.of(visit))),
-                writable,
-                system,
-                threads);
+                (visit, request) -> permitted.apply(Visitor.of(visit).noteOn(request)), writable, system, threads);
     }
 
     private Route api() {

@@ -1,10 +1,12 @@
 package barnabas.management;
 
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
+import barnabas.access.Permissions;
 import barnabas.controller.ControllerApi;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.NewTopic;
@@ -21,6 +23,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Changes topics. {@code POST /api/topics} with {@code {"name":"orders","partitions":3}} creates one, and
@@ -41,7 +45,8 @@ final class TopicChanges extends AllDirectives {
     }
 
     Route create() {
-        return new JsonPost().route(this::create);
+        return extractRequest(request ->
+                new JsonPost().route(body -> create(request, body)));
     }
 
     Route delete(String topic) {
@@ -52,7 +57,7 @@ final class TopicChanges extends AllDirectives {
         return new JsonPost().route(body -> move(topic, partition, body));
     }
 
-    private CompletionStage<HttpResponse> create(JsonNode body) {
+    private CompletionStage<HttpResponse> create(HttpRequest request, JsonNode body) {
         List<String> unknown = new ArrayList<>();
         body.fieldNames().forEachRemaining(field -> {
             if (!List.of(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS).contains(field)) {
@@ -71,14 +76,26 @@ final class TopicChanges extends AllDirectives {
                     "Expected a body like {\"name\":\"orders\",\"partitions\":3,\"replicationFactor\":3,"
                             + "\"configs\":{\"retention.ms\":\"86400000\"}}. Only the name is required.");
         }
-        Map<String, String> configs = new TreeMap<>();
-        body.path(CONFIGS)
-                .properties()
-                .forEach(field -> configs.put(field.getKey(), field.getValue().asText()));
+        String name = body.path(NAME).asText();
+        if (!Visitor.of(request).may().show(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
+            Visitor.require(request, AclOperation.CREATE, ResourceType.TOPIC, name);
+        }
         NewTopic topic =
-                new NewTopic(body.path(NAME).asText(), partitions.asInt(-1), factor.asInt(-1), Map.of(), configs);
+                new NewTopic(name, partitions.asInt(-1), factor.asInt(-1), Map.of(), configs(body.path(CONFIGS)));
         return asked(controller ->
                 controller.createTopics(List.of(topic), false, TIMEOUT).thenApply(created -> created(created.get(0))));
+    }
+
+    private static Map<String, String> configs(JsonNode given) {
+        Map<String, String> configs = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> config : given.properties()) {
+            if (config.getValue().isContainerNode()) {
+                throw Refusal.badRequest("The value of " + config.getKey()
+                        + " must be a text or a number. Write a list as one text with commas.");
+            }
+            configs.put(config.getKey(), config.getValue().asText());
+        }
+        return configs;
     }
 
     private static boolean isCount(JsonNode count) {

@@ -8,7 +8,6 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
-import barnabas.access.Permissions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,9 +52,19 @@ final class TransactionsRoute extends AllDirectives {
 
     private CompletionStage<HttpResponse> list(HttpRequest request, Map<String, String> given) {
         int limit = (int) Numbers.of(given, "limit", 1, ApiRoutes.PAGE_MAX, ApiRoutes.PAGE_DEFAULT);
-        return answered(() -> transactions
-                .transactions(TransactionFilter.parse(given), limit, given.getOrDefault("after", ""))
-                .thenApply(page -> seen(Visitor.of(request), page)));
+        TransactionFilter filter = TransactionFilter.parse(given);
+        if (filter.topic() != null) {
+            Visitor.require(request, AclOperation.DESCRIBE, ResourceType.TOPIC, filter.topic());
+        }
+        Visitor visitor = Visitor.of(request);
+        VisibleList<Views.TransactionSummary> list = new VisibleList<>(
+                (most, after) -> transactions
+                        .transactions(filter, most, after)
+                        .thenApply(page -> new VisibleList.Page<>(page.transactions(), page.incomplete(), page.next())),
+                Views.TransactionSummary::id,
+                id -> mayDescribe(visitor, id));
+        return answered(() -> list.page(limit, given.getOrDefault("after", ""))
+                .thenApply(page -> new Views.Transactions(page.items(), page.incomplete(), page.next())));
     }
 
     private static <V> CompletionStage<HttpResponse> answered(Supplier<CompletionStage<V>> question) {
@@ -64,34 +73,24 @@ final class TransactionsRoute extends AllDirectives {
                 .thenApply(Json::ok);
     }
 
-    private static Views.Transactions seen(Permissions may, Views.Transactions page) {
-        return new Views.Transactions(
-                page.transactions().stream()
-                        .filter(transaction -> mayDescribe(may, transaction.id()))
-                        .toList(),
-                page.incomplete(),
-                page.next());
-    }
-
-    private static Views.Transaction seen(Permissions may, Views.Transaction transaction) {
+    private static Views.Transaction seen(Visitor visitor, Views.Transaction transaction) {
         return transaction.with(transaction.partitions().stream()
-                .filter(partition -> may.show(
-                        AclOperation.DESCRIBE, ResourceType.TOPIC, partition.substring(0, partition.lastIndexOf('-'))))
+                .filter(visitor::mayDescribePartition)
                 .toList());
     }
 
-    private static Views.PartitionTransactions seen(Permissions may, Views.PartitionTransactions open) {
+    private static Views.PartitionTransactions seen(Visitor visitor, Views.PartitionTransactions open) {
         return new Views.PartitionTransactions(
                 open.lastStableOffset(),
                 open.highWatermark(),
                 open.transactions().stream()
-                        .map(transaction -> transaction.id() == null || mayDescribe(may, transaction.id())
+                        .map(transaction -> transaction.id() == null || mayDescribe(visitor, transaction.id())
                                 ? transaction
                                 : transaction.anonymous())
                         .toList());
     }
 
-    private static boolean mayDescribe(Permissions may, String id) {
-        return may.show(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id);
+    private static boolean mayDescribe(Visitor visitor, String id) {
+        return visitor.mayDescribe(ResourceType.TRANSACTIONAL_ID, id);
     }
 }

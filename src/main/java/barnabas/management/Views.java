@@ -32,10 +32,20 @@ final class Views {
     record TopicSummary(String name, String id, int partitions, int replicationFactor) {}
 
     /**
-     * {@code configs} contains only the settings that were made for the topic. {@code next} is as in {@link Topics}.
+     * {@code configs} contains only the settings that were made for the topic. It is empty if {@code configsHidden},
+     * because the visitor may not see them. {@code next} is as in {@link Topics}.
      */
     record Topic(
-            String name, String id, Map<String, String> configs, List<Partition> partitions, @Nullable Integer next) {}
+            String name,
+            String id,
+            Map<String, String> configs,
+            boolean configsHidden,
+            List<Partition> partitions,
+            @Nullable Integer next) {
+        Topic withoutConfigs() {
+            return new Topic(name, id, Map.of(), true, partitions, next);
+        }
+    }
 
     /**
      * {@code leader} and {@code leaderEpoch} are null while no leader is known. {@code inSync} is what the leader

@@ -7,8 +7,12 @@ import barnabas.access.CertificateNames;
 import barnabas.access.Client;
 import barnabas.access.KnownUsers;
 import barnabas.access.Login;
+import barnabas.access.PasswordLogin;
 import barnabas.access.Permissions;
 import barnabas.access.Session;
+import barnabas.access.oauth.BearerLogin;
+import barnabas.access.oauth.BearerTokens;
+import barnabas.access.oauth.InvalidToken;
 import barnabas.events.Events;
 import barnabas.events.FailedLogin;
 import barnabas.tls.BrokerCertificates;
@@ -16,80 +20,147 @@ import java.net.InetAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users of the cluster on the management port. They have the same passwords, certificates and permissions as on the
- * Kafka ports.
+ * The users of the cluster on the management port. They have the same passwords, tokens, certificates and permissions
+ * as on the Kafka ports.
  *
  * @param names finds users in certificates
  * @param brokers recognizes the certificates of brokers, and names the CA of all certificates; null if there are none
  * @param events gets an event for each failed login
+ * @param tokens checks the tokens of OAuth; null if no Kafka port accepts them
  */
 public record Visitors(
         KnownUsers users,
         Authorizer authorizer,
         CertificateNames names,
         @Nullable BrokerCertificates brokers,
-        Events events) {
+        Events events,
+        @Nullable BearerTokens tokens) {
     private static final X509Certificate[] NO_CERTIFICATES = {};
+    private static final String BEARER = "Bearer ";
+
+    /** Without tokens. */
+    public Visitors(
+            KnownUsers users,
+            Authorizer authorizer,
+            CertificateNames names,
+            @Nullable BrokerCertificates brokers,
+            Events events) {
+        this(users, authorizer, names, brokers, events, null);
+    }
 
     /** For who may do everything: the port's own user, and everybody if the port knows no users. */
-    Permissions unlimited() {
-        return new Permissions(Authorizer.OFF, new Client(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress()));
+    Visitor unlimited() {
+        return new Visitor(
+                new Permissions(Authorizer.OFF, new Client(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress())),
+                () -> true);
     }
 
-    /** The permissions of a user whose password was checked a moment ago; null if it has to be checked. */
-    @Nullable Permissions recent(HttpRequest request, String authorization) {
-        return find(request, authorization, users::isRecent).orElse(null);
+    /** The user whose password was checked a moment ago; null if it has to be checked. */
+    @Nullable Visitor recent(HttpRequest request, String authorization) {
+        return nameAndPassword(authorization)
+                .filter(parts -> users.isRecent(parts[0], parts[1]))
+                .map(parts -> check(request, parts[0], parts[1]))
+                .orElse(null);
     }
 
-    /** The permissions of the user; empty if the credentials are wrong. May take some milliseconds. */
-    Optional<Permissions> check(HttpRequest request, String authorization) {
-        return find(request, authorization, users::isRight);
+    /**
+     * The user of a password. May take some milliseconds.
+     *
+     * @throws WrongCredentials if there is none
+     */
+    Visitor byPassword(HttpRequest request, String authorization) {
+        return nameAndPassword(authorization)
+                .map(parts -> check(request, parts[0], parts[1]))
+                .orElseThrow(
+                        () -> new WrongCredentials("Wrong user name or password.", "unknown user or wrong password"));
     }
 
-    private Optional<Permissions> find(
-            HttpRequest request, String authorization, BiPredicate<String, String> rightPassword) {
+    private static Optional<String[]> nameAndPassword(String authorization) {
         return Access.credentials(authorization)
                 .filter(text -> text.indexOf(':') > 0)
-                .map(text -> text.split(":", 2))
-                .filter(parts -> rightPassword.test(parts[0], parts[1]))
-                .map(parts -> new Permissions(
-                        authorizer,
-                        new Client(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, parts[0]), address(request))));
+                .map(text -> text.split(":", 2));
+    }
+
+    private @Nullable Visitor check(HttpRequest request, String user, String password) {
+        PasswordLogin login = PasswordLogin.check(users, user, password);
+        return login == null ? null : visitor(request, user, login::isCurrent);
+    }
+
+    /** The token in the header {@code Authorization}; null if there is none, or if the broker accepts none. */
+    @Nullable String token(String authorization) {
+        return tokens != null && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? authorization.substring(BEARER.length()).strip()
+                : null;
+    }
+
+    /** Completes when {@link #byToken} has the provider's keys. May take some milliseconds itself. */
+    CompletionStage<Void> prepare(String token) {
+        return BearerLogin.prepare(Objects.requireNonNull(tokens), token);
     }
 
     /**
-     * Tells the operators that a login has failed.
+     * The user of a token. May take some milliseconds.
      *
-     * @param certificate what {@link #certified} has thrown; null if the password was wrong
+     * @throws WrongCredentials if there is none
      */
-    void refused(HttpRequest request, @Nullable IllegalArgumentException certificate) {
-        // Nothing that the client can choose, or it could fill the log.
-        String why = certificate == null
-                ? "unknown user or wrong password"
-                : certificate.getCause() instanceof CertificateException invalid
-                        ? "the certificate is not valid: " + invalid.getMessage()
-                        : "no principal rule fits the certificate";
-        events.tell(FailedLogin.event("management", address(request), why));
+    Visitor byToken(HttpRequest request, String token) {
+        try {
+            BearerLogin login = BearerLogin.check(Objects.requireNonNull(tokens), token);
+            return visitor(request, login.user(), login::isCurrent);
+        } catch (InvalidToken invalid) {
+            String reason = String.valueOf(invalid.getMessage());
+            throw new WrongCredentials("The token is refused: " + reason + ".", reason);
+        }
+    }
+
+    private Visitor visitor(HttpRequest request, String user, BooleanSupplier authenticated) {
+        Client client = new Client(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user), address(request));
+        return new Visitor(new Permissions(authorizer, client), authenticated);
+    }
+
+    /** Tells the operators that a login has failed. */
+    void refused(HttpRequest request, WrongCredentials wrong) {
+        events.tell(FailedLogin.event("management", address(request), wrong.reason()));
     }
 
     /**
-     * The permissions of the user to whom the client's certificate belongs; null if it has none.
+     * The user to whom the client's certificate belongs; null if it has none.
      *
-     * @throws IllegalArgumentException if the certificate is not valid here; the message says why
+     * @throws WrongCredentials if the certificate is not valid here
      */
-    @Nullable Permissions certified(HttpRequest request) {
-        X509Certificate certificate = certificate(request);
-        return certificate == null
-                ? null
-                : new Session(new Login(null), authorizer, names, address(request), () -> certificate).permissions();
+    @Nullable Visitor certified(HttpRequest request) {
+        try {
+            X509Certificate certificate = certificate(request);
+            if (certificate == null) {
+                return null;
+            }
+            Session session = new Session(new Login(null), authorizer, names, address(request), () -> certificate);
+            return new Visitor(session.permissions(), () -> hasValidCertificate(request));
+        } catch (IllegalArgumentException refused) {
+            throw new WrongCredentials(
+                    refused.getMessage() + ".",
+                    refused.getCause() instanceof CertificateException invalid
+                            ? "the certificate is not valid: " + invalid.getMessage()
+                            : "no principal rule fits the certificate");
+        }
+    }
+
+    private boolean hasValidCertificate(HttpRequest request) {
+        try {
+            return certificate(request) != null;
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
     }
 
     /** Whether the client has the certificate of a broker. */
@@ -133,7 +204,7 @@ public record Visitors(
         }
     }
 
-    private static InetAddress address(HttpRequest request) {
+    static InetAddress address(HttpRequest request) {
         return request.getAttribute(AttributeKeys.remoteAddress)
                 .flatMap(remote -> remote.getAddress())
                 .orElseGet(InetAddress::getLoopbackAddress);

@@ -14,18 +14,25 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AccessFilterTest {
     private static final Access LOCKED = new Access("admin", "no one knows", true);
     private static final Access READ_ONLY = new Access("", "", false);
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private static TestNode node;
     private static ManagementServer locked;
@@ -47,79 +54,86 @@ class AccessFilterTest {
     }
 
     /** All routes of this port, those of akka-management too, and some unknown ones. */
+    private static final List<String> ROUTES = List.of(
+            "GET /",
+            "GET /topics",
+            "GET /topics/orders/messages",
+            "POST /topics/orders/messages",
+            "GET /groups/kitchen",
+            "POST /groups/kitchen/offsets",
+            "GET /brokers/1",
+            "GET /events",
+            "GET /live/events",
+            "GET /live/messages/orders",
+            "GET /assets/x/console.css",
+            "GET /api/cluster",
+            "GET /api/brokers/1",
+            "GET /api/traffic",
+            "GET /api/topics/orders/messages",
+            "GET /api/topics/orders/messages/stream",
+            "POST /api/topics/orders/messages",
+            "GET /ready",
+            "GET /alive",
+            "GET /metrics",
+            "GET /cluster/members",
+            "GET /cluster/members/akka",
+            "GET /cluster/domain-events",
+            "GET /cluster/shards/partition",
+            "GET /cluster/shard-types",
+            "POST /cluster/members",
+            "PUT /cluster",
+            "DELETE /cluster/members/x",
+            "GET /bootstrap/seed-nodes",
+            "POST /bootstrap/seed-nodes",
+            "GET /api/brokers",
+            "GET /api/topics",
+            "POST /api/topics",
+            "GET /api/topics/orders",
+            "DELETE /api/topics/orders",
+            "POST /api/topics/orders/partitions/0/leader",
+            "POST /api/topics/orders/partitions/0/replicas",
+            "GET /api/cluster/voters",
+            "POST /api/cluster/voters",
+            "GET /api/groups",
+            "GET /api/groups/kitchen",
+            "GET /api/events",
+            "GET /api/events?follow",
+            "GET /api/events/stream",
+            "GET /api/openapi.json",
+            "GET /api/log-levels",
+            "POST /api/log-levels",
+            "GET /no/such/path",
+            "HEAD /metrics",
+            "OPTIONS /api/topics",
+            "PATCH /api/topics");
+
+    static Stream<@Nullable String> wrongCredentials() {
+        return Stream.of(
+                null,
+                "",
+                "Basic",
+                "Basic !!!",
+                basic("admin", ""),
+                basic("admin", "something"),
+                basic("", "no one knows"),
+                basic("admin\u0000", "no one knows"),
+                "Bearer " + basic("admin", "no one knows").substring(6));
+    }
+
+    /** The requests are sent together, because each refusal is delayed. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "GET /",
-                "GET /topics",
-                "GET /topics/orders/messages",
-                "POST /topics/orders/messages",
-                "GET /groups/kitchen",
-                "POST /groups/kitchen/offsets",
-                "GET /brokers/1",
-                "GET /events",
-                "GET /live/events",
-                "GET /live/messages/orders",
-                "GET /assets/x/console.css",
-                "GET /api/cluster",
-                "GET /api/brokers/1",
-                "GET /api/traffic",
-                "GET /api/topics/orders/messages",
-                "GET /api/topics/orders/messages/stream",
-                "POST /api/topics/orders/messages",
-                "GET /ready",
-                "GET /alive",
-                "GET /metrics",
-                "GET /cluster/members",
-                "GET /cluster/members/akka",
-                "GET /cluster/domain-events",
-                "GET /cluster/shards/partition",
-                "GET /cluster/shard-types",
-                "POST /cluster/members",
-                "PUT /cluster",
-                "DELETE /cluster/members/x",
-                "GET /bootstrap/seed-nodes",
-                "POST /bootstrap/seed-nodes",
-                "GET /api/brokers",
-                "GET /api/topics",
-                "POST /api/topics",
-                "GET /api/topics/orders",
-                "DELETE /api/topics/orders",
-                "POST /api/topics/orders/partitions/0/leader",
-                "POST /api/topics/orders/partitions/0/replicas",
-                "GET /api/cluster/voters",
-                "POST /api/cluster/voters",
-                "GET /api/groups",
-                "GET /api/groups/kitchen",
-                "GET /api/events",
-                "GET /api/events?follow",
-                "GET /api/events/stream",
-                "GET /api/openapi.json",
-                "GET /api/log-levels",
-                "POST /api/log-levels",
-                "GET /no/such/path",
-                "HEAD /metrics",
-                "OPTIONS /api/topics",
-                "PATCH /api/topics"
-            })
-    void everyRouteRefusesMissingOrWrongCredentials(String route) throws Exception {
-        for (String given : new String[] {
-            null,
-            "",
-            "Basic",
-            "Basic !!!",
-            basic("admin", ""),
-            basic("admin", "something"),
-            basic("", "no one knows"),
-            basic("admin\u0000", "no one knows"),
-            "Bearer " + basic("admin", "no one knows").substring(6)
-        }) {
-            HttpResponse<InputStream> answer = send(locked, route, given);
-            assertThat(answer.statusCode()).as("%s with %s", route, given).isEqualTo(401);
+    @MethodSource("wrongCredentials")
+    void everyRouteRefusesMissingOrWrongCredentials(@Nullable String given) {
+        Map<String, CompletableFuture<HttpResponse<Void>>> answers = new HashMap<>();
+        ROUTES.forEach(route ->
+                answers.put(route, CLIENT.sendAsync(request(locked, route, given), BodyHandlers.discarding())));
+
+        answers.forEach((route, later) -> {
+            HttpResponse<Void> answer = later.orTimeout(30, TimeUnit.SECONDS).join();
+            assertThat(answer.statusCode()).as(route).isEqualTo(401);
             assertThat(answer.headers().firstValue("WWW-Authenticate"))
                     .hasValueSatisfying(asks -> assertThat(asks).startsWith("Basic realm="));
-            answer.body().close();
-        }
+        });
     }
 
     @Test
@@ -286,13 +300,17 @@ class AccessFilterTest {
 
     private static HttpResponse<InputStream> send(ManagementServer server, String route, @Nullable String authorization)
             throws Exception {
+        return HttpClient.newHttpClient().send(request(server, route, authorization), BodyHandlers.ofInputStream());
+    }
+
+    private static HttpRequest request(ManagementServer server, String route, @Nullable String authorization) {
         String[] parts = route.split(" ", 2);
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri(server, parts[1])).method(parts[0], BodyPublishers.noBody());
         if (authorization != null) {
             request.header("Authorization", authorization);
         }
-        return HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofInputStream());
+        return request.build();
     }
 
     private static URI uri(ManagementServer server, String path) {

@@ -7,14 +7,24 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Checks whether a page of the console has sent a form. Browsers add the user's credentials to any request for this
- * port, whichever site makes it. So forms of other sites must not change anything (cross-site request forgery).
- *
- * <p>A request that does not name its origin does not come from a browser, and is refused. Programs use {@code /api}.
+ * Checks which page has sent a request. Browsers add the user's credentials to any request for this port, whichever
+ * site makes it. So pages of other sites must not change anything (cross-site request forgery).
  */
-final class SameOrigin {
+public final class SameOrigin {
     private SameOrigin() {}
 
+    /**
+     * Whether a browser has sent the request for a page of another origin. Programs name no origin. The browser's own
+     * verdict counts first, because a proxy may have replaced the {@code Host}.
+     */
+    public static boolean isForeign(HttpRequest request) {
+        return header(request, "Sec-Fetch-Site")
+                .map(site -> !site.equals("same-origin") && !site.equals("none"))
+                .or(() -> header(request, "Origin").map(origin -> !isOurs(origin, request)))
+                .orElse(false);
+    }
+
+    /** Whether a page of the console has sent a form. Programs are refused too, because they use {@code /api}. */
     static boolean holds(HttpRequest request) {
         Optional<String> site = header(request, "Sec-Fetch-Site");
         if (site.isPresent() && !site.get().equals("same-origin")) {
