@@ -23,7 +23,7 @@ final class GroupChanges extends AllDirectives {
     }
 
     Route seek(String group) {
-        return extractRequest(request -> new JsonPost().route(body -> seek(request, group, body)));
+        return extractRequest(request -> new JsonPost(SeekOrder.FIELDS).route(body -> seek(request, group, body)));
     }
 
     Route delete(String group) {

@@ -2,11 +2,15 @@ package barnabas.management;
 
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /** Creates responses in JSON. */
@@ -28,6 +32,17 @@ final class Json {
     static HttpResponse raw(String json) {
         return HttpResponse.create()
                 .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, json.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Adds a field to a response that this class has created. */
+    static HttpResponse with(HttpResponse response, String field, Object value) {
+        try {
+            byte[] body = ((HttpEntity.Strict) response.entity()).getData().toArrayUnsafe();
+            return response(
+                    response.status(), MAPPER.readValue(body, ObjectNode.class).putPOJO(field, value));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static String text(Object view) {

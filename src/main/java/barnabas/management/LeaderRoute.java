@@ -30,7 +30,7 @@ final class LeaderRoute {
     }
 
     Route route(String topic, int partition) {
-        return new JsonPost().route(body -> transfer(topic, partition, body));
+        return new JsonPost("broker").route(body -> transfer(topic, partition, body));
     }
 
     private CompletionStage<HttpResponse> transfer(String name, int partition, JsonNode body) {

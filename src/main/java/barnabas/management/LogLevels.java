@@ -26,7 +26,8 @@ final class LogLevels extends AllDirectives {
 
     Route route() {
         return concat(
-                get(() -> complete(Json.ok(new Views.LogLevels(loggers.own())))), new JsonPost().route(this::change));
+                get(() -> complete(Json.ok(new Views.LogLevels(loggers.own())))),
+                new JsonPost("logger", "level").route(this::change));
     }
 
     private CompletionStage<HttpResponse> change(JsonNode body) {

@@ -66,7 +66,9 @@ final class MessagesRoute extends AllDirectives {
                 path(
                         segment("api").slash("topics").slash(segment()).slash("messages"),
                         topic -> concat(
-                                get(() -> asked(topic, this::read)), new JsonPost().route(body -> write(topic, body)))),
+                                get(() -> asked(topic, this::read)),
+                                new JsonPost("key", "value", "headers", "partition")
+                                        .route(body -> write(topic, body)))),
                 path(
                         segment("api")
                                 .slash("topics")

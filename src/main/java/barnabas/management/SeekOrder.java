@@ -27,7 +27,7 @@ record SeekOrder(
     private static final String PARTITIONS = "partitions";
     private static final String PARTITION = "partition";
     private static final String DRY_RUN = "dryRun";
-    private static final Set<String> FIELDS = Set.of(TO, TO_GROUP, TOPICS, PARTITIONS, DRY_RUN);
+    static final Set<String> FIELDS = Set.of(TO, TO_GROUP, TOPICS, PARTITIONS, DRY_RUN);
 
     /**
      * Parses the body of a request.

@@ -46,7 +46,7 @@ final class TopicChanges extends AllDirectives {
 
     Route create() {
         return extractRequest(request ->
-                new JsonPost().route(body -> create(request, body)));
+                new JsonPost(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS).route(body -> create(request, body)));
     }
 
     Route delete(String topic) {
@@ -54,7 +54,7 @@ final class TopicChanges extends AllDirectives {
     }
 
     Route move(String topic, int partition) {
-        return new JsonPost().route(body -> move(topic, partition, body));
+        return new JsonPost("replicas").route(body -> move(topic, partition, body));
     }
 
     private CompletionStage<HttpResponse> create(HttpRequest request, JsonNode body) {

@@ -31,7 +31,9 @@ final class VotersRoute extends AllDirectives {
     }
 
     Route route() {
-        return concat(get(() -> complete(Json.ok(new Views.Voters(voters())))), new JsonPost().route(this::change));
+        return concat(
+                get(() -> complete(Json.ok(new Views.Voters(voters())))),
+                new JsonPost("add", "remove").route(this::change));
     }
 
     private List<Views.Voter> voters() {
