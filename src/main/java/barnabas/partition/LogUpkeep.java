@@ -28,6 +28,8 @@ final class LogUpkeep {
         this.mailbox = mailbox;
         this.work = work;
         this.startedAt = logStart;
+        this.recordedHighWatermark =
+                storage.shared().stateLog().state(storage.id().group()).highWatermark();
     }
 
     /** The newest change of {@code state.log}, which can contain a new log start. */
@@ -52,11 +54,16 @@ final class LogUpkeep {
 
     /** Records the high watermark for a restart, and looks for segments that retention may delete. */
     void applyRetention(OpenLog open, long highWatermark) {
+        recordCommitted(highWatermark);
+        work.pipe(storage.dueStart(open, highWatermark), ReplicaEvent.StartDue::new);
+    }
+
+    /** Records the high watermark for a restart after a crash, if it has moved (rule A3). */
+    void recordCommitted(long highWatermark) {
         if (highWatermark > recordedHighWatermark) {
             recordedHighWatermark = highWatermark;
             storage.committed(highWatermark);
         }
-        work.pipe(storage.dueStart(open, highWatermark), ReplicaEvent.StartDue::new);
     }
 
     /** Begins a compaction, unless one is under way or has found damage. */

@@ -259,10 +259,10 @@ final class RaftDriver {
             }
             case TICK -> {
                 outputs.woken();
-                input(new Input.Tick());
+                tick();
             }
             case LINK_CHANGED -> {
-                input(new Input.Tick());
+                tick();
                 outputs.look();
             }
             case LOOK -> outputs.look();
@@ -273,6 +273,14 @@ final class RaftDriver {
                 input(new Input.Tick());
                 outputs.expire();
             }
+        }
+    }
+
+    /** Rule A1: the next leader may contradict what is committed here, and a crash must not hide that. */
+    private void tick() {
+        input(new Input.Tick());
+        if (replica.status(outputs.moment()).leader().isEmpty()) {
+            upkeep.recordCommitted(highWatermark());
         }
     }
 
