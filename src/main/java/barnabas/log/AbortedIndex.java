@@ -58,6 +58,9 @@ final class AbortedIndex {
     /** No transaction of this index begins below this offset, so most readers need not look for any. */
     private volatile long lowestFirstOffset = Long.MAX_VALUE;
 
+    /** Whether the file has other rows than were written. */
+    private volatile boolean damaged;
+
     AbortedIndex(CachedFile reading, CachedFile writing) {
         this.reading = reading;
         this.writing = writing;
@@ -94,6 +97,9 @@ final class AbortedIndex {
 
     private void findInFile(int rows, long from, long to, long upTo, List<AbortedTransaction> found)
             throws IOException {
+        if (damaged) {
+            throw asDamaged();
+        }
         int next = firstEndingAt(from, rows);
         while (next < rows) {
             ByteBuffer some = read(next, Math.min(ROWS_PER_READ, rows - next));
@@ -161,6 +167,28 @@ final class AbortedIndex {
         }
         written = next;
         unwritten.headMap(next.lastOffset(), true).clear();
+    }
+
+    /** Whether the file has the rows that were written to it. Reads all of them. Any thread may call this. */
+    boolean isIntact() throws IOException {
+        Written expected = written;
+        if (expected.rows() > 0 && sizeOfFile() < expected.bytes()) {
+            return false;
+        }
+        Written read = Written.NONE;
+        while (read.rows() < expected.rows()) {
+            ByteBuffer some = read(read.rows(), Math.min(ROWS_PER_READ, expected.rows() - read.rows()));
+            for (int at = 0; at < some.limit(); at += ROW_BYTES) {
+                read = read.and(some.slice(at, ROW_BYTES));
+            }
+        }
+        return read.equals(expected);
+    }
+
+    /** From now on, readers get this exception instead of the rows of the file. */
+    DamagedIndexException asDamaged() {
+        damaged = true;
+        return new DamagedIndexException("file=" + reading.path() + " does not match its CRC");
     }
 
     Written written() {
@@ -232,6 +260,7 @@ final class AbortedIndex {
     /** Forgets all transactions. Their rows in the file are void. */
     void clear() {
         written = Written.NONE;
+        damaged = false;
         unwritten.clear();
         lowestFirstOffset = Long.MAX_VALUE;
     }

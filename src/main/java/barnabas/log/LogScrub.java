@@ -43,11 +43,12 @@ public final class LogScrub {
      *     truncated
      * @return false if {@code progress} has stopped the check
      * @throws DamagedLogException at the first damaged batch, or if the segment is missing
+     * @throws DamagedIndexException if the batches are intact, but not the segment's index of aborted transactions
      */
     public static boolean segment(LogView log, long offset, long committed, Progress progress) throws IOException {
         LogScrub scrub = new LogScrub(log, offset, committed);
         try {
-            return scrub.run(offset, progress);
+            return scrub.run(offset, progress) && scrub.checkAborted(progress);
         } catch (NoSuchFileException gone) {
             if (!log.isCut()) {
                 log.afterDeletion(offset, gone);
@@ -58,6 +59,17 @@ public final class LogScrub {
             }
         }
         return true;
+    }
+
+    private boolean checkAborted(Progress progress) throws IOException {
+        AbortedIndex aborted = segment.aborted();
+        if (aborted == null) {
+            return true;
+        }
+        if (!aborted.isIntact() && log.stillHas(segment)) {
+            throw aborted.asDamaged();
+        }
+        return progress.read(Math.toIntExact(aborted.written().bytes()));
     }
 
     private boolean run(long offset, Progress progress) throws IOException {

@@ -371,12 +371,14 @@ public final class LogView {
                 aborted.find(from, upTo, found);
             }
         } catch (NoSuchFileException gone) {
-            LogView now = changes.newest(this);
-            if (now.segments[now.segmentOf(segment.baseOffset())] == segment) {
-                throw new DamagedLogException("file=" + gone.getFile() + " is missing");
-            }
-            throw gone;
+            throw stillHas(segment) ? new DamagedLogException("file=" + gone.getFile() + " is missing") : gone;
         }
+    }
+
+    /** Whether a segment of this view has been neither deleted, replaced nor truncated since. */
+    boolean stillHas(Segment segment) {
+        LogView now = changes.newest(this);
+        return now.segments[now.segmentOf(segment.baseOffset())] == segment;
     }
 
     /** Rule C3: the latest epoch of the log up to this one, and where it ends. */

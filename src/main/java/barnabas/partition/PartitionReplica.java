@@ -13,6 +13,7 @@ import akka.actor.typed.javadsl.StashBuffer;
 import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.ReplicaId;
+import barnabas.log.DamagedIndexException;
 import barnabas.model.PartitionId;
 import barnabas.partition.ReplicaEvent.Failed;
 import barnabas.partition.ReplicaEvent.Ready;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * opening   --log recovered and flushed, its state known--> serving
  * opening   --log cannot be opened--> releasing
  * releasing, waiting --log is damaged, and another broker leads--> setting aside --files moved aside--> opening
- * serving   --write or flush failed--> releasing
+ * serving   --write or flush failed, or index of aborted transactions damaged--> releasing
  * serving   --part of the log cannot be read, and the others can do without this replica--> releasing
  * serving   --log contradicted--> releasing --> contradicted, also after a restart, until an operator has decided
  * serving   --Stop, another replica can lead--> handing over --it leads, or time out--> draining
@@ -522,6 +523,9 @@ public final class PartitionReplica {
     private Behavior<Command> onUnreadable(RaftDriver drives, Unreadable found) {
         if (found.by() != local) {
             return Behaviors.same(); // that log has been replaced since
+        }
+        if (found.cause() instanceof DamagedIndexException index) {
+            return goOffline(ReplicaEvent.reason(index)); // rule X30: opening the log builds the index again
         }
         boolean known = repair.damage() != null;
         repair.found(found.cause());

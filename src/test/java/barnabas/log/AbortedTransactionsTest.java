@@ -96,6 +96,28 @@ class AbortedTransactionsTest {
     }
 
     @Test
+    void rowsThatTheScrubberHasFoundDamagedAreNotServed() throws IOException {
+        appendTransactions();
+        Transactional.checkpoint(log, folder, producers);
+        assertThat(Scrubbed.damagedSegments(log.view())).isZero();
+        byte[] rows = Files.readAllBytes(folder.resolve(INDEX));
+        rows[9] ^= 1;
+        Files.write(folder.resolve(INDEX), rows);
+        assertThatThrownBy(() -> Scrubbed.damagedSegments(log.view()))
+                .isInstanceOf(DamagedIndexException.class)
+                .hasMessageContaining(INDEX);
+        assertThatThrownBy(this::all).isInstanceOf(DamagedIndexException.class);
+    }
+
+    @Test
+    void theScrubberFindsThatRowsAreMissing() throws IOException {
+        appendTransactions();
+        Transactional.checkpoint(log, folder, producers);
+        Files.write(folder.resolve(INDEX), new byte[0]);
+        assertThatThrownBy(() -> Scrubbed.damagedSegments(log.view())).isInstanceOf(DamagedIndexException.class);
+    }
+
+    @Test
     void aTransactionThatIsOpenAtTheCheckpointIsKnownAfterwards() throws IOException {
         append(Transactional.batch(0, 1, 0, 2));
         Transactional.checkpoint(log, folder, producers);

@@ -17,7 +17,9 @@ import barnabas.records.WireBytes;
 import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -288,6 +290,27 @@ class TransactionsOfPartitionTest {
         host.stop(actor);
         actor = host.start(ReplicaHost.settings(Flush.ACKED, Cleanup.DELETE, minInsyncReplicas, 1 << 20));
         replica = host.nextOpened();
+    }
+
+    /** Rule X30. With another producer id in the row, the aborted record would look committed. */
+    @Test
+    void theScrubberFindsADamagedIndexOfAbortedTransactionsAndTheReplicaBuildsItAgain() throws IOException {
+        begin(0, 70, "a");
+        end(1, false, 70);
+        restart(1);
+        Path index = host.folder().resolve("00000000000000000000.txnindex");
+        byte[] intact = Files.readAllBytes(index);
+        byte[] flipped = intact.clone();
+        flipped[9] ^= 1;
+        Files.write(index, flipped);
+
+        replica.scrub(bytes -> true);
+        replica = host.nextOpened();
+
+        assertThat(index).hasBinaryContent(intact);
+        assertThat(replica.fetchToSend(0, -1, 1 << 20, true, READ_COMMITTED).abortedTransactions())
+                .extracting(AbortedTransaction::producerId)
+                .containsExactly(PRODUCER);
     }
 
     /** Rule X25. */
