@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Creates the topic {@code __transaction_state} when the first producer with a transactional id looks for its
- * coordinator, as in Kafka. Most clusters never need its partitions. Thread-safe.
+ * coordinator, as in Kafka. Most clusters never need its partitions. The repair of hanging transactions creates it
+ * again if it was lost (rule X43). Thread-safe.
  */
 public final class StateTopic {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -49,12 +49,14 @@ public final class TransactionRequests implements TransactionCoordination {
      * @param ends answers as the leader of a partition
      * @param finds answers for all coordinators of this broker
      * @param leaderFound is notified when another attempt to end a transaction in this partition may succeed
+     * @param createsStateTopic creates {@code __transaction_state}, which does not exist
      */
     public record Local(
             Function<JoinRequest, CompletionStage<JoinResult>> joins,
             BiFunction<TopicPartition, EndRequest, CompletionStage<Errors>> ends,
             Function<OpenTransactionsRequest, CompletionStage<OpenTransactionsResult>> finds,
-            Consumer<TopicPartition> leaderFound) {}
+            Consumer<TopicPartition> leaderFound,
+            Runnable createsStateTopic) {}
 
     static final byte JOIN = 1;
     static final byte END = 2;
@@ -130,6 +132,8 @@ public final class TransactionRequests implements TransactionCoordination {
     public CompletionStage<Set<Long>> findHanging(OpenTransactionsRequest request) {
         TopicImage topic = metadata.image().topic(Topic.TRANSACTION_STATE_TOPIC_NAME);
         if (topic == null) {
+            // The topic was deleted or lost, or these metadata are behind. Only its coordinators can tell which.
+            local.createsStateTopic().run();
             return CompletableFuture.completedFuture(Set.of());
         }
         int partitions = topic.partitions().size();

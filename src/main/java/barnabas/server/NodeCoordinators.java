@@ -8,7 +8,9 @@ import barnabas.broker.MeasuredCoordination;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.RetryingCoordination;
+import barnabas.broker.StateTopic;
 import barnabas.broker.TransactionRequests;
+import barnabas.controller.ControllerApi;
 import barnabas.controller.ProducerIds;
 import barnabas.coordinator.Coordinators;
 import barnabas.coordinator.GroupCoordinator;
@@ -42,6 +44,7 @@ final class NodeCoordinators {
     private final LocalMarkers markers;
     private final TransactionRequests requests;
     private volatile @Nullable ProducerIds producerIds;
+    private volatile @Nullable StateTopic stateTopic;
 
     NodeCoordinators(
             NodeConfig config,
@@ -66,7 +69,11 @@ final class NodeCoordinators {
                 leaders,
                 links,
                 new TransactionRequests.Local(
-                        transactions::join, markers::end, transactions::find, transactions::leaderChanged));
+                        transactions::join,
+                        markers::end,
+                        transactions::find,
+                        transactions::leaderChanged,
+                        this::createStateTopic));
     }
 
     LivingCoordinators living() {
@@ -97,6 +104,21 @@ final class NodeCoordinators {
     /** Until this call, coordinators have no ids for new producers. */
     void takeProducerIdsFrom(ProducerIds ids) {
         producerIds = ids;
+    }
+
+    /** Until this call, the repair of hanging transactions cannot create {@code __transaction_state}. */
+    void createStateTopicThrough(ControllerApi controller) {
+        stateTopic = new StateTopic(
+                controller,
+                config.transactions().partitions(),
+                config.transactions().replicationFactor());
+    }
+
+    private void createStateTopic() {
+        StateTopic topic = stateTopic;
+        if (topic != null) {
+            topic.create(cache.image());
+        }
     }
 
     /** The coordinator that belongs to a partition of an internal topic. */

@@ -61,7 +61,8 @@ class TransactionRequestsLinkTest {
                                 return end;
                             },
                             question -> CompletableFuture.completedFuture(OpenTransactionsResult.NONE),
-                            found::add));
+                            found::add,
+                            () -> {}));
         }
 
         JoinResult join() {

@@ -76,6 +76,7 @@ class TransactionRequestsTest {
         CompletionStage<JoinResult> joined = CompletableFuture.completedFuture(JOINED);
         CompletionStage<Errors> ended = CompletableFuture.completedFuture(Errors.NONE);
         int finds;
+        int creations;
         CompletionStage<OpenTransactionsResult> knows = CompletableFuture.completedFuture(OpenTransactionsResult.NONE);
         final TransactionRequests requests;
 
@@ -101,7 +102,8 @@ class TransactionRequestsTest {
                                 finds++;
                                 return knows;
                             },
-                            found::add),
+                            found::add,
+                            () -> creations++),
                     Duration.ofMillis(100));
         }
 
@@ -295,7 +297,9 @@ class TransactionRequestsTest {
         one.links.cut = false;
         leaders.leaderless(new PartitionId("__transaction_state", 10, STATE));
         assertThat(one.hanging()).as("a partition has no leader").isEmpty();
+        assertThat(one.creations).isZero();
         metadata.publish(MetadataImage.EMPTY);
         assertThat(one.hanging()).as("the topic is missing").isEmpty();
+        assertThat(one.creations).as("requests to create it").isEqualTo(1);
     }
 }
