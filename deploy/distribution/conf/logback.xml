@@ -29,7 +29,9 @@
       <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
         <target>System.err</target>
         <encoder>
-          <pattern>%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %msg%n</pattern>
+          <!-- Messages contain names that clients choose. So line breaks, and characters that a terminal obeys or hides,
+               become '?'. A stack trace keeps its tabs, and the line breaks before its frames and causes. -->
+          <pattern>%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]', '?'}%n%replace(%ex){'(?!\t|\n(\t|Caused by: |\z))[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]', '?'}%nopex</pattern>
         </encoder>
       </appender>
     </else>

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Summarizes repeated events, so that a flood of refused requests adds only two events to the log: the first one at
  * once, and after {@value #WINDOW_MS} ms one with the number of repetitions. Events whose causes differ only in numbers
- * count as equal. Thread-safe.
+ * count as equal, unless the numbers are part of names. Thread-safe.
  */
 final class Repetitions {
     static final long WINDOW_MS = 10_000;
@@ -50,7 +50,7 @@ final class Repetitions {
                 event.topic(),
                 event.partition(),
                 event.group(),
-                NUMBERS.matcher(event.cause()).replaceAll("#"),
+                cause(event),
                 event.kind() == EventKind.LOGIN_FAILED ? event.details().get(FailedLogin.ADDRESS) : null);
         if (!windows.containsKey(key) && windows.size() >= KEYS_MAX) {
             key = new Key(event.kind(), null, -1, null, "", null);
@@ -62,6 +62,13 @@ final class Repetitions {
         }
         window.more++;
         return false;
+    }
+
+    /** The cause of a denial consists of the principal, the operation, the resource and the rule. */
+    private static String cause(Event event) {
+        return event.kind() == EventKind.ACCESS_DENIED
+                ? event.cause()
+                : NUMBERS.matcher(event.cause()).replaceAll("#");
     }
 
     /** One event for each window that has ended and had repetitions. */

@@ -44,6 +44,29 @@ class LoggingConfigurationTest {
         json.stop();
     }
 
+    @Test
+    void textOfClientsBeginsNoLineAndControlsNoTerminal() throws Exception {
+        LoggerContext plain = configured(null);
+        String name = "a\nERROR b\r\033[2J\205" + (char) 0x2028 + (char) 0x202e + "ü$1";
+        String shown = "a?ERROR b??[2J???ü$1";
+        Exception failure = new IllegalStateException(name, new IllegalArgumentException(name));
+        PatternLayoutEncoder encoder = (PatternLayoutEncoder) encoder(plain);
+        Logger logger = plain.getLogger("any.library");
+
+        assertThat(encoder.getLayout()
+                        .doLayout(new LoggingEvent("", logger, Level.WARN, "group={}", null, new Object[] {name})))
+                .endsWith("any.library group=" + shown + "\n");
+        String traced = encoder.getLayout().doLayout(new LoggingEvent("", logger, Level.WARN, "failed", failure, null));
+        assertThat(traced)
+                .contains("\n\tat barnabas.cli.LoggingConfigurationTest")
+                .endsWith("\n");
+        assertThat(traced.lines().skip(1).filter(line -> !line.startsWith("\t")))
+                .containsExactly(
+                        "java.lang.IllegalStateException: " + shown,
+                        "Caused by: java.lang.IllegalArgumentException: " + shown);
+        plain.stop();
+    }
+
     private static LoggerContext configured(@Nullable String format) throws Exception {
         LoggerContext context = new LoggerContext();
         context.setMDCAdapter(new LogbackMDCAdapter());

@@ -54,4 +54,17 @@ class RepetitionsTest {
     private static Event refused(long timeMs, String cause) {
         return Event.of(EventKind.REQUEST_REFUSED, timeMs, cause);
     }
+
+    @Test
+    void denialsOfOtherPrincipalsOrResourcesAreCountedSeparately() {
+        for (String cause : new String[] {
+            "User:app1 was refused READ on TOPIC 'orders-1'",
+            "User:app2 was refused READ on TOPIC 'orders-1'",
+            "User:app2 was refused READ on TOPIC 'orders-2'"
+        }) {
+            Event event = Event.of(EventKind.ACCESS_DENIED, 0, cause);
+            assertThat(repetitions.isFirst(event)).as(cause).isTrue();
+            assertThat(repetitions.isFirst(event)).isFalse();
+        }
+    }
 }
