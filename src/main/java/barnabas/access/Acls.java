@@ -23,6 +23,9 @@ import org.pcollections.PSet;
 public final class Acls {
     public static final Acls NONE = new Acls(HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
+    /** The rules of a broker that has not read them yet. Unlike {@link #NONE}, any resource may have a rule. */
+    public static final Acls NOT_LOADED = new Acls(HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+
     /** The literal name whose rules apply to every resource of a type. */
     private static final String ANY = ResourcePattern.WILDCARD_RESOURCE;
 
@@ -36,7 +39,7 @@ public final class Acls {
      * A decision and its reason.
      *
      * @param because the rule that decides; null if none does
-     * @param anyRule whether any rule names the resource, for any principal and operation
+     * @param anyRule whether any rule names the resource or may do so, for any principal and operation
      */
     public record Verdict(boolean allowed, @Nullable Acl because, boolean anyRule) {}
 
@@ -108,7 +111,7 @@ public final class Acls {
                 rule -> rule.permission() == AclPermissionType.ALLOW
                         && (covers(rule.operation(), operation) || implies(rule.operation(), operation))
                         && client.isMeantBy(rule));
-        return new Verdict(permission != null, permission, !rules.isEmpty());
+        return new Verdict(permission != null, permission, !rules.isEmpty() || this == NOT_LOADED);
     }
 
     private static @Nullable Acl find(List<PSet<Acl>> rules, Predicate<Acl> wanted) {

@@ -1,6 +1,7 @@
 package barnabas.server;
 
 import barnabas.access.Acl;
+import barnabas.access.Acls;
 import barnabas.access.Authorizer;
 import barnabas.access.Client;
 import barnabas.access.KnownUsers;
@@ -8,6 +9,7 @@ import barnabas.access.Permissions;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
+import barnabas.events.Printable;
 import barnabas.metadata.MetadataImage;
 import barnabas.quota.Usage;
 import java.util.function.Supplier;
@@ -23,34 +25,45 @@ import org.slf4j.LoggerFactory;
 record ClientAccess(KnownUsers users, Authorizer authorizer, Usage usage) {
     private static final Logger AUDIT = LoggerFactory.getLogger("barnabas.audit");
 
+    /** @param image {@link MetadataImage#EMPTY} until the broker has read the metadata */
     static ClientAccess of(NodeConfig.Security security, Supplier<MetadataImage> image, Events events) {
+        Supplier<Acls> acls = () -> acls(image.get());
         return new ClientAccess(
                 new KnownUsers(security.users(), () -> image.get().users()),
                 new Authorizer(
                         security.authorization(),
                         security.superUsers(),
                         security.allowIfNoAcl(),
-                        () -> image.get().acls(),
+                        acls,
                         (client, request, wanted, because, refused) ->
-                                report(events, client, request, wanted, because, refused)),
+                                report(events, client, request, wanted, reason(acls.get(), because), refused)),
                 new Usage(() -> image.get().quotas()));
     }
 
+    /** The management port is open before the broker has its metadata, for as long as the cluster has no majority. */
+    private static Acls acls(MetadataImage image) {
+        return image == MetadataImage.EMPTY ? Acls.NOT_LOADED : image.acls();
+    }
+
+    private static String reason(Acls acls, @Nullable Acl because) {
+        if (because != null) {
+            return because.toString();
+        }
+        return acls == Acls.NOT_LOADED ? "the broker has not loaded the ACLs yet" : "no ACL allows it";
+    }
+
     private static void report(
-            Events events,
-            Client client,
-            String request,
-            Permissions.Wanted wanted,
-            @Nullable Acl because,
-            boolean refused) {
+            Events events, Client client, String request, Permissions.Wanted wanted, String why, boolean refused) {
         String what = client.principal() + (refused ? " was refused " : " would be refused ") + wanted.operation()
                 + " on " + wanted.type() + " '" + wanted.name() + "'";
-        String why = because == null ? "no ACL allows it" : because.toString();
         Event event = Event.of(EventKind.ACCESS_DENIED, System.currentTimeMillis(), what + ": " + why)
                 .with("request", request)
                 .with("address", client.address().getHostAddress());
         events.tell(event);
+        // Operators often give this logger an appender of their own, whose pattern prints any character.
         AUDIT.info(
-                "{} request={} address={}: {}", what, request, client.address().getHostAddress(), why);
+                "{}",
+                Printable.of(what + " request=" + request + " address="
+                        + client.address().getHostAddress() + ": " + why));
     }
 }

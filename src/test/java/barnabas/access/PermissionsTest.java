@@ -142,4 +142,17 @@ class PermissionsTest {
                     .isTrue();
         }
     }
+
+    @Test
+    void onlySuperUsersAreServedUntilTheRulesAreLoaded() {
+        acls.set(Acls.NOT_LOADED);
+        Permissions bert = of("bert", Authorizer.Mode.ON, true);
+        assertThat(bert.allowOnCluster("any", AclOperation.ALTER)).isFalse();
+        assertThat(bert.show(AclOperation.DESCRIBE, ResourceType.TOPIC, "payments"))
+                .isFalse();
+        assertThat(of("admin", Authorizer.Mode.ON, true).allowOnCluster("any", AclOperation.ALTER))
+                .isTrue();
+        acls.set(Acls.NONE);
+        assertThat(bert.allowOnCluster("any", AclOperation.ALTER)).isTrue();
+    }
 }
