@@ -1,7 +1,6 @@
 package barnabas.access;
 
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
@@ -21,14 +20,7 @@ public record Client(KafkaPrincipal principal, InetAddress address) {
 
     /** An IPv6 address can be written in several ways, so the addresses are compared and not the texts. */
     private boolean isAt(String host) {
-        if (host.equals(address.getHostAddress())) {
-            return true;
-        }
-        try {
-            // Text with a colon is an address or an error. It is never looked up as a name.
-            return host.indexOf(':') >= 0 && InetAddress.getByName(host).equals(address);
-        } catch (UnknownHostException noAddress) {
-            return false;
-        }
+        return host.equals(address.getHostAddress())
+                || (host.indexOf(':') >= 0 && address.equals(IpAddresses.parse(host)));
     }
 }

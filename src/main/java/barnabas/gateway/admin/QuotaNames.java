@@ -1,9 +1,9 @@
 package barnabas.gateway.admin;
 
+import barnabas.access.IpAddresses;
 import barnabas.model.Outcome;
 import barnabas.quota.QuotaEntity;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,11 +53,8 @@ final class QuotaNames {
     }
 
     private static @Nullable String address(String text) {
-        try {
-            return ADDRESS.matcher(text).matches() ? InetAddress.getByName(text).getHostAddress() : null;
-        } catch (UnknownHostException noAddress) {
-            return null;
-        }
+        InetAddress address = ADDRESS.matcher(text).matches() ? IpAddresses.parse(text) : null;
+        return address == null ? null : address.getHostAddress();
     }
 
     /** Reads a valid entity. Addresses get the form that connections have. */
