@@ -54,7 +54,7 @@ public final class Permissions {
      * @param request the name of the API
      */
     public boolean allow(String request, AclOperation operation, ResourceType type, String name) {
-        if (areAllowed(operation, type, name)) {
+        if (include(operation, type, name)) {
             return true;
         }
         boolean refused = authorizer.mode() == Authorizer.Mode.ON;
@@ -78,32 +78,11 @@ public final class Permissions {
         return allow(request, operation, ResourceType.CLUSTER, CLUSTER);
     }
 
-    /** Whether the client may know of a resource that it has not named. */
-    public boolean show(AclOperation operation, ResourceType type, String name) {
-        return authorizer.mode() != Authorizer.Mode.ON || areAllowed(operation, type, name);
-    }
-
-    /** Whether the client may write to at least one topic. That allows it to be an idempotent producer. */
-    public boolean mayWriteToAnyTopic() {
-        // Kafka asks for a topic with this name first. It decides for resources without a rule.
-        return authorizer.mode() != Authorizer.Mode.ON
-                || areAllowed(AclOperation.WRITE, ResourceType.TOPIC, "hardcode")
-                || authorizer.acls().get().allowsOnAny(client, AclOperation.WRITE, ResourceType.TOPIC);
-    }
-
-    /** The bits of those operations that the client may perform on a resource (KIP-430). */
-    public int operations(int possible, ResourceType type, String name) {
-        int allowed = 0;
-        for (AclOperation operation : AclOperation.values()) {
-            int bit = 1 << operation.code();
-            if ((possible & bit) != 0 && show(operation, type, name)) {
-                allowed |= bit;
-            }
-        }
-        return allowed;
-    }
-
-    private boolean areAllowed(AclOperation operation, ResourceType type, String name) {
+    /**
+     * Whether the rules allow it, also if they are only observed. Reports nothing. Where either of two permissions is
+     * enough, ask this for the first and {@link #allow} for the second.
+     */
+    public boolean include(AclOperation operation, ResourceType type, String name) {
         if (unlimited) {
             return true;
         }
@@ -121,6 +100,30 @@ public final class Permissions {
         }
         boolean allowed = decide(acls, operation, type, name);
         remember(known, operation, type, name, allowed);
+        return allowed;
+    }
+
+    /** Whether the client may know of a resource that it has not named. Never decides whether a request is refused. */
+    public boolean show(AclOperation operation, ResourceType type, String name) {
+        return authorizer.mode() != Authorizer.Mode.ON || include(operation, type, name);
+    }
+
+    /** Whether the rules let the client write to at least one topic. That allows it to be an idempotent producer. */
+    public boolean mayWriteToAnyTopic() {
+        // Kafka asks for a topic with this name first. It decides for resources without a rule.
+        return include(AclOperation.WRITE, ResourceType.TOPIC, "hardcode")
+                || authorizer.acls().get().allowsOnAny(client, AclOperation.WRITE, ResourceType.TOPIC);
+    }
+
+    /** The bits of those operations that the client may perform on a resource (KIP-430). */
+    public int operations(int possible, ResourceType type, String name) {
+        int allowed = 0;
+        for (AclOperation operation : AclOperation.values()) {
+            int bit = 1 << operation.code();
+            if ((possible & bit) != 0 && show(operation, type, name)) {
+                allowed |= bit;
+            }
+        }
         return allowed;
     }
 

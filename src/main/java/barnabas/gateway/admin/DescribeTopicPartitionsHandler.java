@@ -1,5 +1,6 @@
 package barnabas.gateway.admin;
 
+import barnabas.access.Permissions;
 import barnabas.broker.Leaders;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
@@ -14,6 +15,7 @@ import barnabas.model.BrokerId;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
@@ -23,11 +25,13 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Descr
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers DescribeTopicPartitions (KIP-966) with topics in the order of their names. A response has a limited number of
- * partitions. If there are more, its cursor names the next one. If the request names no topics, all are returned.
+ * partitions. If there are more, its cursor names the next one. If the request names no topics, it gets all that
+ * the client may know of.
  */
 final class DescribeTopicPartitionsHandler
         implements ApiHandler<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> {
@@ -64,7 +68,7 @@ final class DescribeTopicPartitionsHandler
         MetadataImage image = room.metadata().image();
         PartitionStatuses standings = new PartitionStatuses(room.leaders(), image);
         int left = Math.max(1, Math.min(PARTITIONS_MAX, body.responsePartitionLimit()));
-        for (String name : names(image, body)) {
+        for (String name : names(image, body, request.permissions())) {
             TopicImage topic = image.topic(name);
             if (topic == null) {
                 response.topics().add(refused(name, unknown(name)));
@@ -105,10 +109,13 @@ final class DescribeTopicPartitionsHandler
         return end - first;
     }
 
-    private static NavigableSet<String> names(MetadataImage image, DescribeTopicPartitionsRequestData body) {
+    private static NavigableSet<String> names(
+            MetadataImage image, DescribeTopicPartitionsRequestData body, Permissions may) {
         NavigableSet<String> names = new TreeSet<>();
         if (body.topics().isEmpty()) {
-            names.addAll(image.topics().keySet());
+            image.topics().keySet().stream()
+                    .filter(name -> may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, name))
+                    .forEach(names::add);
         } else {
             body.topics().stream().map(TopicRequest::name).forEach(names::add);
         }

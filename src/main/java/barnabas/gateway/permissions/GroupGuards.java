@@ -1,8 +1,6 @@
 package barnabas.gateway.permissions;
 
-import static org.apache.kafka.common.protocol.ApiKeys.CONSUMER_GROUP_DESCRIBE;
 import static org.apache.kafka.common.protocol.ApiKeys.CONSUMER_GROUP_HEARTBEAT;
-import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_GROUPS;
 import static org.apache.kafka.common.protocol.ApiKeys.FIND_COORDINATOR;
 import static org.apache.kafka.common.protocol.ApiKeys.LIST_GROUPS;
 import static org.apache.kafka.common.protocol.ApiKeys.OFFSET_COMMIT;
@@ -20,13 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
-import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
-import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
-import org.apache.kafka.common.message.DescribeGroupsRequestData;
-import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -60,8 +53,6 @@ import org.apache.kafka.common.resource.ResourceType;
 final class GroupGuards {
     private static final short SEVERAL_COORDINATORS_SINCE = 4;
     private static final short SEVERAL_GROUPS_SINCE = 8;
-    private static final String HIDDEN_TOPICS =
-            "The group has described topic(s) that the client is not authorized to describe.";
 
     private final PermissionTable table;
     private final PartsGuard<
@@ -97,14 +88,6 @@ final class GroupGuards {
                 new Check<>(OFFSET_DELETE, GroupGuards::delete),
                 new Check<>(FIND_COORDINATOR, this::findCoordinator),
                 new Check<>(CONSUMER_GROUP_HEARTBEAT, GroupGuards::heartbeat),
-                new PartsGuard<>(
-                        DESCRIBE_GROUPS,
-                        DescribeGroupsRequestData::groups,
-                        DescribeGroupsResponseData::groups,
-                        (response, refused) -> response.setGroups(PermissionTable.joined(response.groups(), refused)),
-                        (request, group) ->
-                                PermissionTable.group(request, DESCRIBE_GROUPS, AclOperation.DESCRIBE, group)),
-                new Check<>(CONSUMER_GROUP_DESCRIBE, GroupGuards::describe),
                 new Check<>(LIST_GROUPS, GroupGuards::list));
     }
 
@@ -273,7 +256,7 @@ final class GroupGuards {
         return refused;
     }
 
-    // lists and descriptions
+    // lists
 
     private static Admission<ListGroupsResponseData> list(ApiRequest<ListGroupsRequestData> request) {
         Permissions may = request.permissions();
@@ -282,41 +265,5 @@ final class GroupGuards {
                 : new Admission.Amended<>(response -> response.setGroups(response.groups().stream()
                         .filter(group -> may.show(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))
                         .toList()));
-    }
-
-    /** A client learns nothing of a group whose members read a topic that it may not know. */
-    private static Admission<ConsumerGroupDescribeResponseData> describe(
-            ApiRequest<ConsumerGroupDescribeRequestData> request) {
-        Permissions may = request.permissions();
-        List<ConsumerGroupDescribeResponseData.DescribedGroup> refused = new ArrayList<>();
-        request.body().groupIds().removeIf(group -> {
-            Errors error = PermissionTable.group(request, CONSUMER_GROUP_DESCRIBE, AclOperation.DESCRIBE, group);
-            if (error != Errors.NONE) {
-                refused.add(new ConsumerGroupDescribeResponseData.DescribedGroup()
-                        .setGroupId(group)
-                        .setErrorCode(error.code()));
-            }
-            return error != Errors.NONE;
-        });
-        return new Admission.Amended<>(response -> {
-            for (ConsumerGroupDescribeResponseData.DescribedGroup group : response.groups()) {
-                boolean hidden = group.members().stream()
-                        .flatMap(GroupGuards::topics)
-                        .distinct()
-                        .anyMatch(topic -> !may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
-                if (hidden) {
-                    group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
-                            .setErrorMessage(HIDDEN_TOPICS)
-                            .setMembers(List.of());
-                }
-            }
-            response.setGroups(PermissionTable.joined(response.groups(), refused));
-        });
-    }
-
-    private static Stream<String> topics(Member member) {
-        return Stream.of(member.assignment(), member.targetAssignment())
-                .flatMap(assignment -> assignment.topicPartitions().stream())
-                .map(ConsumerGroupDescribeResponseData.TopicPartitions::topicName);
     }
 }

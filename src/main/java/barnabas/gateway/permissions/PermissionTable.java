@@ -87,7 +87,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What each API requires of a client, as in Apache Kafka. Rules that need more than a line are in {@link TopicGuards},
- * {@link GroupGuards} and {@link TransactionGuards}.
+ * {@link GroupGuards}, {@link GroupDescriptions} and {@link TransactionGuards}.
  */
 public final class PermissionTable {
     private final Supplier<MetadataImage> image;
@@ -104,6 +104,7 @@ public final class PermissionTable {
         guards.addAll(new TopicGuards(table).all());
         guards.addAll(table.ofGroups());
         guards.addAll(new GroupGuards(table).all());
+        guards.addAll(GroupDescriptions.all());
         guards.addAll(TransactionGuards.all());
         guards.addAll(ofConfigs());
         guards.addAll(ofTheCluster());
@@ -293,7 +294,7 @@ public final class PermissionTable {
 
     /** Whether the client may create a topic: by a permission on the cluster, or on the topic. */
     static Errors creation(ApiRequest<?> request, ApiKeys api, String topic) {
-        return request.permissions().show(CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)
+        return request.permissions().include(CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)
                 ? Errors.NONE
                 : topic(request, api, CREATE, topic);
     }

@@ -14,6 +14,8 @@ import barnabas.gateway.AuthorizedOperations;
 import barnabas.gateway.Guard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -152,6 +154,7 @@ final class TopicGuards {
         return topic != null && !may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
+    /** The handler leaves hidden topics out of the list of all, because that must happen BEFORE it is cut into pages. */
     private Admission<DescribeTopicPartitionsResponseData> describePartitions(
             ApiRequest<DescribeTopicPartitionsRequestData> request) {
         Permissions may = request.permissions();
@@ -159,15 +162,14 @@ final class TopicGuards {
         List<DescribeTopicPartitionsResponseTopic> refused = partitions.refuse(request);
         boolean noneLeft = !all && request.body().topics().isEmpty();
         return new Admission.Amended<>(response -> {
-            response.topics().removeIf(topic -> noneLeft || (all && isHidden(may, topic.name())));
+            if (noneLeft) { // the handler has taken the empty list for all topics
+                response.setNextCursor(null).topics().clear();
+            }
             for (DescribeTopicPartitionsResponseTopic topic : response.topics()) {
                 topic.setTopicAuthorizedOperations(
                         operations(may, topic.topicAuthorizedOperations(), ResourceType.TOPIC, topic.name()));
             }
             response.topics().addAll(refused);
-            if (noneLeft) {
-                response.setNextCursor(null);
-            }
         });
     }
 
@@ -225,9 +227,17 @@ final class TopicGuards {
                 }
             }
         }
-        return refused.isEmpty()
-                ? new Admission.Granted<>()
-                : new Admission.Amended<>(response -> response.responses().addAll(refused));
+        Permissions may = request.permissions();
+        Set<Uuid> byId = body.topics().stream()
+                .filter(topic -> topic.name() == null)
+                .map(DeleteTopicState::topicId)
+                .collect(Collectors.toSet());
+        return new Admission.Amended<>(response -> {
+            response.responses().stream()
+                    .filter(topic -> byId.contains(topic.topicId()) && isHidden(may, topic.name()))
+                    .forEach(topic -> topic.setName(null));
+            response.responses().addAll(refused);
+        });
     }
 
     private boolean refuses(
@@ -240,15 +250,14 @@ final class TopicGuards {
             return false; // the handler says that there is none
         }
         Permissions may = request.permissions();
-        boolean seen = may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
-        boolean onCluster = may.show(AclOperation.DELETE, ResourceType.CLUSTER, Permissions.CLUSTER);
-        boolean deletes =
-                onCluster || PermissionTable.topic(request, DELETE_TOPICS, AclOperation.DELETE, topic) == Errors.NONE;
-        if (deletes && (seen || name == null)) {
+        boolean deletes = may.include(AclOperation.DELETE, ResourceType.CLUSTER, Permissions.CLUSTER)
+                || may.allow(DELETE_TOPICS.name, AclOperation.DELETE, ResourceType.TOPIC, topic);
+        if (deletes
+                && (name == null || may.allow(DELETE_TOPICS.name, AclOperation.DESCRIBE, ResourceType.TOPIC, topic))) {
             return false;
         }
         refused.add(new DeleteTopicsResponseData.DeletableTopicResult()
-                .setName(name == null && !seen ? null : topic)
+                .setName(name == null && isHidden(may, topic) ? null : topic)
                 .setTopicId(id)
                 .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
                 .setErrorMessage(Errors.TOPIC_AUTHORIZATION_FAILED.message()));

@@ -118,7 +118,7 @@ final class TransactionGuards {
     }
 
     private static Admission<ApiMessage> writeMarkers(ApiRequest<ApiMessage> request) {
-        boolean mayAlter = request.permissions().show(AclOperation.ALTER, ResourceType.CLUSTER, Permissions.CLUSTER);
+        boolean mayAlter = request.permissions().include(AclOperation.ALTER, ResourceType.CLUSTER, Permissions.CLUSTER);
         return PermissionTable.orRefused(
                 mayAlter
                         ? Errors.NONE

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -82,12 +83,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * One request for each API that needs a permission, and the ACLs that allow it. The topics and groups do not exist, so
- * an allowed request changes nothing.
+ * One request for each API that needs a permission, and the ACLs that allow it. Some requests are also there with
+ * too few ACLs. The topics and groups do not exist, so an allowed request changes nothing for the others.
  */
 final class PermissionRows {
     static final String USER = "anna";
     private static final String TOPIC = "absent";
+    private static final String CREATED = "created-";
     private static final String GROUP = "nobody";
     private static final String TRANSACTIONAL_ID = "nothing";
     private static final byte OF_TOPIC = 2;
@@ -102,6 +104,7 @@ final class PermissionRows {
     record Row(String name, ApiKeys api, int version, Supplier<ApiMessage> request, List<AclBinding> right) {}
 
     private final List<Row> rows = new ArrayList<>();
+    private final AtomicInteger created = new AtomicInteger();
 
     private PermissionRows() {
         topics();
@@ -130,6 +133,18 @@ final class PermissionRows {
 
     private static AclBinding topic(AclOperation operation) {
         return acl(ResourceType.TOPIC, TOPIC, operation, AclPermissionType.ALLOW);
+    }
+
+    private static AclBinding ofCreated(AclOperation operation) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, CREATED, PatternType.PREFIXED),
+                topic(operation).entry());
+    }
+
+    static MetadataRequestData metadata(String topic, boolean create) {
+        return new MetadataRequestData()
+                .setAllowAutoTopicCreation(create)
+                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(topic)));
     }
 
     private static AclBinding group(AclOperation operation) {
@@ -193,21 +208,11 @@ final class PermissionRows {
                                                                 .OffsetForLeaderPartition())))
                                         .iterator())),
                 topic(DESCRIBE));
-        for (boolean create : new boolean[] {false, true}) {
-            row(
-                    ApiKeys.METADATA,
-                    12,
-                    () -> new MetadataRequestData()
-                            .setAllowAutoTopicCreation(create)
-                            .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic()
-                                    .setName(create ? "created" : TOPIC))),
-                    create
-                            ? new AclBinding[] {
-                                acl(ResourceType.TOPIC, "created", DESCRIBE, AclPermissionType.ALLOW),
-                                acl(ResourceType.TOPIC, "created", CREATE, AclPermissionType.ALLOW)
-                            }
-                            : new AclBinding[] {topic(DESCRIBE)});
-        }
+        row(ApiKeys.METADATA, 12, () -> metadata(TOPIC, false), topic(DESCRIBE));
+        Supplier<ApiMessage> creating = () -> metadata(CREATED + created.incrementAndGet(), true);
+        row(ApiKeys.METADATA, 11, creating, ofCreated(DESCRIBE));
+        row(ApiKeys.METADATA, 11, creating, ofCreated(DESCRIBE), ofCreated(CREATE));
+        row(ApiKeys.METADATA, 11, creating, ofCreated(DESCRIBE), ofCluster(CREATE));
         row(
                 ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                 0,
@@ -244,12 +249,16 @@ final class PermissionRows {
                         .setTimeoutMs(5000)
                         .setTopics(List.of(new DeleteTopicsRequestData.DeleteTopicState().setName(TOPIC))),
                 topic(DELETE));
+        Supplier<ApiMessage> deleting =
+                () -> new DeleteTopicsRequestData().setTimeoutMs(5000).setTopicNames(List.of(TOPIC));
+        row(ApiKeys.DELETE_TOPICS, 5, deleting, topic(DELETE), topic(DESCRIBE));
+        row(ApiKeys.DELETE_TOPICS, 5, deleting, ofCluster(DELETE), topic(DESCRIBE));
         row(
                 ApiKeys.DELETE_TOPICS,
-                5,
-                () -> new DeleteTopicsRequestData().setTimeoutMs(5000).setTopicNames(List.of(TOPIC)),
+                4,
+                deleting,
                 topic(DELETE),
-                topic(DESCRIBE));
+                acl(ResourceType.TOPIC, TOPIC, DESCRIBE, AclPermissionType.DENY));
         row(
                 ApiKeys.CREATE_PARTITIONS,
                 3,
@@ -576,7 +585,8 @@ final class PermissionRows {
         row(
                 ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                 0,
-                DescribeUserScramCredentialsRequestData::new,
+                () -> new DescribeUserScramCredentialsRequestData()
+                        .setUsers(List.of(new DescribeUserScramCredentialsRequestData.UserName().setName("other"))),
                 ofCluster(DESCRIBE));
         row(
                 ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,

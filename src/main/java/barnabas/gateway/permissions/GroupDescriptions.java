@@ -1,0 +1,102 @@
+package barnabas.gateway.permissions;
+
+import static org.apache.kafka.common.protocol.ApiKeys.CONSUMER_GROUP_DESCRIBE;
+import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_GROUPS;
+
+import barnabas.access.Permissions;
+import barnabas.gateway.Admission;
+import barnabas.gateway.ApiRequest;
+import barnabas.gateway.Guard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** The rules for describing groups, whose members may read topics that the client may not know of. */
+final class GroupDescriptions {
+    private static final String HIDDEN_TOPICS =
+            "The group reads a topic for which the client has no DESCRIBE permission.";
+
+    private static final PartsGuard<DescribeGroupsRequestData, DescribeGroupsResponseData, String, DescribedGroup>
+            CLASSIC = new PartsGuard<>(
+                    DESCRIBE_GROUPS,
+                    DescribeGroupsRequestData::groups,
+                    DescribeGroupsResponseData::groups,
+                    (response, refused) -> response.setGroups(PermissionTable.joined(response.groups(), refused)),
+                    (request, group) -> PermissionTable.group(request, DESCRIBE_GROUPS, AclOperation.DESCRIBE, group));
+
+    private GroupDescriptions() {}
+
+    static List<Guard<?, ?>> all() {
+        return List.of(
+                new Check<>(DESCRIBE_GROUPS, GroupDescriptions::classic),
+                new Check<>(CONSUMER_GROUP_DESCRIBE, GroupDescriptions::consumer));
+    }
+
+    private static Predicate<String> shownTo(Permissions may) {
+        return topic -> may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    }
+
+    private static Admission<DescribeGroupsResponseData> classic(ApiRequest<DescribeGroupsRequestData> request) {
+        Predicate<String> shown = shownTo(request.permissions());
+        List<DescribedGroup> refused = CLASSIC.refuse(request);
+        return new Admission.Amended<>(response -> {
+            response.groups().stream()
+                    .filter(group -> group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE))
+                    .forEach(group -> ClassicMembers.hide(group.members(), shown));
+            CLASSIC.add().accept(response, refused);
+        });
+    }
+
+    /** As in Kafka, a client learns nothing of a group whose members are assigned a topic that it may not know. */
+    private static Admission<ConsumerGroupDescribeResponseData> consumer(
+            ApiRequest<ConsumerGroupDescribeRequestData> request) {
+        Permissions may = request.permissions();
+        List<ConsumerGroupDescribeResponseData.DescribedGroup> refused = new ArrayList<>();
+        request.body().groupIds().removeIf(group -> {
+            Errors error = PermissionTable.group(request, CONSUMER_GROUP_DESCRIBE, AclOperation.DESCRIBE, group);
+            if (error != Errors.NONE) {
+                refused.add(new ConsumerGroupDescribeResponseData.DescribedGroup()
+                        .setGroupId(group)
+                        .setErrorCode(error.code()));
+            }
+            return error != Errors.NONE;
+        });
+        return new Admission.Amended<>(response -> {
+            for (ConsumerGroupDescribeResponseData.DescribedGroup group : response.groups()) {
+                boolean allowed = group.members().stream()
+                        .flatMap(GroupDescriptions::assigned)
+                        .distinct()
+                        .allMatch(topic -> may.allow(
+                                CONSUMER_GROUP_DESCRIBE.name, AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+                if (!allowed) {
+                    group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
+                            .setErrorMessage(HIDDEN_TOPICS)
+                            .setMembers(List.of());
+                }
+                for (Member member : group.members()) {
+                    member.setSubscribedTopicNames(member.subscribedTopicNames().stream()
+                            .filter(shownTo(may))
+                            .toList());
+                }
+            }
+            response.setGroups(PermissionTable.joined(response.groups(), refused));
+        });
+    }
+
+    private static Stream<String> assigned(Member member) {
+        return Stream.of(member.assignment(), member.targetAssignment())
+                .flatMap(assignment -> assignment.topicPartitions().stream())
+                .map(ConsumerGroupDescribeResponseData.TopicPartitions::topicName);
+    }
+}
