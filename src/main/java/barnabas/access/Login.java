@@ -37,6 +37,9 @@ public final class Login {
     /** The session of a token that is accepted although it has expired, because clocks may differ. */
     private static final long SESSION_MIN_MS = 1000;
 
+    /** Kafka's parser of SCRAM needs stack for each character. Usual messages have less than 300 bytes. */
+    private static final int SCRAM_BYTES_MAX = 1024;
+
     private enum State {
         NEW,
         AUTHENTICATING,
@@ -189,6 +192,9 @@ public final class Login {
         if (current == null || state != State.AUTHENTICATING) {
             throw new SaslAuthenticationException("no token is expected now");
         }
+        if (current instanceof ScramSaslServer && token.length > SCRAM_BYTES_MAX) {
+            throw fail("the client's message has more than " + SCRAM_BYTES_MAX + " bytes", null);
+        }
         try {
             byte[] next = current.evaluateResponse(token);
             if (current.isComplete()) {
@@ -196,13 +202,17 @@ public final class Login {
             }
             return next == null ? new byte[0] : next;
         } catch (SaslException | SaslAuthenticationException wrong) {
-            state = State.FAILED;
-            String failed = "Authentication failed with " + mechanism + ": ";
-            if (current instanceof BearerSaslServer) {
-                throw new SaslAuthenticationException(failed + wrong.getMessage());
-            }
-            throw new SaslAuthenticationException(failed + "unknown user or wrong password", wrong);
+            throw current instanceof BearerSaslServer
+                    ? fail(String.valueOf(wrong.getMessage()), null)
+                    : fail("unknown user or wrong password", wrong);
+        } catch (RuntimeException malformed) { // such as a SCRAM proof of the wrong length
+            throw fail("the client's message is malformed", malformed);
         }
+    }
+
+    private SaslAuthenticationException fail(String reason, @Nullable Exception cause) {
+        state = State.FAILED;
+        return new SaslAuthenticationException("Authentication failed with " + mechanism + ": " + reason, cause);
     }
 
     private void open(SaslServer complete) {

@@ -53,7 +53,11 @@ public final class Session {
         return login;
     }
 
-    /** Call this when the client has sent a request, because it is not known before. */
+    /**
+     * Call this when the client has sent a request, because it is not known before.
+     *
+     * @throws IllegalArgumentException if the client's certificate has to name it, and fits no principal rule
+     */
     public Permissions permissions() {
         Permissions known = permissions;
         String user = login.user();
@@ -69,7 +73,8 @@ public final class Session {
         if (user != null) {
             return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user);
         }
-        X509Certificate shown = certificate.get();
+        // With SASL, only the login names the client.
+        X509Certificate shown = login.mechanisms().isEmpty() ? certificate.get() : null;
         return shown == null ? KafkaPrincipal.ANONYMOUS : names.principal(shown);
     }
 }

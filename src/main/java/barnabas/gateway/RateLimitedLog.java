@@ -3,6 +3,7 @@ package barnabas.gateway;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
+import barnabas.events.FailedLogin;
 import barnabas.events.Printable;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -91,6 +92,11 @@ final class RateLimitedLog {
             log.error("peer={} {}", peer, what, cause);
             tell(EventKind.REQUEST_REFUSED, peer, cause == null ? what : what + ": " + cause);
         }
+    }
+
+    /** Reports a failed login as an event. Its line follows when the connection is closed. */
+    void loginFailed(InetAddress from, String reason) {
+        events.tell(FailedLogin.event("kafka", from, reason));
     }
 
     private static String line(String text) {

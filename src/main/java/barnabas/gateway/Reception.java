@@ -39,6 +39,8 @@ final class Reception {
     private String software = "";
     /** What {@link ListenerContext#strangers} counts for this connection. */
     private long strangersBytes;
+    /** The client's certificate fits no principal rule, and the connection is about to be closed. */
+    private boolean nameless;
 
     Reception(ListenerContext shared, InetAddress address, WireChannel channel) {
         Entrance entrance = shared.entrance();
@@ -64,7 +66,7 @@ final class Reception {
 
     /** Whether the client has authenticated, which includes the handshake of TLS, and is not doing it again. */
     boolean isAuthenticated() {
-        return session.login().isDone() && channel.isEstablished();
+        return !nameless && session.login().isDone() && channel.isEstablished();
     }
 
     /**
@@ -131,6 +133,9 @@ final class Reception {
 
     @SuppressWarnings("unchecked")
     <Q extends ApiMessage, A extends ApiMessage> void call(RequestParser.Call call, PendingRequest exchange) {
+        if (!identify(exchange)) {
+            return;
+        }
         // The parser created the body for the API of this handler, and the guard is for the same API.
         ApiHandler<Q, A> handler = (ApiHandler<Q, A>) call.handler();
         Q body = (Q) call.body();
@@ -139,7 +144,14 @@ final class Reception {
             software = hello.clientSoftwareName();
         }
         ApiRequest<Q> request = new ApiRequest<>(
-                call.version(), call.clientId(), software, address, shared.listener(), session, codecs, body);
+                call.version(),
+                call.clientId(),
+                software,
+                address,
+                shared.listener(),
+                session,
+                codecs,
+                body);
         Reply<A> reply = (Reply<A>) (Reply<?>) exchange;
         if (request.permissions().areUnlimited()) {
             handler.handle(request, reply);
@@ -157,6 +169,20 @@ final class Reception {
                 exchange.amend(response -> amended.change().accept((A) response));
             }
             handler.handle(request, reply);
+        }
+    }
+
+    /** Whether the client has a principal. If not, its login has failed. No response has an error for that. */
+    private boolean identify(PendingRequest exchange) {
+        try {
+            session.permissions();
+            return true;
+        } catch (IllegalArgumentException noRule) {
+            nameless = true;
+            shared.log().loginFailed(address, "no principal rule fits the certificate");
+            SaslAuthenticateHandler.AFTER_FAILURE.execute(
+                    () -> exchange.disconnect(String.valueOf(noRule.getMessage())));
+            return false;
         }
     }
 }

@@ -5,6 +5,7 @@ import barnabas.events.Events;
 import barnabas.events.FailedLogin;
 import barnabas.sockets.LoginTasks;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -15,8 +16,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Checks who the client is. */
 final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateRequestData, SaslAuthenticateResponseData> {
-    /** As in Kafka, so that nobody can try many passwords in a short time. */
-    private static final int FAILURE_DELAY_MS = 100;
+    /** Delays a refusal as Kafka does, so that nobody can try many passwords in a short time. */
+    static final Executor AFTER_FAILURE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final Events events;
 
@@ -70,8 +71,7 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
             // Nobody may see the cause: it quotes the token, which contains the password if the client uses PLAIN.
             String reason = String.valueOf(wrong.getMessage());
             events.tell(FailedLogin.event("kafka", request.peer(), reason));
-            CompletableFuture.delayedExecutor(FAILURE_DELAY_MS, TimeUnit.MILLISECONDS, LoginTasks.POOL)
-                    .execute(() -> refuse(reply, Errors.SASL_AUTHENTICATION_FAILED, reason));
+            AFTER_FAILURE.execute(() -> refuse(reply, Errors.SASL_AUTHENTICATION_FAILED, reason));
         } catch (RuntimeException e) {
             reply.fail(e);
         }

@@ -20,7 +20,9 @@ class RequestParserTest {
             ApiKeys.METADATA,
             ApiKeys.CREATE_TOPICS,
             ApiKeys.DESCRIBE_CONFIGS,
-            ApiKeys.API_VERSIONS);
+            ApiKeys.API_VERSIONS,
+            ApiKeys.SASL_HANDSHAKE,
+            ApiKeys.SASL_AUTHENTICATE);
 
     private record Deaf(ApiKeys api) implements ApiHandler<ApiMessage, ApiMessage> {
         @Override
@@ -37,7 +39,7 @@ class RequestParserTest {
 
     @Property(tries = 2_000)
     void arbitraryBytesCauseNoOtherExceptionThanBadRequest(
-            @ForAll @IntRange(min = 0, max = 5) int api,
+            @ForAll @IntRange(min = 0, max = 7) int api,
             @ForAll @IntRange(min = -1, max = 14) short version,
             @ForAll byte[] rest) {
         ByteBuffer frame = ByteBuffer.allocate(8 + rest.length)
