@@ -3,6 +3,7 @@ package barnabas.gateway;
 import barnabas.access.Login;
 import barnabas.access.Permissions;
 import barnabas.access.Session;
+import barnabas.quota.Usage;
 import java.net.InetAddress;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -17,6 +18,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * @param listener the name of the listener that received the request; responses name brokers by their addresses on this
  *     listener
  * @param session who the client is
+ * @param usage what clients have used of their quotas
  * @param codecs the compression codecs that were already checked on this connection
  * @param body its byte buffers are slices of the received bytes and belong to the handler until it has replied
  */
@@ -27,6 +29,7 @@ public record ApiRequest<Q extends ApiMessage>(
         InetAddress peer,
         String listener,
         Session session,
+        Usage usage,
         CheckedCodecs codecs,
         Q body) {
     /** The authentication of the connection. */

@@ -150,6 +150,7 @@ final class Reception {
                 address,
                 shared.listener(),
                 session,
+                shared.entrance().usage(),
                 codecs,
                 body);
         Reply<A> reply = (Reply<A>) (Reply<?>) exchange;

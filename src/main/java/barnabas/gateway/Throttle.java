@@ -24,6 +24,8 @@ final class Throttle {
     private long busyNanos;
     private long untilNanos;
     private boolean waiting;
+    /** The newest response has no records, because the client had exceeded its quota. Then it does not count. */
+    private boolean withheld;
 
     /** @param timer takes milliseconds, and calls {@link #end} after them instead of what it was given before */
     Throttle(Usage usage, Session session, LongConsumer timer) {
@@ -61,9 +63,9 @@ final class Throttle {
             }
         }
         long millis = (long) Math.ceil(seconds * TimeUnit.SECONDS.toMillis(1));
-        if (response != null) {
-            millis = Math.max(millis, ThrottleTimes.get(response)); // some handlers decide themselves
-        }
+        int ofHandler = response == null ? 0 : ThrottleTimes.get(response); // some handlers decide themselves
+        withheld = ofHandler > 0;
+        millis = Math.max(millis, ofHandler);
         if (millis > 0) {
             pause(millis);
             if (response != null) {
@@ -74,7 +76,7 @@ final class Throttle {
 
     /** A response was encoded. */
     void responded(RequestParser.Call call, long bytes) {
-        if (call.api() == ApiKeys.FETCH && usage.isLimited(QuotaType.CONSUMER_BYTE_RATE)) {
+        if (call.api() == ApiKeys.FETCH && !withheld && usage.isLimited(QuotaType.CONSUMER_BYTE_RATE)) {
             add(QuotaType.CONSUMER_BYTE_RATE, call, (double) bytes);
         }
     }

@@ -18,8 +18,9 @@ public final class Quotas {
      * The quota that holds for a client.
      *
      * @param user with {@code clientId}, says who shares the quota. Empty if all users do
+     * @param isDefault whether each client id, or each address, has this quota without being named
      */
-    record Limit(double perSecond, String user, String clientId) {}
+    record Limit(double perSecond, String user, String clientId, boolean isDefault) {}
 
     private final PMap<QuotaEntity, PMap<QuotaType, Double>> limits;
     private final Set<QuotaType> types = EnumSet.noneOf(QuotaType.class);
@@ -74,17 +75,21 @@ public final class Quotas {
     private Optional<Limit> of(
             QuotaType type, @Nullable String user, @Nullable String clientId, String ofUser, String ofClientId) {
         return value(type, new QuotaEntity(user, clientId, null))
-                .map(perSecond -> new Limit(perSecond, ofUser, ofClientId));
+                .map(perSecond -> new Limit(perSecond, ofUser, ofClientId, DEFAULT.equals(clientId)));
     }
 
     private Optional<Double> value(QuotaType type, QuotaEntity entity) {
         return Optional.ofNullable(limits.get(entity)).map(own -> own.get(type));
     }
 
-    /** The quota for connections from an address. */
-    Optional<Double> ofAddress(String ip) {
-        QuotaType type = QuotaType.CONNECTION_CREATION_RATE;
-        return value(type, new QuotaEntity(null, null, ip)).or(() -> value(type, new QuotaEntity(null, null, DEFAULT)));
+    /** The quota for connections from an address, which takes the place of the client id. */
+    Optional<Limit> ofAddress(String ip) {
+        return ofAddress(ip, ip).or(() -> ofAddress(DEFAULT, ip));
+    }
+
+    private Optional<Limit> ofAddress(String named, String ip) {
+        return value(QuotaType.CONNECTION_CREATION_RATE, new QuotaEntity(null, null, named))
+                .map(perSecond -> new Limit(perSecond, "", ip, named.equals(DEFAULT)));
     }
 
     @Override

@@ -12,6 +12,7 @@ final class TokenBucket {
 
     private double usedSeconds;
     private long lastNanos;
+    private double lastPerSecond;
 
     TokenBucket(long nowNanos) {
         this.lastNanos = nowNanos;
@@ -20,12 +21,27 @@ final class TokenBucket {
     /**
      * Counts what was used, and returns for how many seconds nothing more should be.
      *
+     * @param amount negative to take back what was counted
      * @param perSecond the quota
      */
     synchronized double add(double amount, double perSecond, long nowNanos) {
         advance(nowNanos);
-        usedSeconds += amount / perSecond;
+        // A higher quota makes up sooner for what was used. A lower one does not punish what was allowed at its time.
+        if (perSecond > lastPerSecond) {
+            usedSeconds *= lastPerSecond / perSecond;
+        }
+        lastPerSecond = perSecond;
+        usedSeconds = Math.max(0, usedSeconds + amount / perSecond);
         return Math.max(0, usedSeconds - SAVED_SECONDS);
+    }
+
+    /** The same for something that is refused if it exceeds the quota. Then it does not count. */
+    synchronized double addIfWithin(double amount, double perSecond, long nowNanos) {
+        double seconds = add(amount, perSecond, nowNanos);
+        if (seconds > 0) {
+            add(-amount, perSecond, nowNanos);
+        }
+        return seconds;
     }
 
     /** Whether a new bucket would be as good as this one. */

@@ -1,8 +1,6 @@
 package barnabas.quota;
 
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 
 /** What the clients of this broker have used of their quotas. Thread-safe. */
@@ -10,26 +8,8 @@ public final class Usage {
     /** Nobody has a quota. */
     public static final Usage UNLIMITED = new Usage(() -> Quotas.NONE);
 
-    /** Limit for the buckets, because clients can invent client ids. If there are more, they share one. */
-    private static final int BUCKETS_MAX = 10_000;
-    /** How often unused buckets are searched. */
-    private static final long PURGE_NANOS = 1_000_000_000L;
-    /** Client ids that begin with the same characters, as many as this, share a counter. */
-    private static final int NAME_MAX = 128;
-
-    private record Key(QuotaType type, String user, String clientId) {
-        static Key of(QuotaType type, String user, String clientId) {
-            return new Key(type, cut(user), cut(clientId));
-        }
-
-        private static String cut(String name) {
-            return name.length() <= NAME_MAX ? name : name.substring(0, NAME_MAX);
-        }
-    }
-
     private final Supplier<Quotas> quotas;
-    private final ConcurrentMap<Key, TokenBucket> buckets = new ConcurrentHashMap<>();
-    private volatile long lastPurgeNanos;
+    private final Buckets buckets = new Buckets();
 
     /** @param quotas the current ones */
     public Usage(Supplier<Quotas> quotas) {
@@ -46,12 +26,15 @@ public final class Usage {
         return quotas.get().find(type, user, clientId).map(Quotas.Limit::perSecond);
     }
 
-    /** Counts what a client has used. Returns for how many seconds it should use nothing more. */
+    /**
+     * Counts what a client has used. Returns for how many seconds it should use nothing more.
+     *
+     * @param amount negative to take back what was counted
+     */
     public double add(QuotaType type, String user, String clientId, double amount, long nowNanos) {
         return quotas.get()
                 .find(type, user, clientId)
-                .map(limit -> bucket(Key.of(type, limit.user(), limit.clientId()), nowNanos)
-                        .add(amount, limit.perSecond(), nowNanos))
+                .map(limit -> buckets.find(type, limit, user, nowNanos).add(amount, limit.perSecond(), nowNanos))
                 .orElse(0.0);
     }
 
@@ -60,29 +43,16 @@ public final class Usage {
         return add(type, user, clientId, 0, nowNanos);
     }
 
-    /** Counts a connection. Returns for how many seconds the address should open no other one. */
+    /** Counts a connection and returns 0, or returns by how many seconds it comes too early and must be refused. */
     public double connected(String ip, long nowNanos) {
         return quotas.get()
                 .ofAddress(ip)
-                .map(limit -> bucket(Key.of(QuotaType.CONNECTION_CREATION_RATE, "", ip), nowNanos)
-                        .add(1, limit, nowNanos))
+                .map(limit -> buckets.find(QuotaType.CONNECTION_CREATION_RATE, limit, "", nowNanos)
+                        .addIfWithin(1, limit.perSecond(), nowNanos))
                 .orElse(0.0);
     }
 
     int size() {
         return buckets.size();
-    }
-
-    private TokenBucket bucket(Key key, long nowNanos) {
-        TokenBucket known = buckets.get(key);
-        if (known != null) {
-            return known;
-        }
-        if (buckets.size() >= BUCKETS_MAX && nowNanos - lastPurgeNanos > PURGE_NANOS) {
-            lastPurgeNanos = nowNanos;
-            buckets.values().removeIf(bucket -> bucket.isForgotten(nowNanos));
-        }
-        Key counted = buckets.size() >= BUCKETS_MAX ? new Key(key.type(), "", "") : key;
-        return buckets.computeIfAbsent(counted, first -> new TokenBucket(nowNanos));
     }
 }

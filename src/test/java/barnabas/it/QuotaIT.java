@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -24,8 +25,11 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -180,6 +184,44 @@ class QuotaIT {
             admin.createTopics(List.of(new NewTopic("more", 1, (short) 1)))
                     .all()
                     .get(20, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void changesThatAreRefusedDoNotUseUpTheQuota() throws Exception {
+        clients.createTopic("there", 1, Map.of());
+        set(entity("client-id", "repeater"), "controller_mutation_rate", 0.01);
+        CreateTopicsOptions once = new CreateTopicsOptions().retryOnQuotaViolation(false);
+        try (Admin admin = clients.admin(Map.of("client.id", "repeater"))) {
+            assertThatThrownBy(() -> admin.createTopics(List.of(new NewTopic("too-wide", 20, (short) 9)), once)
+                            .all()
+                            .get(20, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(InvalidReplicationFactorException.class);
+            NewPartitions elsewhere = NewPartitions.increaseTo(2, List.of(List.of(99)));
+            assertThatThrownBy(() -> admin.createPartitions(Map.of("there", elsewhere))
+                            .all()
+                            .get(20, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(InvalidReplicaAssignmentException.class);
+            var both = admin.createTopics(
+                            List.of(new NewTopic("there", 20, (short) 1), new NewTopic("fresh", 1, (short) 1)), once)
+                    .values();
+            assertThatThrownBy(() -> both.get("there").get(20, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(TopicExistsException.class);
+            both.get("fresh").get(20, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void automaticCreationCountsLikeAnyOther() throws Exception {
+        set(entity("client-id", "asker"), "controller_mutation_rate", 0.01);
+        try (Consumer<byte[], byte[]> consumer =
+                        clients.consumer(Map.of("client.id", "asker", "allow.auto.create.topics", true));
+                Admin admin = clients.admin()) {
+            consumer.partitionsFor("asked-first");
+            consumer.partitionsFor("asked-second");
+            assertThat(admin.listTopics().names().get(20, TimeUnit.SECONDS))
+                    .contains("asked-first")
+                    .doesNotContain("asked-second");
         }
     }
 

@@ -56,7 +56,7 @@ class QuotasTest {
         Quotas quotas = Quotas.NONE
                 .with(new QuotaEntity(null, null, DEFAULT), Map.of("connection_creation_rate", 10.0))
                 .with(new QuotaEntity(null, null, "10.0.0.7"), Map.of("connection_creation_rate", 2.0));
-        assertThat(quotas.ofAddress("10.0.0.7")).contains(2.0);
-        assertThat(quotas.ofAddress("10.0.0.8")).contains(10.0);
+        assertThat(quotas.ofAddress("10.0.0.7")).map(Quotas.Limit::perSecond).contains(2.0);
+        assertThat(quotas.ofAddress("10.0.0.8")).map(Quotas.Limit::perSecond).contains(10.0);
     }
 }

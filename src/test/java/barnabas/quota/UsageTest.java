@@ -8,7 +8,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Map;
 import org.assertj.core.data.Percentage;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
 
 class UsageTest {
     private static final long SECOND = 1_000_000_000L;
@@ -87,5 +90,70 @@ class UsageTest {
         }
         assertThat(usage.connected("10.0.0.7", 0)).isEqualTo(0.5, within(0.001));
         assertThat(usage.connected("10.0.0.8", 0)).isZero();
+    }
+
+    @Test
+    void refusedConnectionsDoNotCount() {
+        quotas = quotas.with(new QuotaEntity(null, null, DEFAULT), Map.of("connection_creation_rate", 2.0));
+        int accepted = 0;
+        for (long now = 0; now <= 60 * SECOND; now += SECOND / 10) {
+            accepted += usage.connected("10.0.0.7", now) == 0 ? 1 : 0;
+        }
+        assertThat(accepted).isCloseTo(2 * (TokenBucket.SAVED_SECONDS + 60), within(1));
+    }
+
+    @Test
+    void aRaisedQuotaMakesUpSoonerForWhatWasUsed() {
+        limitUser("anna", PRODUCER_BYTE_RATE, 1000);
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "anna", "", 500_000, 0)).isEqualTo(490, within(0.001));
+        limitUser("anna", PRODUCER_BYTE_RATE, 10_000);
+        assertThat(usage.delaySeconds(PRODUCER_BYTE_RATE, "anna", "", 0)).isEqualTo(40, within(0.001));
+        limitUser("anna", PRODUCER_BYTE_RATE, 1_000_000);
+        assertThat(usage.delaySeconds(PRODUCER_BYTE_RATE, "anna", "", 0)).isZero();
+    }
+
+    @Test
+    void aLoweredQuotaAppliesOnlyToWhatFollows() {
+        limitUser("anna", PRODUCER_BYTE_RATE, 1_000_000);
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "anna", "", 5_000_000, 0)).isZero();
+        limitUser("anna", PRODUCER_BYTE_RATE, 1000);
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "anna", "", 7000, 0)).isEqualTo(2, within(0.001));
+    }
+
+    private void inventClientIds(String user) {
+        for (int i = 0; i < Buckets.OF_USER_MAX + 100; i++) {
+            usage.add(PRODUCER_BYTE_RATE, user, user + i, 100, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @NullAndEmptySource // all users share the quota of a client id, or each has its own
+    void aUserThatInventsClientIdsSlowsDownNobodyElse(@Nullable String ofUser) {
+        quotas = quotas.with(new QuotaEntity(ofUser, DEFAULT, null), Map.of(PRODUCER_BYTE_RATE.key(), 10.0))
+                .with(new QuotaEntity(ofUser, "named", null), Map.of(PRODUCER_BYTE_RATE.key(), 10.0));
+        inventClientIds("anna");
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "anna", "further", 100, 0)).isPositive();
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "anna", "named", 100, 0)).isZero();
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "bert", "one", 100, 0)).isZero();
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "bert", "two", 100, 0)).isZero();
+    }
+
+    @Test
+    void manyUsersThatInventClientIdsDoNotFillTheMemory() {
+        quotas = quotas.with(new QuotaEntity(DEFAULT, DEFAULT, null), Map.of(PRODUCER_BYTE_RATE.key(), 10.0));
+        int users = 7;
+        for (int user = 0; user < users; user++) {
+            inventClientIds("user-" + user);
+        }
+        assertThat(usage.size()).isEqualTo(Buckets.INVENTED_MAX + users);
+        assertThat(usage.add(PRODUCER_BYTE_RATE, "bert", "one", 100, 0)).isZero();
+    }
+
+    @Test
+    void usersWithLongSimilarNamesShareNothing() {
+        limitUser(DEFAULT, PRODUCER_BYTE_RATE, 10);
+        String unit = "OU=orders,".repeat(20);
+        assertThat(usage.add(PRODUCER_BYTE_RATE, unit + "CN=anna", "", 100, 0)).isZero();
+        assertThat(usage.add(PRODUCER_BYTE_RATE, unit + "CN=bert", "", 100, 0)).isZero();
     }
 }

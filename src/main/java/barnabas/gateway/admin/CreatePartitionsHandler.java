@@ -3,6 +3,7 @@ package barnabas.gateway.admin;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.Reply;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.TopicImage;
@@ -42,7 +43,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
     public void handle(ApiRequest<CreatePartitionsRequestData> request, Reply<CreatePartitionsResponseData> reply) {
         CreatePartitionsRequestData body = request.body();
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
-        ChangeQuota quota = new ChangeQuota(room.usage(), request, QUOTA_ERROR_SINCE);
+        ChangeQuota quota = new ChangeQuota(room.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
         List<MorePartitions> topics = new ArrayList<>();
         Set<String> repeated = Repeats.in(
                 body.topics().stream().map(CreatePartitionsTopic::name).toList());
@@ -52,7 +53,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                     ? Outcome.refused(Errors.INVALID_REQUEST, "Duplicate topic name.")
                     : validateForm(topic);
             if (form.done() && !body.validateOnly()) {
-                form = quota.take(more(topic));
+                form = quota.take(topic.name(), more(topic));
             }
             if (form.done()) {
                 topics.add(new MorePartitions(
@@ -65,18 +66,18 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                 response.results().add(result(topic.name(), form));
             }
         }
-        response.setThrottleTimeMs(quota.throttleMs());
         if (topics.isEmpty()) {
-            reply.send(response);
+            reply.send(response.setThrottleTimeMs(quota.throttleMs()));
             return;
         }
         Answers.send(
                 room.controller().createPartitions(topics, body.validateOnly(), Duration.ofMillis(body.timeoutMs())),
                 outcomes -> {
                     for (int i = 0; i < topics.size(); i++) {
+                        quota.settle(topics.get(i).topic(), outcomes.get(i));
                         response.results().add(result(topics.get(i).topic(), outcomes.get(i)));
                     }
-                    return response;
+                    return response.setThrottleTimeMs(quota.throttleMs());
                 },
                 reply);
     }

@@ -7,6 +7,7 @@ import barnabas.config.TopicRows;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.Reply;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.NewTopic;
@@ -52,7 +53,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
     public void handle(ApiRequest<CreateTopicsRequestData> request, Reply<CreateTopicsResponseData> reply) {
         CreateTopicsRequestData body = request.body();
         CreateTopicsResponseData response = new CreateTopicsResponseData();
-        ChangeQuota quota = new ChangeQuota(room.usage(), request, QUOTA_ERROR_SINCE);
+        ChangeQuota quota = new ChangeQuota(room.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
         List<NewTopic> topics = new ArrayList<>();
         Set<String> repeated =
                 Repeats.in(body.topics().stream().map(CreatableTopic::name).toList());
@@ -62,7 +63,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                     ? Outcome.refused(Errors.INVALID_REQUEST, "Duplicate topic name.")
                     : validateForm(topic);
             if (form.done() && !body.validateOnly()) {
-                form = quota.take(partitions(topic));
+                form = quota.take(topic.name(), partitions(topic));
             }
             if (form.done()) {
                 topics.add(newTopic(topic));
@@ -70,21 +71,25 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                 response.topics().add(result(CreatedTopic.refused(topic.name(), form)));
             }
         }
-        response.setThrottleTimeMs(quota.throttleMs());
         if (topics.isEmpty()) {
-            reply.send(response);
+            reply.send(response.setThrottleTimeMs(quota.throttleMs()));
             return;
         }
         Duration timeout = Duration.ofMillis(body.timeoutMs());
         Answers.send(
                 room.controller()
                         .createTopics(topics, body.validateOnly(), timeout)
+                        .thenApply(quota::settle)
                         .thenCompose(created -> room.firstLeaders().await(created, timeout)),
-                created -> with(response, created, request.version()),
+                created -> with(response, created, request.version()).setThrottleTimeMs(quota.throttleMs()),
                 reply);
     }
 
+    /** How many partitions would be new. */
     private int partitions(CreatableTopic topic) {
+        if (room.metadata().image().topic(topic.name()) != null) {
+            return 0;
+        }
         if (!topic.assignments().isEmpty()) {
             return topic.assignments().size();
         }

@@ -3,6 +3,7 @@ package barnabas.gateway.admin;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.Reply;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
@@ -47,7 +48,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     public void handle(ApiRequest<DeleteTopicsRequestData> request, Reply<DeleteTopicsResponseData> reply) {
         MetadataImage image = room.metadata().image();
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
-        ChangeQuota quota = new ChangeQuota(room.usage(), request, QUOTA_ERROR_SINCE);
+        ChangeQuota quota = new ChangeQuota(room.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
         List<Target> targets = new ArrayList<>();
         List<DeleteTopicState> asked = asked(request);
         Set<Object> repeated =
@@ -60,7 +61,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
             Outcome form = validate(topic, id, repeated.contains(key(topic)), repeatedIds.contains(id));
             TopicImage known = image.topic(id);
             if (form.done() && known != null) {
-                form = quota.take(known.partitions().size());
+                form = quota.take(id, known.partitions().size());
             }
             if (form.done()) {
                 targets.add(new Target(nameOf(image, topic), id, topic.name() != null));
@@ -68,9 +69,8 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                 response.responses().add(result(topic.name(), topic.topicId(), form));
             }
         }
-        response.setThrottleTimeMs(quota.throttleMs());
         if (targets.isEmpty()) {
-            reply.send(response);
+            reply.send(response.setThrottleTimeMs(quota.throttleMs()));
             return;
         }
         Answers.send(
@@ -78,7 +78,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                         .deleteTopics(
                                 targets.stream().map(Target::id).toList(),
                                 Duration.ofMillis(request.body().timeoutMs())),
-                outcomes -> with(response, targets, outcomes),
+                outcomes -> with(response, targets, outcomes, quota),
                 reply);
     }
 
@@ -132,14 +132,15 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     }
 
     private static DeleteTopicsResponseData with(
-            DeleteTopicsResponseData response, List<Target> targets, List<Outcome> outcomes) {
+            DeleteTopicsResponseData response, List<Target> targets, List<Outcome> outcomes, ChangeQuota quota) {
         for (int i = 0; i < targets.size(); i++) {
             Target target = targets.get(i);
+            quota.settle(target.id(), outcomes.get(i));
             // The topic was deleted meanwhile. A client that sent a name must not get an error about an id.
             boolean unknown = outcomes.get(i).error() == Errors.UNKNOWN_TOPIC_ID && target.byName();
             response.responses().add(result(target.name(), target.id(), unknown ? unknownName() : outcomes.get(i)));
         }
-        return response;
+        return response.setThrottleTimeMs(quota.throttleMs());
     }
 
     private static DeletableTopicResult result(@Nullable String name, Uuid id, Outcome outcome) {

@@ -5,6 +5,7 @@ import barnabas.broker.PartitionStatuses;
 import barnabas.controller.ControllerApi;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.FirstLeaders;
 import barnabas.gateway.Reply;
 import barnabas.metadata.CreatedTopic;
@@ -29,7 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Answers Metadata with brokers, topics and leaders. It creates a topic that is requested by name and does not exist,
- * if the client and the configuration allow it.
+ * if the client, its quota and the configuration allow it.
  */
 public final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataResponseData> {
     private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(5);
@@ -75,13 +76,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             reply.send(response);
             return;
         }
-        List<NewTopic> missing = autoCreate && body.allowAutoTopicCreation() ? missing(image, asked) : List.of();
+        // As in Kafka, a topic beyond the quota stays unknown, and the client asks again.
+        ChangeQuota quota = new ChangeQuota(request.usage(), request, true);
+        List<NewTopic> missing = autoCreate && body.allowAutoTopicCreation() ? missing(image, asked, quota) : List.of();
         if (missing.isEmpty()) {
             answerWhenLed(image, request, reply);
             return;
         }
         controller
                 .createTopics(missing, false, CREATE_TIMEOUT)
+                .thenApply(quota::settle)
                 .thenCompose(created -> firstLeaders.await(created, CREATE_TIMEOUT))
                 .thenApply(created -> answer(metadata.image(), request))
                 .whenComplete((response, failure) -> {
@@ -119,7 +123,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         firstLeaders.await(young, FIRST_LEADER_TIMEOUT).thenRun(() -> reply.send(answer(metadata.image(), request)));
     }
 
-    private static List<NewTopic> missing(MetadataImage image, List<MetadataRequestTopic> asked) {
+    private static List<NewTopic> missing(MetadataImage image, List<MetadataRequestTopic> asked, ChangeQuota quota) {
         Map<String, NewTopic> missing = new LinkedHashMap<>();
         for (MetadataRequestTopic topic : asked) {
             String name = topic.name();
@@ -128,7 +132,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                     && image.topic(name) == null
                     && Topic.isValid(name)
                     && !Topic.isInternal(name);
-            if (creatable) {
+            // Only the controller knows how many partitions the topic gets, so the others are counted afterwards.
+            if (creatable && !missing.containsKey(name) && quota.take(name, 1).done()) {
                 missing.put(name, NewTopic.withDefaults(name));
             }
         }

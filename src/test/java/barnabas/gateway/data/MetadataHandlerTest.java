@@ -17,6 +17,7 @@ import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import barnabas.quota.Usage;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -146,6 +147,7 @@ class MetadataHandlerTest {
                         InetAddress.getLoopbackAddress(),
                         BrokerImage.MAIN_LISTENER,
                         Session.unlimited(InetAddress.getLoopbackAddress()),
+                        Usage.UNLIMITED,
                         new CheckedCodecs(),
                         new MetadataRequestData().setTopics(topics)),
                 new Answers());

@@ -13,6 +13,7 @@ import barnabas.gateway.ApiRequest;
 import barnabas.gateway.CheckedCodecs;
 import barnabas.gateway.Guard;
 import barnabas.metadata.BrokerImage;
+import barnabas.quota.Usage;
 import java.net.InetAddress;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
@@ -56,6 +57,7 @@ class TransactionGuardsTest {
                 address,
                 BrokerImage.MAIN_LISTENER,
                 new Session(new Login(null), authorizer, CertificateNames.DEFAULT, address, () -> null),
+                Usage.UNLIMITED,
                 new CheckedCodecs(),
                 new InitProducerIdRequestData().setTransactionalId("payments").setEnable2Pc(twoPhaseCommit)));
         return admission instanceof Admission.Refused<?> refused ? Errors.forException(refused.error()) : Errors.NONE;
