@@ -1,5 +1,6 @@
 package barnabas.it.cluster;
 
+import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +78,7 @@ final class CommittingGroup extends ChangingGroup {
                     commit(consumer);
                 }
             } catch (KafkaException unexpected) {
-                anomalies.add("a member failed: " + unexpected);
+                found("a member failed: " + unexpected);
             }
         }
 
@@ -105,7 +106,7 @@ final class CommittingGroup extends ChangingGroup {
         private void claim(int generation, int partition) {
             Member holder = claims.putIfAbsent(new Claim(generation, partition), this);
             if (holder != null && holder != this) {
-                anomalies.add("partition=" + partition + " has two owners in generation=" + generation);
+                found("partition=" + partition + " has two owners in generation=" + generation);
             }
         }
     }
@@ -144,9 +145,14 @@ final class CommittingGroup extends ChangingGroup {
         for (int partition = 0; partition < before.length; partition++) {
             OffsetAndMetadata offset = kept.get(new TopicPartition(topic, partition));
             if (before[partition] > 0 && (offset == null || offset.offset() < before[partition])) {
-                anomalies.add("partition=" + partition + " acked=" + before[partition] + " stored=" + offset);
+                found("partition=" + partition + " acked=" + before[partition] + " stored=" + offset);
             }
         }
+    }
+
+    private void found(String anomaly) {
+        anomalies.add(anomaly);
+        Verdict.printAnomaly(anomaly);
     }
 
     List<String> anomalies() {

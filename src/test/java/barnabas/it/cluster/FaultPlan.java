@@ -79,6 +79,21 @@ final class FaultPlan {
         return kinds;
     }
 
+    /** How long a soak takes: half an hour, or {@code -Dfaults.minutes}. */
+    static Duration soakLength() {
+        return Duration.ofMinutes(Integer.getInteger("faults.minutes", 30));
+    }
+
+    /** These faults come first, in this order. Call this BEFORE {@link #next}. */
+    FaultPlan beginningWith(List<Fault> first) {
+        for (Fault fault : first) {
+            if (kinds.contains(fault)) {
+                bag.add(0, fault);
+            }
+        }
+        return this;
+    }
+
     Step next() {
         if (bag.isEmpty()) {
             bag.addAll(kinds);

@@ -2,64 +2,88 @@ package barnabas.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients of three brokers see no anomaly during faults of brokers and network. */
+/**
+ * Clients of three brokers see no anomaly during faults of brokers and network. One topic is busy. In another one, most
+ * partitions are empty, idle or emptied when their leaders change.
+ */
 @Tag("cluster")
 class FaultsIT {
     private static final int PARTITIONS = 3;
+
+    /** Two records a second go to these in turn. So some get their first record after each fault of the first minute. */
+    private static final int IDLE_PARTITIONS = 150;
+
     private static final int LOG_SHOWN = 12_000;
 
-    /** For a quick look while you change the code. The rolling restart takes as long as all other faults together. */
+    /** The rolling restart is left out, because it takes as long as all other faults together. */
     @Test
-    @Tag("full")
-    void faultsCauseNoAnomalies() throws Exception {
+    @Tag("quick")
+    void aMinuteOfFaultsCausesNoAnomalies() throws Exception {
         Set<Fault> kinds = FaultPlan.all(true);
         kinds.remove(Fault.STOP_IN_TURN);
-        underFaults(kinds, Duration.ofSeconds(4), Duration.ofSeconds(1), Duration.ofSeconds(20));
+        underFaults(kinds, Duration.ofSeconds(4), Duration.ofSeconds(1), Duration.ofMinutes(1));
     }
 
     /**
-     * {@code mvn verify -Pfull -Dfaults.minutes=60}. {@code -Dfaults.only=STOP_IN_TURN,KILL_ALL} selects some faults.
+     * {@code mvn verify -Pfull -Dit.test=FaultsIT -Dfaults.minutes=60}. {@code -Dfaults.only=STOP_IN_TURN,KILL_ALL}
+     * selects some faults.
      */
     @Test
-    @Tag("full")
+    @Tag("soak")
     @Timeout(10_800)
     void longFaultsCauseNoAnomalies() throws Exception {
-        underFaults(
-                FaultPlan.selected(),
-                Duration.ofSeconds(30),
-                Duration.ofSeconds(4),
-                Duration.ofMinutes(Integer.getInteger("faults.minutes", 5)));
+        underFaults(FaultPlan.selected(), Duration.ofSeconds(30), Duration.ofSeconds(4), FaultPlan.soakLength());
     }
 
     private static void underFaults(Set<Fault> kinds, Duration longest, Duration calm, Duration length)
             throws Exception {
         long seed = Long.getLong("faults.seed", 1);
         System.out.println("faults.seed=" + seed);
+        FaultPlan plan =
+                new FaultPlan(seed, PARTITIONS, kinds, longest, calm).beginningWith(List.of(Fault.KILL_LEADER));
         try (Cluster cluster = Cluster.proxied()) {
             try {
                 cluster.start();
                 cluster.createTopic("faults", PARTITIONS, Map.of("segment.bytes", "4194304"));
-                try (Workload workload = new Workload(cluster, "faults", PARTITIONS)) {
-                    workload.write("default", Workload.DEFAULTS, 150)
-                            .write("impatient", Workload.IMPATIENT, 150)
-                            .read("live");
-                    FaultPlan plan = new FaultPlan(seed, PARTITIONS, kinds, longest, calm);
-                    Run.Report report =
-                            new Run(cluster, workload).faults(plan, length).report();
-                    System.out.println(report);
-                    assertThat(report.clean()).as(report.toString()).isTrue();
-                }
+                cluster.createTopic("idle", IDLE_PARTITIONS, Map.of());
+                underFaults(cluster, plan, length);
             } catch (Exception | AssertionError failed) {
                 System.err.println("seed=" + seed + System.lineSeparator() + cluster.logs(LOG_SHOWN));
                 throw failed;
             }
+        }
+    }
+
+    private static void underFaults(Cluster cluster, FaultPlan plan, Duration length) throws Exception {
+        List<TopicPartition> emptied = IntStream.range(0, IDLE_PARTITIONS / 2)
+                .mapToObj(half -> new TopicPartition("idle", 2 * half))
+                .toList();
+        try (Workload busy = new Workload(cluster, "faults", PARTITIONS);
+                Workload idle = new Workload(cluster, "idle", IDLE_PARTITIONS)) {
+            busy.write("default", Workload.DEFAULTS, 150)
+                    .write("impatient", Workload.IMPATIENT, 150)
+                    .read("live");
+            idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, 2);
+            Run run = new Run(cluster, busy).beside(idle);
+            try (RepeatedRequest ignored = Requests.deleteWhatAllHaveRead(cluster.clients(), idle.history(), emptied)) {
+                run.faults(plan, length);
+            }
+            Run.Report report = run.report();
+            Verdict ofIdle = idle.verdict();
+            System.out.println(report + System.lineSeparator() + "idle partitions: " + ofIdle);
+            assertThat(report.clean()).as(report.toString()).isTrue();
+            assertThat(ofIdle.clean()).as(ofIdle.toString()).isTrue();
         }
     }
 }

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.Timeout;
  * after the client's next commit, and Kafka's protocol has no means to detect this.
  */
 @Tag("cluster")
-@Tag("full")
-@Timeout(1200)
 class GroupFaultsIT {
     private static final int PARTITIONS = 4;
     private static final int MEMBERS = 3;
@@ -39,7 +37,18 @@ class GroupFaultsIT {
             Fault.RESETS);
 
     @Test
-    void committedOffsetsSurviveFaultsOfTheCoordinator() throws Exception {
+    void committedOffsetsSurviveAMinuteOfFaultsOfTheCoordinator() throws Exception {
+        underFaults(Duration.ofMinutes(1));
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(10_800)
+    void committedOffsetsSurviveLongFaultsOfTheCoordinator() throws Exception {
+        underFaults(FaultPlan.soakLength());
+    }
+
+    private static void underFaults(Duration length) throws Exception {
         long seed = Long.getLong("faults.seed", 1);
         FaultPlan plan = new FaultPlan(seed, 1, KINDS, Duration.ofSeconds(6), Duration.ofSeconds(1));
         // Both groups have the same coordinator, so each fault affects both. If a member leaves during a fault, its
@@ -52,7 +61,7 @@ class GroupFaultsIT {
                 cluster.start();
                 cluster.createTopic("orders", PARTITIONS, Map.of());
                 cluster.awaitInSync("__consumer_offsets", Duration.ofSeconds(60));
-                underFaults(cluster, plan);
+                underFaults(cluster, plan, length);
             } catch (Exception | AssertionError failed) {
                 System.err.println("seed=" + seed + System.lineSeparator() + cluster.logs(LOG_SHOWN));
                 throw failed;
@@ -60,14 +69,14 @@ class GroupFaultsIT {
         }
     }
 
-    private static void underFaults(Cluster cluster, FaultPlan plan) throws Exception {
+    private static void underFaults(Cluster cluster, FaultPlan plan, Duration length) throws Exception {
         Faults faults = new Faults(cluster, "__consumer_offsets");
         try (CommittingGroup classic = new CommittingGroup(cluster, "classic", "orders", PARTITIONS);
                 CommittingGroup consumer = new CommittingGroup(cluster, "consumer", "orders", PARTITIONS)) {
             List<CommittingGroup> groups = List.of(classic, consumer);
             groups.forEach(group -> group.join(MEMBERS));
             awaitCommits(groups, "all members have joined");
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Integer.getInteger("faults.seconds", 180));
+            long end = System.nanoTime() + length.toNanos();
             while (System.nanoTime() - end < 0) {
                 FaultPlan.Step step = plan.next();
                 faults.pass(step, () -> {

@@ -7,17 +7,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
-/** A consumer that reads all partitions from the beginning, and reports the records to the history. */
+/** A consumer that reads all partitions of a topic, and reports the records to the history. */
 final class Reader implements AutoCloseable {
+    static final String RESET = "auto.offset.reset";
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final String name;
@@ -43,7 +50,10 @@ final class Reader implements AutoCloseable {
         this(name, clients, Map.of(), history, topic, partitions, enough);
     }
 
-    /** The same with further settings of the consumer. */
+    /**
+     * The same with further settings of the consumer. If they have {@code auto.offset.reset}, the reader begins at the
+     * end of each partition, and has found it when this returns.
+     */
     Reader(
             String name,
             Clients clients,
@@ -59,16 +69,39 @@ final class Reader implements AutoCloseable {
                 .toList();
         this.enough = enough;
         Map<String, Object> all = new HashMap<>(settings);
-        all.putAll(Map.of("auto.offset.reset", "none", "client.id", name));
+        all.putIfAbsent(RESET, "none");
+        all.put("client.id", name);
         this.consumer = clients.consumer(all);
+        consumer.assign(this.partitions);
+        if (settings.containsKey(RESET)) {
+            seekToEnd(clients);
+        } else {
+            consumer.seekToBeginning(this.partitions);
+        }
         this.thread = new Thread(this::read, "reader " + name);
         thread.start();
     }
 
+    /**
+     * Keeps the leader epoch with each offset, as librdkafka and franz-go do. Kafka's own {@code seekToEnd} drops it, and
+     * the consumer would not check for truncation before its first record.
+     */
+    private void seekToEnd(Clients clients) {
+        try (Admin admin = clients.admin()) {
+            admin.listOffsets(partitions.stream().collect(Collectors.toMap(each -> each, each -> OffsetSpec.latest())))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join()
+                    .forEach((partition, end) -> {
+                        consumer.seek(partition, new OffsetAndMetadata(end.offset(), end.leaderEpoch(), ""));
+                        history.positioned(name, partition.partition(), end.offset());
+                    });
+        }
+    }
+
     private void read() {
         try (consumer) {
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
             boolean read = true;
             while (!stopped && (read || !isEnough())) {
                 read = poll();
@@ -76,6 +109,12 @@ final class Reader implements AutoCloseable {
         } catch (WakeupException stoppedHere) {
             return;
         }
+    }
+
+    /** Whether a consumer has reached the end of all its partitions. */
+    static boolean isAtTheEnd(Consumer<byte[], byte[]> consumer) {
+        return consumer.endOffsets(consumer.assignment(), ANSWER_MAX).entrySet().stream()
+                .allMatch(end -> consumer.position(end.getKey(), ANSWER_MAX) >= end.getValue());
     }
 
     private boolean isEnough() {
@@ -104,10 +143,9 @@ final class Reader implements AutoCloseable {
             partitions.forEach(partition -> history.polled(name, partition.partition(), now));
             return !records.isEmpty();
         } catch (OffsetOutOfRangeException lost) {
-            lost.offsetOutOfRangePartitions().forEach((partition, offset) -> {
-                history.outOfRange(name, partition.partition(), offset);
-                history.positioned(name, partition.partition(), 0);
-            });
+            // LogTruncationException is one of these.
+            lost.offsetOutOfRangePartitions()
+                    .forEach((partition, offset) -> history.outOfRange(name, partition.partition(), offset));
             consumer.seekToBeginning(lost.partitions());
         } catch (WakeupException stoppedHere) {
             throw stoppedHere;

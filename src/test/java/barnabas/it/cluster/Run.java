@@ -49,6 +49,7 @@ final class Run {
 
     private final Cluster cluster;
     private final Workload workload;
+    private final List<Workload> all = new ArrayList<>();
     private final Faults faults;
     private final List<Recovery> recoveries = new ArrayList<>();
     private final long begun = System.nanoTime();
@@ -57,6 +58,13 @@ final class Run {
         this.cluster = cluster;
         this.workload = workload;
         this.faults = new Faults(cluster, workload.topic());
+        all.add(workload);
+    }
+
+    /** Adds a workload that the faults affect too. The run neither waits for its writers nor reports on it. */
+    Run beside(Workload other) {
+        all.add(other);
+        return this;
     }
 
     /** Runs one fault after the other for this time. */
@@ -70,14 +78,16 @@ final class Run {
 
     void step(Step step) throws Exception {
         if (step.first().needs() == Fault.Needs.ALL_IN_SYNC) {
-            for (int partition = 0; partition < workload.partitions(); partition++) {
-                // Adding the new replica and removing the old one takes one batch each.
-                workload.history().controlsBesides(partition, 2);
+            for (Workload each : all) {
+                for (int partition = 0; partition < each.partitions(); partition++) {
+                    // Adding the new replica and removing the old one takes one batch each.
+                    each.history().controlsBesides(partition, 2);
+                }
             }
         }
         workload.writers().forEach(writer -> writer.gaps().lap());
         say("begins " + step);
-        faults.pass(step, List.of(workload.topic()), () -> awaitServing(step));
+        faults.pass(step, all.stream().map(Workload::topic).toList(), () -> awaitServing(step));
     }
 
     private void awaitServing(Step step) {

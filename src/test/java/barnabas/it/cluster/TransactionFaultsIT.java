@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,11 +18,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Producers with transactions and consumers with {@code read_committed} see no anomaly during the faults of
  * {@link FaultsIT}, in both protocols. Faults also affect the coordinators of the transactions and of the group.
  *
- * <p>{@code -Dfaults.seed=7 -Dfaults.minutes=60 -Dfaults.clients=OLDER -Dfaults.only=KILL_ALL,CUT_LINKS}
+ * <p>{@code -Dfaults.seed=7 -Dfaults.clients=OLDER -Dfaults.only=KILL_ALL,CUT_LINKS}, and for the soak
+ * {@code -Dfaults.minutes=60}
  */
 @Tag("cluster")
-@Tag("full")
-@Timeout(10_800)
 class TransactionFaultsIT {
     enum Protocol {
         /** Each transaction has a producer epoch of its own (KIP-890). */
@@ -31,6 +31,16 @@ class TransactionFaultsIT {
 
     private static final List<String> TARGETS =
             List.of(TransactionWorkload.IN, "__transaction_state", TransactionWorkload.OUT, "__consumer_offsets");
+    private static final List<String> ALL_TOPICS = Stream.concat(TARGETS.stream(), TransactionWorkload.TOPICS.stream())
+            .distinct()
+            .toList();
+
+    /**
+     * A broker that stops writes checkpoints, which contain the open transactions. Their markers are then written and
+     * deleted. After a crash, the broker begins at those checkpoints.
+     */
+    private static final List<Fault> OPENING = List.of(Fault.STOP_IN_TURN, Fault.DELAYS, Fault.KILL_ALL);
+
     private static final int LOG_SHOWN = 12_000;
 
     /** The longest time until every client continues after a fault. */
@@ -40,7 +50,19 @@ class TransactionFaultsIT {
 
     @ParameterizedTest
     @EnumSource
-    void transactionsSurviveFaults(Protocol protocol) throws Exception {
+    void transactionsSurviveAMinuteOfFaults(Protocol protocol) throws Exception {
+        underFaults(protocol, Duration.ofMinutes(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("soak")
+    @Timeout(10_800)
+    void transactionsSurviveLongFaults(Protocol protocol) throws Exception {
+        underFaults(protocol, FaultPlan.soakLength());
+    }
+
+    private static void underFaults(Protocol protocol, Duration length) throws Exception {
         String only = System.getProperty("faults.clients", protocol.name());
         assumeTrue(only.equals(protocol.name()), "only " + only);
         long seed = Long.getLong("faults.seed", 1);
@@ -49,6 +71,7 @@ class TransactionFaultsIT {
                 "transactions.version = " + (protocol == Protocol.NEWER ? 2 : 1),
                 "transactions.partitions = " + TransactionWorkload.PARTITIONS,
                 "groups.offsets-partitions = " + TransactionWorkload.PARTITIONS,
+                "log.retention-check-interval = 1s",
                 "replica-selector-class = \"org.apache.kafka.common.replica.RackAwareReplicaSelector\"");
         try (cluster) {
             try {
@@ -56,7 +79,7 @@ class TransactionFaultsIT {
                     cluster.broker(node.id()).with("rack = \"rack-" + node.id() + "\"");
                 }
                 cluster.start();
-                underFaults(cluster, protocol == Protocol.NEWER ? "consumer" : "classic", seed);
+                underFaults(cluster, protocol == Protocol.NEWER ? "consumer" : "classic", seed, length);
             } catch (Exception | AssertionError failed) {
                 System.err.println("seed=" + seed + System.lineSeparator() + cluster.logs(LOG_SHOWN));
                 throw failed;
@@ -64,20 +87,20 @@ class TransactionFaultsIT {
         }
     }
 
-    private static void underFaults(Cluster cluster, String groupProtocol, long seed) throws Exception {
+    private static void underFaults(Cluster cluster, String groupProtocol, long seed, Duration length)
+            throws Exception {
         FaultPlan plan = new FaultPlan(
-                seed,
-                TransactionWorkload.PARTITIONS,
-                FaultPlan.selected(),
-                Duration.ofSeconds(8),
-                Duration.ofSeconds(1));
+                        seed,
+                        TransactionWorkload.PARTITIONS,
+                        FaultPlan.selected(),
+                        Duration.ofSeconds(8),
+                        Duration.ofSeconds(1))
+                .beginningWith(OPENING);
         try (TransactionWorkload workload = new TransactionWorkload(cluster, groupProtocol, seed)) {
             workload.awaitContinues("the start", IN_SYNC_MAX);
-            long end = System.nanoTime()
-                    + Duration.ofMinutes(Integer.getInteger("faults.minutes", 2))
-                            .toNanos();
+            long end = System.nanoTime() + length.toNanos();
             int faults = 0;
-            for (; System.nanoTime() - end < 0; faults++) {
+            for (; faults < OPENING.size() || System.nanoTime() - end < 0; faults++) {
                 pass(cluster, workload, TARGETS.get(faults % TARGETS.size()), plan.next());
             }
             Verdict verdict = workload.verdict(CONTINUES_MAX);
@@ -96,7 +119,7 @@ class TransactionFaultsIT {
             throws Exception {
         String what = step + " of " + target;
         System.out.println(Instant.now() + " begins " + what);
-        new Faults(cluster, target).pass(step, TARGETS, () -> {
+        new Faults(cluster, target).pass(step, ALL_TOPICS, () -> {
             System.out.println(Instant.now() + " healed");
             long millis = workload.awaitContinues(what, CONTINUES_MAX);
             System.out.println(Instant.now() + " continues after ms=" + millis + ", gaps: " + workload.gaps());

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerS
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TransactionListing;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -28,12 +27,18 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Writers with random transactions in two topics, a group that copies records from the first topic to the second one,
- * readers on leaders and on followers, and the history of all of them.
+ * Writers with random transactions in four topics, a group that copies records from the first topic to the second one,
+ * readers on leaders and on followers, and the history of all of them. The other two topics lose their old records.
  */
 final class TransactionWorkload implements AutoCloseable {
     static final String IN = "in";
     static final String OUT = "out";
+    /** DeleteRecords removes what all readers have got. */
+    static final String TRIMMED = "trimmed";
+    /** Retention removes records after a few seconds, also those that a reader still needs. */
+    static final String EXPIRING = "expiring";
+
+    static final List<String> TOPICS = List.of(IN, OUT, TRIMMED, EXPIRING);
     static final int PARTITIONS = 3;
 
     private static final Map<String, Object> COMMITTED = Map.of("isolation.level", "read_committed");
@@ -42,16 +47,19 @@ final class TransactionWorkload implements AutoCloseable {
     private static final int COPIERS = 2;
 
     private final Cluster cluster;
-    private final TransactionHistory history = new TransactionHistory(Set.of(IN, OUT), PARTITIONS);
+    private final TransactionHistory history = new TransactionHistory(Set.copyOf(TOPICS), PARTITIONS);
     private final List<TransactionalWriter> writers = new ArrayList<>();
     private final List<Copier> copiers = new ArrayList<>();
     private final Map<Reader, String> readers = new LinkedHashMap<>();
+    private final RepeatedRequest trimmer;
+    private final RepeatedRequest stableOffsets;
 
     /** Creates the topics and starts the clients. */
     TransactionWorkload(Cluster cluster, String groupProtocol, long seed) throws Exception {
         this.cluster = cluster;
-        for (String topic : List.of(IN, OUT)) {
-            cluster.createTopic(topic, PARTITIONS, Map.of("segment.bytes", "4194304"));
+        partitions(EXPIRING).forEach(each -> history.of(EXPIRING).deleting(each.partition(), Long.MAX_VALUE));
+        for (String topic : TOPICS) {
+            cluster.createTopic(topic, PARTITIONS, settings(topic));
             read("leaders-" + topic, topic, COMMITTED);
             for (int rack = 1; rack <= 2; rack++) {
                 read(
@@ -66,14 +74,28 @@ final class TransactionWorkload implements AutoCloseable {
                                 5000));
             }
         }
-        List<TopicPartition> all =
-                Stream.concat(partitions(IN).stream(), partitions(OUT).stream()).toList();
+        List<TopicPartition> all = allPartitions();
         writers.add(new TransactionalWriter("patient", cluster.clients(), true, history, all, PAUSE, seed));
         writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, PAUSE, seed + 1));
         for (int i = 1; i <= COPIERS; i++) {
             copiers.add(new Copier("copier-" + i, cluster.clients(), Map.of(), groupProtocol, history, IN, OUT));
         }
         clients().forEach(TransactionalClient::start);
+        trimmer = Requests.deleteWhatAllHaveRead(cluster.clients(), history.of(TRIMMED), partitions(TRIMMED));
+        stableOffsets = Requests.askForStableOffsets(cluster.clients(), history, all);
+    }
+
+    /** A broker deletes whole segments, so the topics that lose records begin a new one each second. */
+    private static Map<String, String> settings(String topic) {
+        return switch (topic) {
+            case TRIMMED -> Map.of("segment.ms", "1000");
+            case EXPIRING -> Map.of("segment.ms", "1000", "retention.ms", "3000");
+            default -> Map.of("segment.bytes", "4194304");
+        };
+    }
+
+    private static List<TopicPartition> allPartitions() {
+        return TOPICS.stream().flatMap(topic -> partitions(topic).stream()).toList();
     }
 
     private void read(String name, String topic, Map<String, Object> settings) {
@@ -153,8 +175,7 @@ final class TransactionWorkload implements AutoCloseable {
                     cluster.admin().listTransactions().all().get(30, TimeUnit.SECONDS)) {
                 open.append(listing).append(System.lineSeparator());
             }
-            List<TopicPartition> all = Stream.concat(partitions(IN).stream(), partitions(OUT).stream())
-                    .toList();
+            List<TopicPartition> all = allPartitions();
             for (Map.Entry<TopicPartition, PartitionProducerState> producers : cluster.admin()
                     .describeProducers(all)
                     .all()
@@ -185,11 +206,18 @@ final class TransactionWorkload implements AutoCloseable {
         end(copiers);
         Map<TopicPartition, Long> all = history.known();
         await("the last transaction", endsWithin, () -> haveRead(all) && nothingIsOpen());
+        trimmer.close();
         readers.keySet().forEach(Reader::close);
         history.end();
-        for (String topic : List.of(IN, OUT)) {
+        for (String topic : TOPICS) {
             try (Reader end = new Reader(
-                    "end", cluster.clients(), COMMITTED, history.readsOf(topic), topic, PARTITIONS, this::isAtTheEnd)) {
+                    "end",
+                    cluster.clients(),
+                    COMMITTED,
+                    history.readsOf(topic),
+                    topic,
+                    PARTITIONS,
+                    Reader::isAtTheEnd)) {
                 if (!end.join(READ_MAX)) {
                     throw new AssertionError("topic=" + topic + " was not read up to its end: " + history.verdict());
                 }
@@ -224,7 +252,7 @@ final class TransactionWorkload implements AutoCloseable {
 
     /** Whether the last stable offset of each partition is its end. */
     private boolean nothingIsOpen() throws Exception {
-        for (String topic : List.of(IN, OUT)) {
+        for (String topic : TOPICS) {
             for (TopicPartition partition : partitions(topic)) {
                 if (end(partition, IsolationLevel.READ_COMMITTED) < end(partition, IsolationLevel.READ_UNCOMMITTED)) {
                     return false;
@@ -242,18 +270,16 @@ final class TransactionWorkload implements AutoCloseable {
                 .offset();
     }
 
-    private boolean isAtTheEnd(Consumer<byte[], byte[]> consumer) {
-        return consumer.endOffsets(consumer.assignment(), Duration.ofSeconds(30)).entrySet().stream()
-                .allMatch(end -> consumer.position(end.getKey(), Duration.ofSeconds(30)) >= end.getValue());
-    }
-
     String outcomes() {
         return history.outcomes();
     }
 
     @Override
     public void close() {
+        trimmer.close();
+        stableOffsets.close();
         clients().forEach(TransactionalClient::close);
         readers.keySet().forEach(Reader::close);
+        history.verdict().printAnomalies();
     }
 }

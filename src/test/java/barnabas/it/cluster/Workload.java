@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -26,7 +24,7 @@ public final class Workload implements AutoCloseable {
 
     private static final Duration FINISH_MAX = Duration.ofSeconds(130);
     private static final Duration READ_MAX = Duration.ofMinutes(2);
-    private static final Duration ASK_EVERY = Duration.ofMillis(200);
+    private static final Duration ASK_EVERY = Duration.ofMillis(60);
 
     private final Cluster cluster;
     private final String topic;
@@ -34,9 +32,9 @@ public final class Workload implements AutoCloseable {
     private final History history;
     private final List<Writer> writers = new ArrayList<>();
     private final List<Reader> readers = new ArrayList<>();
-    private final Thread asker = new Thread(this::ask, "asks for ends");
-    private volatile boolean stopped;
-    private final AtomicLong failedQuestions = new AtomicLong();
+    private final List<Reader> tails = new ArrayList<>();
+    private final RepeatedRequest ends;
+    private volatile boolean written;
 
     /** Creates a workload for an existing topic. Nothing else may write to it. */
     public Workload(Cluster cluster, String topic, int partitions) {
@@ -44,7 +42,7 @@ public final class Workload implements AutoCloseable {
         this.topic = topic;
         this.partitions = partitions;
         this.history = new History(topic);
-        asker.start();
+        this.ends = new RepeatedRequest("asks for ends", cluster.clients(), ASK_EVERY, this::askForEnd);
     }
 
     public Workload write(String name, Map<String, Object> settings, int perSecond) {
@@ -55,6 +53,28 @@ public final class Workload implements AutoCloseable {
     public Workload read(String name) {
         readers.add(new Reader(name, cluster.clients(), history, topic, partitions, none -> false));
         return this;
+    }
+
+    /**
+     * Adds a reader that begins at the end of each partition. After each change of a leader, Kafka's consumer asks whether
+     * the log was truncated. If it believes so, it fails with the policy {@code none}, and skips records with
+     * {@code latest}.
+     */
+    Workload tail(String resetPolicy) {
+        String name = "tail-" + resetPolicy;
+        Map<String, Object> settings = Map.of(Reader.RESET, resetPolicy);
+        tails.add(new Reader(
+                name, cluster.clients(), settings, history, topic, partitions, consumer -> tailEnds(name, consumer)));
+        return this;
+    }
+
+    /** A reader that has skipped the last records of a partition gets no later one. Only its position shows the gap. */
+    private boolean tailEnds(String name, Consumer<byte[], byte[]> consumer) {
+        if (!written || !Reader.isAtTheEnd(consumer)) {
+            return false;
+        }
+        consumer.assignment().forEach(each -> history.reached(name, each.partition(), consumer.position(each)));
+        return true;
     }
 
     public History history() {
@@ -75,7 +95,7 @@ public final class Workload implements AutoCloseable {
 
     /** The number of failed requests for an end offset. */
     public long failedQuestions() {
-        return failedQuestions.get();
+        return ends.failures();
     }
 
     /** The longest time between two acks of a partition since the last call. */
@@ -91,29 +111,14 @@ public final class Workload implements AutoCloseable {
         return writers.stream().anyMatch(writer -> writer.gaps().allAckedSince(nanos));
     }
 
-    private void ask() {
-        try (Admin admin =
-                cluster.clients().admin(Map.of("request.timeout.ms", 2000, "default.api.timeout.ms", 3000))) {
-            for (int i = 0; !stopped; i++) {
-                int partition = i % partitions;
-                TopicPartition asked = new TopicPartition(topic, partition);
-                long known = history.known(partition);
-                try {
-                    history.told(
-                            partition,
-                            known,
-                            admin.listOffsets(Map.of(asked, OffsetSpec.latest()))
-                                    .partitionResult(asked)
-                                    .get()
-                                    .offset());
-                } catch (ExecutionException notToldNow) {
-                    failedQuestions.incrementAndGet();
-                }
-                Thread.sleep(ASK_EVERY.toMillis() / partitions);
-            }
-        } catch (InterruptedException end) {
-            Thread.currentThread().interrupt();
-        }
+    private void askForEnd(Admin admin, int round) throws InterruptedException, ExecutionException {
+        TopicPartition asked = new TopicPartition(topic, round % partitions);
+        long known = history.known(asked.partition());
+        long end = admin.listOffsets(Map.of(asked, OffsetSpec.latest()))
+                .partitionResult(asked)
+                .get()
+                .offset();
+        history.told(asked.partition(), known, end);
     }
 
     /** Stops writing, and waits for the outstanding responses. */
@@ -130,36 +135,35 @@ public final class Workload implements AutoCloseable {
      */
     public Verdict verdict() throws InterruptedException, TimeoutException {
         finishWriting();
+        written = true;
+        for (Reader tail : tails) {
+            awaitEnd(tail);
+        }
         stop();
         history.end();
-        try (Reader end = new Reader("end", cluster.clients(), history, topic, partitions, this::isAtTheEnd)) {
-            if (!end.join(READ_MAX)) {
-                throw new TimeoutException("the topic was not read up to its end: " + history.verdict());
-            }
+        try (Reader end = new Reader("end", cluster.clients(), history, topic, partitions, Reader::isAtTheEnd)) {
+            awaitEnd(end);
         }
         return history.verdict();
     }
 
-    private boolean isAtTheEnd(Consumer<byte[], byte[]> consumer) {
-        return IntStream.range(0, partitions).allMatch(partition -> {
-            TopicPartition asked = new TopicPartition(topic, partition);
-            long end =
-                    consumer.endOffsets(List.of(asked), Duration.ofSeconds(30)).get(asked);
-            return consumer.position(asked, Duration.ofSeconds(30)) >= Math.max(end, 0);
-        });
+    private void awaitEnd(Reader reader) throws InterruptedException, TimeoutException {
+        if (!reader.join(READ_MAX)) {
+            throw new TimeoutException(
+                    reader.name() + " did not read " + topic + " up to its end: " + history.verdict());
+        }
     }
 
-    private void stop() throws InterruptedException {
-        stopped = true;
+    private void stop() {
         readers.forEach(Reader::close);
-        asker.join();
+        tails.forEach(Reader::close);
+        ends.close();
     }
 
     @Override
     public void close() {
-        stopped = true;
         writers.forEach(Writer::close);
-        readers.forEach(Reader::close);
-        asker.interrupt();
+        stop();
+        history.verdict().printAnomalies();
     }
 }

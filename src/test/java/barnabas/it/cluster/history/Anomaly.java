@@ -22,14 +22,18 @@ public enum Anomaly {
     NONMONOTONIC_SEND,
     /** The reported end of a partition is below an offset that was acknowledged or read before the request. */
     STALE_END,
-    /** A reader's next offset was reported as out of range. */
+    /** A reader's next offset was reported as out of range or as truncated, although nobody had deleted it. */
     OUT_OF_RANGE,
+    /** At the end, a value is in the log although its deletion was acknowledged. */
+    UNDELETED,
     /** A leader epoch is lower than the one at a lower offset, or one offset has two epochs. */
     EPOCH_BACKWARDS,
     /** More offsets without a value than elections. Each election may use one offset. */
     WIDE_GAP,
     /** A value was read before its transaction was to be committed. */
     PRECOMMITTED_READ,
+    /** The last stable offset is below a value that was read with {@code read_committed} before the request. */
+    REOPENED_TRANSACTION,
     /** At the end, a transaction with an unknown outcome has some of its values, but not all. */
     TORN_TRANSACTION,
     /** Transactions have read from each other, in a cycle (Adya's G1c). */

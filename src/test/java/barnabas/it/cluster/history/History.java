@@ -54,6 +54,44 @@ public final class History implements ReadHistory {
         of(partition).outOfRange(reader, position);
     }
 
+    /** A reader that has stopped is at this position. It has skipped the values below that it did not get. */
+    public void reached(String reader, int partition, long position) {
+        of(partition).reached(reader, position);
+    }
+
+    /** From now on, values below this offset may disappear. Call this BEFORE the request that deletes them. */
+    public void deleting(int partition, long below) {
+        of(partition).deleting(below);
+    }
+
+    /** A broker has acknowledged that the values below this offset are deleted. */
+    public void deleted(int partition, long below) {
+        of(partition).deleted(below);
+    }
+
+    boolean mayBeDeleted(int partition, long offset) {
+        return of(partition).mayBeDeleted(offset);
+    }
+
+    /** The lowest offset that some reader has yet to read. */
+    public long readByAll(int partition) {
+        return of(partition).readByAll();
+    }
+
+    /** One above the highest offset that was read. Call this BEFORE the request for {@link #toldStableOffset}. */
+    public long readEnd(int partition) {
+        return of(partition).readEnd();
+    }
+
+    /**
+     * A client has requested the last stable offset of a partition whose readers all use {@code read_committed}.
+     *
+     * @param readBefore the result of {@link #readEnd} before the request
+     */
+    public void toldStableOffset(int partition, long readBefore, long stable) {
+        of(partition).toldStableOffset(readBefore, stable);
+    }
+
     /** Whether a reader has got all records below this offset. */
     public boolean hasRead(String reader, int partition, long offset) {
         return of(partition).hasRead(reader, offset);

@@ -261,6 +261,64 @@ class HistoryTest {
     }
 
     @Test
+    void aReaderWhosePositionIsBeyondAValueThatItDidNotGetHasSkippedIt() {
+        threeAreAckedAndRead();
+        history.reached("live", 0, 3);
+        assertClean();
+        acked(3, 3);
+        history.reached("live", 0, 4);
+        assertFound(Anomaly.POLL_SKIP);
+    }
+
+    @Test
+    void deletedValuesAreNotLost() {
+        threeAreAckedAndRead();
+        history.deleting(0, 2);
+        history.end();
+        read("end", 2, 2);
+        assertClean();
+    }
+
+    @Test
+    void aValueAboveTheDeletedOnesIsStillLost() {
+        threeAreAckedAndRead();
+        history.deleting(0, 1);
+        history.end();
+        read("end", 2, 2);
+        assertFound(Anomaly.LOST_WRITE, Anomaly.POLL_SKIP);
+    }
+
+    @Test
+    void aValueWhoseDeletionWasAcknowledgedMustNotComeBack() {
+        threeAreAckedAndRead();
+        history.deleting(0, 2);
+        history.deleted(0, 2);
+        history.end();
+        read("end", 1, 1);
+        read("end", 2, 2);
+        assertFound(Anomaly.UNDELETED);
+    }
+
+    @Test
+    void aReaderWhoseValuesWereDeletedContinuesAtTheStartOfTheLog() {
+        threeAreAckedAndRead();
+        read("slow", 0, 0);
+        history.deleting(0, 2);
+        history.outOfRange("slow", 0, 1);
+        read("slow", 2, 2);
+        assertClean();
+    }
+
+    @Test
+    void aLastStableOffsetBelowAValueThatWasReadShowsAReopenedTransaction() {
+        threeAreAckedAndRead();
+        history.toldStableOffset(0, history.readEnd(0), 3);
+        assertClean();
+        history.toldStableOffset(0, history.readEnd(0), 2);
+        assertFound(Anomaly.REOPENED_TRANSACTION);
+    }
+
+    @Test
     void anElectionMayUseOneOffset() {
         acked(0, 0);
         read("live", 0, 0, 1);

@@ -17,6 +17,9 @@ final class PartitionHistory {
     private final LongColumn values = new LongColumn();
     private final Findings findings = new Findings();
     private long known;
+    private long readEnd;
+    private long deletableBelow;
+    private long deletedBelow;
     private long readEndOfTheEnd;
     private int controlsBesides;
     private boolean atTheEnd;
@@ -49,6 +52,12 @@ final class PartitionHistory {
     synchronized void read(String readerName, long offset, int epoch, byte[] bytes) {
         ReaderHistory reader = reader(readerName);
         String where = name + "@" + offset + " reader=" + readerName;
+        if (reader.isAtLogStart()) {
+            reader.seek(Math.min(offset, deletableBelow));
+        }
+        if (atTheEnd && offset < deletedBelow) {
+            findings.add(Anomaly.UNDELETED, where + " deleted below=" + deletedBelow);
+        }
         if (offset < reader.next()) {
             findings.add(Anomaly.NONMONOTONIC_POLL, where + " expected=" + reader.next());
         }
@@ -58,6 +67,7 @@ final class PartitionHistory {
                     where + " expected=" + reader.next() + " epoch=" + epoch + " epoch before=" + reader.epoch());
         }
         reader.read(offset, epoch);
+        readEnd = Math.max(readEnd, offset + 1);
         epochs.merge(
                 epoch,
                 new Offsets(offset, offset),
@@ -103,6 +113,32 @@ final class PartitionHistory {
         return known;
     }
 
+    /** One above the highest offset that was read. */
+    synchronized long readEnd() {
+        return readEnd;
+    }
+
+    /** The lowest offset that some reader has yet to read. */
+    synchronized long readByAll() {
+        return readers.values().stream().mapToLong(ReaderHistory::next).min().orElse(0);
+    }
+
+    synchronized void deleting(long below) {
+        deletableBelow = Math.max(deletableBelow, below);
+    }
+
+    synchronized void deleted(long below) {
+        deletedBelow = Math.max(deletedBelow, below);
+    }
+
+    synchronized boolean mayBeDeleted(long offset) {
+        return offset >= 0 && offset < deletableBelow;
+    }
+
+    synchronized void reached(String reader, long position) {
+        reader(reader).reached(position);
+    }
+
     synchronized boolean hasRead(String reader, long offset) {
         return reader(reader).next() >= offset;
     }
@@ -112,7 +148,18 @@ final class PartitionHistory {
     }
 
     synchronized void outOfRange(String reader, long position) {
-        findings.add(Anomaly.OUT_OF_RANGE, name + "@" + position + " reader=" + reader);
+        if (!mayBeDeleted(position)) {
+            findings.add(Anomaly.OUT_OF_RANGE, name + "@" + position + " reader=" + reader);
+        }
+        reader(reader).seekToLogStart();
+    }
+
+    synchronized void toldStableOffset(long readBefore, long stable) {
+        if (stable < readBefore) {
+            findings.add(
+                    Anomaly.REOPENED_TRANSACTION,
+                    name + " last stable offset=" + stable + " read before up to=" + readBefore);
+        }
     }
 
     synchronized void told(long knownBefore, long end) {
@@ -168,7 +215,10 @@ final class PartitionHistory {
                         name + " value=" + value + " offset=" + offset + " one before it=" + last);
             }
             last = acked ? Math.max(last, offset) : last;
-            if (atTheEnd && writer.committed(sequence) && !writer.is(sequence, Fate.READ_AT_THE_END)) {
+            if (atTheEnd
+                    && writer.committed(sequence)
+                    && !writer.is(sequence, Fate.READ_AT_THE_END)
+                    && !mayBeDeleted(offset)) {
                 all.add(
                         offset < readEndOfTheEnd ? Anomaly.LOST_WRITE : Anomaly.UNSEEN,
                         name + "@" + offset + " value=" + value + (acked ? " acked" : " read before") + " read up to="
@@ -206,6 +256,6 @@ final class PartitionHistory {
     }
 
     private ReaderHistory reader(String reader) {
-        return readers.computeIfAbsent(reader, none -> new ReaderHistory(0));
+        return readers.computeIfAbsent(reader, none -> new ReaderHistory());
     }
 }

@@ -10,15 +10,12 @@ final class ReaderHistory {
 
     private final List<Gap> gaps = new ArrayList<>();
     private long next;
+    private boolean atLogStart = true;
     private int epoch;
     private long behindSinceMs = -1;
     private long behindAt;
     private long longestStallMs;
     private long longestStallOfLapMs;
-
-    ReaderHistory(long start) {
-        next = start;
-    }
 
     /** The next expected offset. */
     long next() {
@@ -32,16 +29,33 @@ final class ReaderHistory {
 
     void seek(long offset) {
         next = offset;
+        atLogStart = false;
         epoch = 0;
         behindSinceMs = -1;
     }
 
+    /** Whether the reader begins at the start of the log, which only its next record shows. */
+    boolean isAtLogStart() {
+        return atLogStart;
+    }
+
+    void seekToLogStart() {
+        seek(0);
+        atLogStart = true;
+    }
+
     void read(long offset, int itsEpoch) {
-        if (offset > next) {
-            gaps.add(new Gap(next, offset - 1));
-        }
+        reached(offset);
         next = Math.max(next, offset + 1);
         epoch = itsEpoch;
+    }
+
+    /** The reader has passed all offsets below this one. */
+    void reached(long offset) {
+        if (offset > next) {
+            gaps.add(new Gap(next, offset - 1));
+            next = offset;
+        }
     }
 
     /** The reader has polled. {@code known} is one above the highest offset that any client knows. */

@@ -126,6 +126,11 @@ public final class TransactionHistory {
         }
     }
 
+    /** The history of a topic, for what clients do beside transactions and reading. */
+    public History of(String topic) {
+        return topics.get(topic);
+    }
+
     /** What readers outside of transactions report about a topic. */
     public ReadHistory readsOf(String topic) {
         History history = topics.get(topic);
@@ -213,12 +218,18 @@ public final class TransactionHistory {
     }
 
     /** If the transaction is known to be committed, the history of the topic finds what is missing. */
-    private static void torn(Transaction transaction, Findings all) {
+    private void torn(Transaction transaction, Findings all) {
         if (transaction.outcome != Outcome.COMMITTED && transaction.isEffective()) {
             transaction.writes.stream()
-                    .filter(write -> !write.readAtTheEnd)
+                    .filter(write -> !write.readAtTheEnd && !mayBeDeleted(write))
                     .forEach(missing -> all.add(Anomaly.TORN_TRANSACTION, missing + " is missing in " + transaction));
         }
+    }
+
+    /** A value without an offset was neither acknowledged nor read, so only retention can have deleted it. */
+    private boolean mayBeDeleted(Write write) {
+        long offset = write.offset < 0 ? Long.MAX_VALUE - 1 : write.offset;
+        return topics.get(write.to.topic()).mayBeDeleted(write.to.partition(), offset);
     }
 
     private void dirtyOffsets(Findings all) {

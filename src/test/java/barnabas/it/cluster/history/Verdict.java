@@ -93,6 +93,18 @@ public record Verdict(
         return anomalies.isEmpty();
     }
 
+    /** Prints the anomalies, if there are any. A test may fail for another reason before it asserts on them. */
+    public void printAnomalies() {
+        if (!clean()) {
+            printAnomaly(toString());
+        }
+    }
+
+    /** {@code src/test/run-all} looks for this line. It never repeats a test class that has printed it. */
+    public static void printAnomaly(String what) {
+        System.out.println("ANOMALY " + what);
+    }
+
     /** Acknowledged or previously read values that are missing at the end. */
     public long lost() {
         return of(Anomaly.LOST_WRITE) + of(Anomaly.UNSEEN);
