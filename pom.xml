@@ -52,21 +52,24 @@
     <package-files>${project.build.directory}/package</package-files>
     <!-- The jars of the Apache Kafka that tests and benchmarks start. -->
     <kafka-tools>${project.build.directory}/kafka-tools</kafka-tools>
-    <!-- Tests with the tag 'full' need Apache Kafka, a browser, or more than a few seconds. Only the profile full runs
-         them. Those with the tag 'ecosystem' install other programs, and run with the profile ecosystem. -->
-    <excludedGroups>full,ecosystem</excludedGroups>
+    <!-- A tag says what a test needs. The default build runs tests without one, and those that are also 'quick'.
+         src/test/run-all runs the others: see docs/CONTRIBUTING.md. -->
+    <groups>none() | quick</groups>
+    <unit-tests.reports>${project.build.directory}/surefire-reports</unit-tests.reports>
+    <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <unit-tests.skip>false</unit-tests.skip>
+    <!-- Processes that share the classes of unit tests. Many classes only wait while the simulation computes. -->
+    <unit-tests.forks>4</unit-tests.forks>
     <kills>2</kills>
     <!-- For the processes that run tests, because they are short. Metaspace begins large, because each time that it
          grows, Java collects all garbage. The verification of bytecode would take a tenth of the processor time. -->
     <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
     <!-- Heap of the processes that run the integration tests. They remember everything that was sent. -->
     <it.heap>512m</it.heap>
-    <!-- As for unit tests. The profile full uses all compilers, because it measures performance. -->
+    <!-- As for unit tests. The profiles full and bench use all compilers, because their tests take longer. -->
     <it.jit>-XX:TieredStopAtLevel=1</it.jit>
     <!-- Test classes that run at the same time. They mostly wait for brokers. -->
     <it.forks>3</it.forks>
-    <groups/>
   </properties>
 
   <dependencyManagement>
@@ -515,18 +518,17 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- Four processes share the test classes. Many classes only wait while the simulation computes. -->
-          <forkCount>4</forkCount>
+          <forkCount>${unit-tests.forks}</forkCount>
           <!-- This order happens to put the slow classes first. Otherwise the simulation would run last, and alone. -->
           <runOrder>reversealphabetical</runOrder>
           <!-- Tests run only for seconds, so the optimizing compiler would cost more time than it saves. -->
           <argLine>-Xmx768m ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
           <groups>${groups}</groups>
-          <excludedGroups>${excludedGroups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <!-- The output of a test class and its brokers goes to CLASS-output.txt, next to the report. The console
                shows only the results. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <reportsDirectory>${unit-tests.reports}</reportsDirectory>
           <skip>${unit-tests.skip}</skip>
         </configuration>
       </plugin>
@@ -922,11 +924,11 @@
           <!-- The slow classes first. -->
           <runOrder>reversealphabetical</runOrder>
           <groups>${groups}</groups>
-          <excludedGroups>${excludedGroups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <!-- The output of a test class and its brokers goes to CLASS-output.txt, next to the report. The console
                shows only the results. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <reportsDirectory>${it.reports}</reportsDirectory>
           <systemPropertyVariables>
             <barnabas.distribution>${distribution}</barnabas.distribution>
             <barnabas.maven-repository>${settings.localRepository}</barnabas.maven-repository>
@@ -953,14 +955,14 @@
 
   <profiles>
     <profile>
-      <!-- Runs all tests, including those that need Apache Kafka, a browser, or minutes of simulated failures. -->
+      <!-- Runs all tests of Barnabas itself, also the soaks, which take hours. -Dit.test=NAME selects one. -->
       <id>full</id>
       <properties>
-        <excludedGroups>ecosystem</excludedGroups>
+        <groups>!(ecosystem | bench)</groups>
         <kills>10</kills>
         <it.heap>2g</it.heap>
         <it.jit/>
-        <!-- Performance is measured here, so only one test class uses the machine at a time. -->
+        <!-- Some of these tests assert on times, so only one test class uses the machine at a time. -->
         <it.forks>1</it.forks>
       </properties>
       <build>
@@ -1011,18 +1013,22 @@
       <properties>
         <groups>ecosystem</groups>
         <kafka-tools>${project.build.directory}/ecosystem/connect/lib</kafka-tools>
-        <excludedGroups/>
         <unit-tests.skip>true</unit-tests.skip>
         <!-- The test classes share three brokers. -->
         <it.forks>1</it.forks>
       </properties>
     </profile>
     <profile>
-      <!-- Compares Barnabas with Apache Kafka, without tests: mvn -Pbench verify -Drow=NAME, see docs/benchmarks.md. To
-           measure again without a new build: mvn -o -Pbench antrun:run@compare. -->
+      <!-- Compares Barnabas with Apache Kafka: mvn -Pbench verify -Drow=NAME, see docs/benchmarks.md. To measure again
+           without a new build: mvn -o -Pbench antrun:run@compare. With -Dit.test=NAME, it runs that test with the tag
+           'bench' instead. -->
       <id>bench</id>
       <properties>
-        <skipTests>true</skipTests>
+        <groups>bench</groups>
+        <unit-tests.skip>true</unit-tests.skip>
+        <it.heap>2g</it.heap>
+        <it.jit/>
+        <it.forks>1</it.forks>
         <row>*</row>
         <pairs>5</pairs>
         <seconds>15</seconds>
@@ -1033,6 +1039,16 @@
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <!-- -Dit.test overrides this. -->
+              <excludes>
+                <exclude>**/*</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
@@ -1060,7 +1076,7 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
-                  <target>
+                  <target unless="it.test">
                     <java classname="barnabas.bench.Compare" classpathref="maven.test.classpath" fork="true" failonerror="true">
                       <jvmarg line="-Xmx512m -XX:+UseSerialGC"/>
                       <sysproperty key="barnabas.distribution" value="${distribution}"/>

@@ -72,7 +72,7 @@ class PermissionsTest {
 
     /** The limit is generous for a machine that does nothing else. */
     @Test
-    @Tag("full")
+    @Tag("bench")
     void aRememberedDecisionTakesNanoseconds() {
         Permissions anna = of("anna", Authorizer.Mode.ON, false);
         int decisions = 5_000_000;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Installs the Debian package of this build with dpkg, and runs a broker from it. */
-@Tag("full")
+@Tag("system")
 class DebianPackageIT {
     private static final String INSTALL = "dpkg --install " + Packages.DEBIAN;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * Follows the Dockerfile on an {@link OverlaidMachine}, which stands in for the base image, and runs a broker as
  * {@code compose.yaml} and Kubernetes do. So this needs no Docker.
  */
-@Tag("full")
+@Tag("system")
 class ImageIT {
     private static final Pattern STEP = Pattern.compile("(?m)^([A-Z]+) ((?:.*\\\\\n)*.*)$");
     private static final Pattern OWNED = Pattern.compile("--chown=(\\S+) (.* (\\S+))");

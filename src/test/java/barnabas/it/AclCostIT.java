@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares two brokers, one with ten thousand ACLs and one without authorization. */
-@Tag("full")
+@Tag("bench")
 class AclCostIT {
     private static final int ACLS = 10_000;
     private static final int OWN = 1_000;

@@ -76,7 +76,7 @@ public abstract class ClientGroupContract extends ClientContract {
 
     /** Each guest causes two rebalances: one when it joins, and one when it leaves. */
     @Test
-    @Tag("full")
+    @Tag("cluster")
     @Timeout(600)
     void fiftyPlannedRebalancesRepeatNoRecord() throws Exception {
         assertEveryRecordIsReadOnceWhileGuestsJoinAndLeave("fifty", 25);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Compares the speed of the client with Apache Kafka's producer. Both have their default settings, and write to the
  * same broker in turn.
  */
-@Tag("full")
+@Tag("bench")
 class ClientThroughputIT {
     private static final int RECORDS = 150_000;
     private static final int BYTES = 1024;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Compacted topics of a running broker, with Apache Kafka's own clients. */
-@Tag("full")
+@Tag("cluster")
 class CompactionIT {
     @RegisterExtension
     private static final BrokerProcess broker =

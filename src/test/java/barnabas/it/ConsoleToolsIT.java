@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's console tools, each in its own process. The Maven profile {@code full} provides them. */
-@Tag("full")
+@Tag("kafka")
 class ConsoleToolsIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

@@ -86,7 +86,7 @@ class FormingIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void threeNewBrokersFormOneClusterAndTwoOfThemFormItAgain() throws Exception {
         List<BrokerProcess> three = three();
         three.forEach(BrokerProcess::launch);
@@ -108,7 +108,7 @@ class FormingIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aKilledBrokerReturnsToItsCluster() throws Exception {
         List<BrokerProcess> three = three();
         three.forEach(BrokerProcess::launch);
@@ -133,7 +133,7 @@ class FormingIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aBrokerWithTheNumberOfAnotherOneIsRefused() throws Exception {
         BrokerProcess one = create(1).start();
         BrokerProcess another = create(1).with(seeds(List.of(one)));
@@ -145,7 +145,7 @@ class FormingIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aBrokerWithDataOfAnotherClusterIsRefused() throws Exception {
         BrokerProcess one = create(1).start();
         BrokerProcess stranger = create(2).start();

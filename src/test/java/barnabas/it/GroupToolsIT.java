@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * All actions of Kafka's own {@code kafka-consumer-groups} on groups of both protocols, and {@code kafka-configs} on
  * groups.
  */
-@Tag("full")
+@Tag("kafka")
 class GroupToolsIT {
     private static final String GROUPS = "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand";
     private static final String CONFIGS = "kafka.admin.ConfigCommand";

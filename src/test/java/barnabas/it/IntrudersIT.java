@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that admits only owners of certificates, and other brokers that know its addresses. */
-@Tag("full")
+@Tag("cluster")
 class IntrudersIT {
     private static final String NAME = "barnabas-broker";
 

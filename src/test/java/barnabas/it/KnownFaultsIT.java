@@ -298,7 +298,7 @@ class KnownFaultsIT {
     }
 
     /** Some ten thousand requests. A failure names the seed of the request. */
-    @Tag("full")
+    @Tag("cluster")
     @ParameterizedTest
     @EnumSource(
             value = Sender.class,

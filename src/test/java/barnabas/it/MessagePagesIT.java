@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The console shows malicious records: each page loads, stays small, and contains them only as text. */
-@Tag("full")
+@Tag("cluster")
 class MessagePagesIT {
     private static final String TOPIC = "hostile";
     private static final String SCRIPT = "<script>alert(1)</script><img src=x onerror=alert(1)>\"'&";

@@ -153,7 +153,7 @@ class OAuthIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aStreamRenewsItsSessionOnTheSameConnection() throws Exception {
         got(write("anna@10", "pears", 250));
         assertThat(broker.log()).doesNotContain("has to authenticate again");

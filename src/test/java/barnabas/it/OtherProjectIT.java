@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Applications outside of this repository use the client and the journal. Everything is installed from a clone, as
  * their authors do it, into a Maven repository of this test.
  */
-@Tag("full")
+@Tag("system")
 class OtherProjectIT {
     private static final Path REPOSITORY = Path.of(
             System.getProperty("barnabas.maven-repository", System.getProperty("user.home") + "/.m2/repository"));

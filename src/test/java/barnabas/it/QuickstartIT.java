@@ -46,7 +46,7 @@ class QuickstartIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void everyConnectionCanBeEncrypted() throws Exception {
         Process quickstart = start("deploy/quickstart", "--once", "--secure");
         String output = output(quickstart);
@@ -55,7 +55,7 @@ class QuickstartIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void theBrokersServeOtherCommandsUntilTheQuickstartIsStopped() throws Exception {
         Process quickstart = start("deploy/quickstart");
         try (var reader =

@@ -250,7 +250,7 @@ class QuotaIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aClientIsSlowedDownToItsQuota() throws Exception {
         clients.createTopic("steady", 1, Map.of());
         set(entity("client-id", "steady"), "producer_byte_rate", 500_000.0);
@@ -290,7 +290,7 @@ class QuotaIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("kafka")
     void kafkasToolSetsAndShowsQuotas() throws Exception {
         KafkaTools.areThere();
         run(

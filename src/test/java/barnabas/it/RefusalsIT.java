@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that is refused learns the reason every time. It never sees only the end of its connection. */
-@Tag("full")
+@Tag("cluster")
 class RefusalsIT {
     private static final int TIMES = 100;
     private static final int AT_ONCE = 10;

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A broker that logs everything it can, and secrets that can be recognized. They must not appear in its log, its events,
  * or any response or output: {@code mvn verify -Pfull -Dit.test=SecretsIT}.
  */
-@Tag("full")
+@Tag("cluster")
 class SecretsIT {
     private static final String MANAGEMENT = "secret-of-management";
     private static final String KEY = "secret-of-the-key";

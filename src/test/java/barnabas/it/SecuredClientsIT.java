@@ -66,7 +66,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of client writes and reads over each security protocol, with each mechanism, and with few permissions. */
-@Tag("full")
+@Tag("cluster")
 class SecuredClientsIT {
     private static final List<String> VALUES =
             IntStream.range(0, 20).mapToObj(i -> "m" + i).toList();
@@ -194,6 +194,7 @@ class SecuredClientsIT {
 
     /** Version 2.1 does not authenticate again when its session ends. */
     @Test
+    @Tag("kafka")
     void theOldestClientsWriteAndRead(@TempDir Path folder) throws Exception {
         KafkaTools.areThere();
         List<String> files = new ArrayList<>();

@@ -146,7 +146,7 @@ class StorageIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void onAFullDiskAShorterRetentionAndDeletedRecordsFreeSpace() throws Exception {
         onSmallDisk((full, data) -> {
             full.with("log.retention-check-interval = 1s").start();
@@ -271,7 +271,7 @@ class StorageIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void checkpointsLimitWhatARestartHasToRead() throws Exception {
         try (BrokerProcess growing =
                 BrokerProcess.create().with("log.flush = os").start()) {
@@ -294,7 +294,7 @@ class StorageIT {
 
     /** Takes three starts of a broker. LogRecoveryTest tests the same with only the log. */
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aRaisedStartOffsetSurvivesRestarts() throws Exception {
         try (BrokerProcess restarted = BrokerProcess.create().start()) {
             Clients to = Clients.of(restarted);

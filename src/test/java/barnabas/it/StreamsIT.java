@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka Streams counts words with at-least-once processing. */
-@Tag("full")
+@Tag("cluster")
 class StreamsIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

@@ -82,7 +82,7 @@ class TlsIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void largeTopicsAreWrittenAndReadOverTls() throws Exception {
         inside.createTopic("large", 1, Map.of());
         byte[] value = new byte[10_000];

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's {@code kafka-transactions} and {@code kafka-dump-log} with transactions. */
-@Tag("full")
+@Tag("kafka")
 class TransactionToolsIT {
     private static final String TRANSACTIONS = "org.apache.kafka.tools.TransactionsCommand";
     private static final String DUMP = "org.apache.kafka.tools.DumpLogSegments";

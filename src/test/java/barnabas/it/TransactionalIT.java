@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transactions of the client with a Barnabas broker. */
-@Tag("full")
+@Tag("cluster")
 class TransactionalIT extends TransactionalContract {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

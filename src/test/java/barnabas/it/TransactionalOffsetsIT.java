@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apache Kafka's own clients commit the offsets of a consumer group as part of transactions. */
-@Tag("full")
+@Tag("cluster")
 class TransactionalOffsetsIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

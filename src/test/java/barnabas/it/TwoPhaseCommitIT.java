@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transactions that an external coordinator commits together with changes in other systems (rule X46). */
-@Tag("full")
+@Tag("cluster")
 class TwoPhaseCommitIT {
     @RegisterExtension
     private static final BrokerProcess broker =

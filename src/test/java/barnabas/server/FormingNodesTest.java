@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several nodes in this process form a cluster. A node that was removed from its cluster starts again. */
-@Tag("full")
+@Tag("cluster")
 class FormingNodesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -49,7 +49,7 @@ class NodeGuardianTest {
 
     /** Rule L7: other brokers rely on its votes, and can lead its partitions. */
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aBrokerOfAClusterClosesIfItsStateLogCannotBeWritten() throws Exception {
         int management = FreePorts.take(1).get(0);
         String seeds = "barnabas.cluster.seeds = [\"127.0.0.1:" + management + "\"]";
@@ -95,7 +95,7 @@ class NodeGuardianTest {
 
     /** Rule F1. BootstrapPromiseTest tests which of two clusters ends. */
     @Test
-    @Tag("full")
+    @Tag("cluster")
     void aBrokerLeavesTheSmallerOfTwoClustersOfTheSameSeeds() throws Exception {
         int management = FreePorts.take(1).get(0);
         try (OtherCluster other = new OtherCluster();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Breaks each rule in turn. The simulation must then fail within a limited number of seeds, with the faults against
  * which the rule protects.
  */
-@Tag("full")
+@Tag("mutation")
 class MutationTest {
     private static final int SEEDS_MAX = 3000;
 

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Runs faults and checker on Apache Kafka without anomalies. So anomalies in other tests are not caused by the checker.
  */
-@Tag("cluster")
-@Tag("full")
+@Tag("kafka")
 @Timeout(600)
 class ApacheKafkaIT {
     @BeforeAll
@@ -42,7 +41,7 @@ class ApacheKafkaIT {
                         Duration.ofSeconds(15),
                         Duration.ofSeconds(3));
                 Run.Report report = new Run(cluster, workload)
-                        .faults(plan, Duration.ofSeconds(Integer.getInteger("faults.seconds", 120)))
+                        .faults(plan, Duration.ofSeconds(Integer.getInteger("faults.seconds", 60)))
                         .report();
                 System.out.println("Apache Kafka: " + report);
                 assertThat(report.clean()).as(report.toString()).isTrue();

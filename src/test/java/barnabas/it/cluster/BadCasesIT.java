@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Failures other than a crash. The brokers log a clear message, lose nothing, and recover without help. */
 @Tag("cluster")
-@Tag("full")
 class BadCasesIT {
     private static final String TOPIC = "bad";
     private static final Duration SERVES_MAX = Duration.ofSeconds(60);

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Timeout;
  * Three brokers on an overloaded machine: {@code mvn verify -Pfull -Dit.test=BusyMachineIT}. {@code -Dbusy.minutes=N}
  * changes the duration, which is ten minutes by default.
  */
-@Tag("cluster")
-@Tag("full")
+@Tag("soak")
 @Timeout(1800)
 class BusyMachineIT {
     private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("busy.minutes", 10));

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** The client with three Barnabas brokers. */
-@Tag("full")
+@Tag("cluster")
 class ClientClusterIT extends ClientGroupContract {
     private static Cluster cluster;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** The client with three nodes of Apache Kafka. */
-@Tag("full")
+@Tag("kafka")
 class ClientOnKafkaClusterIT extends ClientGroupContract {
     private static Cluster cluster;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** The client with Apache Kafka. */
-@Tag("full")
+@Tag("kafka")
 class ClientOnKafkaIT extends ClientGroupContract {
     private static List<KafkaNode> nodes = List.of();
 

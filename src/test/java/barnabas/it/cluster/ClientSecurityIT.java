@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** TLS and SASL of the client, with Apache Kafka. */
-@Tag("full")
+@Tag("kafka")
 class ClientSecurityIT {
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required";
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A wrong time server, or a virtual machine that was restored, sets a broker's clock for a while. */
 @Tag("cluster")
-@Tag("full")
 @Timeout(300)
 class ClockLeapIT {
     private static final String TOPIC = "kept-for-a-week";

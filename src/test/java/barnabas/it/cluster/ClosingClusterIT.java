@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** An open cluster is closed as {@code docs/operating/secure.md} describes. */
 @Tag("cluster")
-@Tag("full")
 class ClosingClusterIT {
     private static final String PASSWORD = "SCRAM-SHA-512="
             + Credentials.write(Credentials.create(

@@ -32,8 +32,7 @@ import org.openqa.selenium.Keys;
  * The console of three brokers in a browser. {@code -Dconsole.screenshots=FOLDER} saves screenshots of each page in
  * light and dark colours, and for the width of a phone.
  */
-@Tag("cluster")
-@Tag("full")
+@Tag("system")
 @Timeout(400)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {

@@ -54,7 +54,6 @@ import org.junit.jupiter.api.io.TempDir;
  * written, from any broker, and repeat whatever differs.
  */
 @Tag("cluster")
-@Tag("full")
 class DeclaredAccessIT {
     private static final String PASSWORD = "plums";
 
@@ -184,6 +183,7 @@ class DeclaredAccessIT {
     }
 
     @Test
+    @Tag("kafka")
     void anOperatorMovesAPartitionToAnotherBroker(@TempDir Path folder) throws Exception {
         KafkaTools.areThere();
         cluster.clients().createTopic("moved", 1, 1, Map.of());

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka Streams with {@code exactly_once_v2} counts each word once, while brokers and the application itself are killed. */
 @Tag("cluster")
-@Tag("full")
 @Timeout(900)
 class ExactlyOnceStreamsIT {
     private static final int KILLS = 10;

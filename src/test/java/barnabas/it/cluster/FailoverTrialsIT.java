@@ -19,11 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Measures how long clients wait when a leader fails: {@code mvn verify -Pfull -Dit.test=FailoverTrialsIT}, on an idle
+ * Measures how long clients wait when a leader fails: {@code mvn verify -Pbench -Dit.test=FailoverTrialsIT}, on an idle
  * machine. {@code -Dtrials=N} sets the number of trials of each kind, {@code -Dtrials.tls=true} encrypts everything.
  */
-@Tag("cluster")
-@Tag("full")
+@Tag("bench")
 @Timeout(1800)
 class FailoverTrialsIT {
     private static final int TRIALS = Integer.getInteger("trials", 20);

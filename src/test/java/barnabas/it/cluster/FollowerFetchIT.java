@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** KIP-392 with Kafka's own consumer. Its metrics show from which replica it reads. */
 @Tag("cluster")
-@Tag("full")
 class FollowerFetchIT {
     private static final TopicPartition NEAR = new TopicPartition("near", 0);
     private static final Duration PATIENCE = Duration.ofSeconds(60);

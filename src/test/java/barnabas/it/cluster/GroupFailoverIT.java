@@ -17,11 +17,12 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The coordinator dies three times while a member commits. Acknowledged offsets are kept, and the group continues. */
-@Tag("full")
+/** The coordinator dies while a member commits. Acknowledged offsets are kept, and the group continues. */
+@Tag("cluster")
 class GroupFailoverIT {
     private static final String TOPIC = "orders";
     private static final String GROUP = "castle";
@@ -92,15 +93,28 @@ class GroupFailoverIT {
         });
     }
 
+    @Test
+    @Tag("quick")
+    void committedOffsetsSurviveTheDeathOfTheCoordinator() throws Exception {
+        killCoordinator("classic", 1);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void committedOffsetsSurviveTheDeathOfTheCoordinator(String protocol) throws Exception {
+    void commitsContinueSoonAfterEachDeathOfTheCoordinator(String protocol) throws Exception {
+        assertThat(killCoordinator(protocol, ROUNDS))
+                .allSatisfy(gap -> assertThat(gap).isLessThanOrEqualTo(GAP_MAX_MS));
+    }
+
+    /** Returns the longest time without a commit of each round, in milliseconds. */
+    private List<Long> killCoordinator(String protocol, int rounds) throws Exception {
+        List<Long> gaps = new ArrayList<>();
         cluster.start();
         cluster.createTopic(TOPIC, 1, Map.of());
         cluster.awaitInSync("__consumer_offsets", Duration.ofSeconds(60));
         Thread member = new Thread(() -> commitContinuously(protocol), "member");
         member.start();
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < rounds; round++) {
             awaitAcks(50);
             longestGapMs.set(0);
             Node died = coordinator();
@@ -109,7 +123,7 @@ class GroupFailoverIT {
             awaitAcks(50);
             System.out.println(protocol + " round=" + round + " broker=" + died.id() + " longest gap of commits ms="
                     + longestGapMs);
-            assertThat(longestGapMs.get()).isLessThanOrEqualTo(GAP_MAX_MS);
+            gaps.add(longestGapMs.get());
             var offset = cluster.admin()
                     .listConsumerGroupOffsets(GROUP)
                     .partitionsToOffsetAndMetadata()
@@ -123,5 +137,6 @@ class GroupFailoverIT {
         member.join();
         assertThat(failure.get()).isNull();
         assertThat(generations).as("generations without a rebalance").containsOnly(1);
+        return gaps;
     }
 }

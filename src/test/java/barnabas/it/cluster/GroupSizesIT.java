@@ -37,8 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Measures how many groups and commits three brokers can carry. */
-@Tag("cluster")
-@Tag("full")
+@Tag("bench")
 @Timeout(600)
 class GroupSizesIT {
     private static final int COMMIT_VERSION = 9;

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster grows from one to three brokers. They are restarted, and the first one is lost (rules M2, F1). */
 @Tag("cluster")
-@Tag("full")
 class GrowthIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String TOPIC = "growing";

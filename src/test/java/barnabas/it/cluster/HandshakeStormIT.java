@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
  * signature each time.
  */
 @Tag("cluster")
-@Tag("full")
 class HandshakeStormIT {
     private static final String TOPIC = "healthy";
     private static final int CLIENTS = 2;

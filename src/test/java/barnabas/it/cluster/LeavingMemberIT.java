@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Measures how long a rebalance takes when one of ten members leaves, on Barnabas and on Apache Kafka. */
-@Tag("cluster")
-@Tag("full")
+@Tag("bench")
 @Timeout(900)
 class LeavingMemberIT {
     private static final int PARTITIONS = 100;

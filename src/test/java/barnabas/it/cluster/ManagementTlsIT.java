@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three brokers with certificates and passwords for their management ports find each other over HTTPS. */
 @Tag("cluster")
-@Tag("full")
 class ManagementTlsIT {
     private static final String LOGIN =
             "Basic " + Base64.getEncoder().encodeToString("admin:only brokers know".getBytes(StandardCharsets.UTF_8));

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
  * Rule M8: snapshots limit the size of the metadata log. A broker that is behind its start continues with the snapshot.
  */
 @Tag("cluster")
-@Tag("full")
 class MetadataSnapshotIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String TAKEN = "metadata snapshot at=";

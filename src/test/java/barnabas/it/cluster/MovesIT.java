@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own kafka-reassign-partitions moves replicas between four brokers while clients write and read (rule M4). */
-@Tag("cluster")
-@Tag("full")
+@Tag("kafka")
 @Timeout(400)
 class MovesIT {
     private static final String TOPIC = "moves";

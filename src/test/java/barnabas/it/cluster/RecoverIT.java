@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Rule M9: two of three brokers lose their data, including the majority of the metadata. */
 @Tag("cluster")
-@Tag("full")
 class RecoverIT {
     private static final Path BARNABAS = Path.of(System.getProperty("barnabas.distribution", "target/barnabas"))
             .resolve("bin/barnabas");

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's tools, with a password, print the same about a broker of Barnabas as about one of Apache Kafka. */
-@Tag("cluster")
-@Tag("full")
+@Tag("kafka")
 class SecuredToolsIT {
     private static final String ACLS = "org.apache.kafka.tools.AclCommand";
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Measures how long three brokers need to start, and to elect many leaders. Run it like {@link FailoverTrialsIT}. */
-@Tag("cluster")
-@Tag("full")
+@Tag("bench")
 @Timeout(600)
 class SizeTrialsIT {
     private static final int MANY = 1000;

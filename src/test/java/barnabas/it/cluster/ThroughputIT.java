@@ -18,10 +18,9 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Compares the write throughput of three brokers with that of three Apache Kafka brokers, on the same machine and with
- * the same client: {@code mvn verify -Pfull -Dit.test=ThroughputIT}. The order of the trials is A B B A.
+ * the same client: {@code mvn verify -Pbench -Dit.test=ThroughputIT}. The order of the trials is A B B A.
  */
-@Tag("cluster")
-@Tag("full")
+@Tag("bench")
 @Timeout(1800)
 class ThroughputIT {
     private static final int ROUNDS = Integer.getInteger("throughput.rounds", 3);

@@ -14,18 +14,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Measures how long a producer and a reader wait when the broker with the transaction coordinator is killed. The
- * machine should be idle. {@code -Dtrials=N} sets the number of trials.
- */
+/** The broker with the transaction coordinator is killed while a producer commits and a reader reads. */
 @Tag("cluster")
-@Tag("full")
-@Timeout(1800)
 class TransactionFailoverIT {
     private static final int TRIALS = Integer.getInteger("trials", 7);
     private static final int PARTITIONS = 3;
     private static final String TOPIC = "trials";
     private static final String COORDINATORS = "__transaction_state";
+    private static final Map<String, Object> COMMITTED = Map.of("isolation.level", "read_committed");
     private static final Duration BACK_MAX = Duration.ofSeconds(60);
     private static final Duration CALM_MAX = Duration.ofSeconds(90);
     /** The longest wait for a commit in a second without a fault. */
@@ -71,7 +67,43 @@ class TransactionFailoverIT {
                 });
     }
 
+    private static void awaitCommitSince(Committer committer, long nanos) {
+        await("a transaction that began after the kill is committed")
+                .atMost(BACK_MAX)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> committer.hasCommittedSince(nanos));
+    }
+
     @Test
+    @Tag("quick")
+    void transactionsStayWholeWhenTheirCoordinatorDies() throws Exception {
+        TransactionHistory history = new TransactionHistory(Set.of(TOPIC), PARTITIONS);
+        try (Cluster cluster = Cluster.barnabas("transactions.partitions = 1").start()) {
+            cluster.createTopic(TOPIC, PARTITIONS, Map.of());
+            try (Committer committer = new Committer(cluster.clients(), history)) {
+                committer.start();
+                awaitNext(committer.gaps());
+                cluster.awaitInSync(COORDINATORS, BACK_MAX);
+                cluster.leader(COORDINATORS, 0).kill();
+                awaitCommitSince(committer, System.nanoTime());
+                committer.stop();
+                assertThat(committer.join(BACK_MAX)).as(committer.toString()).isTrue();
+            }
+            Map<TopicPartition, Long> committed = history.known();
+            history.end();
+            try (Reader ignored = new Reader(
+                    "end", cluster.clients(), COMMITTED, history.readsOf(TOPIC), TOPIC, PARTITIONS, none -> false)) {
+                await("all committed records are read").until(() -> committed.keySet().stream()
+                        .allMatch(partition -> history.hasRead("end", partition, committed.get(partition))));
+            }
+        }
+        assertThat(history.verdict().clean()).as(history.verdict().toString()).isTrue();
+    }
+
+    /** The machine should be idle. {@code -Dtrials=N} sets the number of trials. */
+    @Test
+    @Tag("bench")
+    @Timeout(1800)
     void aProducerContinuesWithinASecondAndAReaderWithinTwo() throws Exception {
         TransactionHistory history = new TransactionHistory(Set.of(TOPIC), PARTITIONS);
         AckGaps read = new AckGaps(PARTITIONS);
@@ -79,11 +111,10 @@ class TransactionFailoverIT {
         Samples reader = new Samples("reader waits");
         try (Cluster cluster = Cluster.barnabas("transactions.partitions = 1").start()) {
             cluster.createTopic(TOPIC, PARTITIONS, Map.of());
-            Map<String, Object> committed = Map.of("isolation.level", "read_committed");
             ReadHistory measured = new ReadGaps(history.readsOf(TOPIC), read);
             try (Committer committer = new Committer(cluster.clients(), history);
                     Reader ignored = new Reader(
-                            "live", cluster.clients(), committed, measured, TOPIC, PARTITIONS, none -> false)) {
+                            "live", cluster.clients(), COMMITTED, measured, TOPIC, PARTITIONS, none -> false)) {
                 committer.start();
                 for (int trial = 0; trial < TRIALS; trial++) {
                     awaitNext(committer.gaps());
@@ -95,11 +126,7 @@ class TransactionFailoverIT {
                     awaitNext(read);
                     Node victim = cluster.leader(COORDINATORS, 0);
                     victim.kill();
-                    long killed = System.nanoTime();
-                    await("a transaction that began after the kill is committed")
-                            .atMost(BACK_MAX)
-                            .pollInterval(Duration.ofMillis(5))
-                            .until(() -> committer.hasCommittedSince(killed));
+                    awaitCommitSince(committer, System.nanoTime());
                     awaitNext(read);
                     producer.add(committer.gaps().longest().millis());
                     reader.add(read.longest().millis());

@@ -44,7 +44,6 @@ import org.junit.jupiter.api.Timeout;
  * processed exactly once, although streams that fail are started again.
  */
 @Tag("cluster")
-@Tag("full")
 class TransactionalFailoverIT {
     private static final int PARTITIONS = 4;
 
@@ -138,6 +137,7 @@ class TransactionalFailoverIT {
 
     @Test
     @Timeout(400)
+    @Tag("kafka")
     void killedBrokersOfApacheKafkaRepeatAndLoseNothing() throws Exception {
         KafkaNode.assumeInstalled();
         cluster = Cluster.kafka(

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** Transactions of the client with Apache Kafka. */
-@Tag("full")
+@Tag("kafka")
 class TransactionalOnKafkaIT extends TransactionalContract {
     private static List<KafkaNode> nodes = List.of();
 

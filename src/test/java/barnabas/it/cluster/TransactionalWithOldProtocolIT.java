@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** The same with the protocol of Kafka 3, in which clients add partitions and groups to their transactions. */
-@Tag("full")
+@Tag("cluster")
 class TransactionalWithOldProtocolIT extends TransactionalOnKafkaIT {
     private static final String FEATURE = "transaction.version";
 

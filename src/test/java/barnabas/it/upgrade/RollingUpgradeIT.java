@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * request refused.
  */
 @Tag("cluster")
-@Tag("full")
 @Timeout(900)
 class RollingUpgradeIT {
     private static final int LOG_SHOWN = 12_000;

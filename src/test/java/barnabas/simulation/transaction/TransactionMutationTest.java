@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Breaks each rule in turn. The simulation must then fail within a limited number of seeds. */
-@Tag("full")
+@Tag("mutation")
 class TransactionMutationTest {
     private static final int SEEDS_MAX = 1000;
 

@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# Functions that read a folder with the reports of Surefire and Failsafe. A test class has CLASS.txt with its result and
+# its failures, and CLASS-output.txt with what it and its brokers have printed.
+
+# classes FOLDER: the classes that have run to their end.
+classes() {
+  find "$1" -maxdepth 1 -name 'barnabas.*.txt' ! -name '*-output.txt' -size +0 -printf '%f\n' 2>/dev/null |
+    sed 's/\.txt$//' | sort
+}
+
+# has_passed FOLDER CLASS
+has_passed() {
+  grep -q '^Tests run: ' "$1/$2.txt" && ! grep -q '<<< \(FAILURE\|ERROR\)!' "$1/$2.txt"
+}
+
+# has_only_timed_out FOLDER CLASS: each failure of the class is a timeout or was caused by one, and no checker has
+# printed an anomaly.
+has_only_timed_out() {
+  ! grep -qs '^ANOMALY ' "$1/$2-output.txt" && awk '
+    /<<< (FAILURE|ERROR)!/ && !/^Tests run: / { failures++; first = 1; counted = 0; next }
+    (first || /^Caused by: /) && /^(Caused by: )?[a-z.]+\.(Condition)?TimeoutException/ && !counted { timeouts++; counted = 1 }
+    { first = 0 }
+    END { exit !(failures > 0 && timeouts == failures) }' "$1/$2.txt"
+}
+
+# print_failures FOLDER: the end of what the failed classes have printed. CI keeps only the console.
+print_failures() {
+  local class
+  for class in $(classes "$1"); do
+    if ! has_passed "$1" "$class" && [ -f "$1/$class-output.txt" ]; then tail -v -n 300 "$1/$class-output.txt"; fi
+  done
+}
+
+# print_results STAGE FOLDER: a line for each class. Fails if a class has failed, or if there is none.
+print_results() {
+  local class result tests skipped seconds note passed=0 failed=0
+  for class in $(classes "$2"); do
+    if has_passed "$2" "$class"; then
+      result=passed passed=$((passed + 1))
+    else
+      result=FAILED failed=$((failed + 1))
+    fi
+    read -r tests skipped seconds < <(sed -n \
+      's/^Tests run: \([0-9]*\),.* Skipped: \([0-9]*\), Time elapsed: \([0-9,]*\).*/\1 \2 \3/p' "$2/$class.txt") || true
+    note=
+    if [ "${skipped:-0}" -gt 0 ]; then note=", $skipped skipped"; fi
+    if [ -f "$2/repeated/$class.txt" ]; then note="$note, repeated after a time limit"; fi
+    printf '%-9s %s %5s s  %s (%s tests%s)\n' "$1" "$result" "$seconds" "${class#barnabas.}" "$tests" "$note"
+  done
+  echo "Stage $1: $passed classes passed, $failed failed."
+  [ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
+}
