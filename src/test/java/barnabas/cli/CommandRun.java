@@ -6,13 +6,13 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** The result of a command that has run in this process. */
-record CommandRun(int exitCode, String out, String err) {
-    /** @param line the arguments, separated by spaces */
-    static CommandRun of(String line) {
+public record CommandRun(int exitCode, String out, String err) {
+    /** Runs the command with these arguments, which spaces separate. */
+    public static CommandRun of(String line) {
         return withInput("", line);
     }
 
-    static CommandRun withInput(String input, String line) {
+    public static CommandRun withInput(String input, String line) {
         var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
@@ -22,7 +22,7 @@ record CommandRun(int exitCode, String out, String err) {
     }
 
     /** The output of a command that must have succeeded. */
-    String succeeded() {
+    public String succeeded() {
         if (exitCode != 0) {
             throw new AssertionError("the command has failed: " + this);
         }
