@@ -88,6 +88,7 @@ final class AclCommand implements Callable<Integer> {
         @Override
         public Integer call() throws Exception {
             List<AclBinding> acls = options.bindings();
+            options.warnings().forEach(warning -> terminal.err().println("barnabas: " + warning));
             try (Admin admin = connection.admin()) {
                 admin.createAcls(acls).all().get();
             }
@@ -130,7 +131,8 @@ final class AclCommand implements Callable<Integer> {
     @Command(
             name = "delete",
             mixinStandardHelpOptions = true,
-            description = "Delete ACLs. The options are those with which they were created.",
+            description =
+                    "Delete ACLs. The options are those with which they were created. If ACLs have the names exactly as they are typed, such as a topic 'a,b', only these are deleted.",
             footer = {"", "Example:", "  barnabas acl delete --user anna --producer --topic orders"})
     static final class DeleteCommand implements Callable<Integer> {
         private final Terminal terminal;
@@ -147,18 +149,25 @@ final class AclCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws Exception {
+            List<AclBinding> literal = options.literalBindings();
             try (Admin admin = connection.admin()) {
-                Collection<AclBinding> deleted = admin.deleteAcls(options.bindings().stream()
-                                .map(AclBinding::toFilter)
-                                .toList())
-                        .all()
-                        .get();
+                // A rule that can never match must be deletable without the corrected one that replaces it.
+                Collection<AclBinding> deleted = delete(admin, literal);
+                if (deleted.isEmpty()) {
+                    deleted = delete(admin, options.bindings());
+                }
                 if (deleted.isEmpty()) {
                     throw CommandFailure.failed("There are no such ACLs. `barnabas acl list` shows all.");
                 }
                 terminal.print(table(deleted));
                 return 0;
             }
+        }
+
+        private static Collection<AclBinding> delete(Admin admin, List<AclBinding> acls) throws Exception {
+            return admin.deleteAcls(acls.stream().map(AclBinding::toFilter).toList())
+                    .all()
+                    .get();
         }
     }
 }

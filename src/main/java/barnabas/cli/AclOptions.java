@@ -14,15 +14,21 @@ import picocli.CommandLine.Option;
 
 /** The options that say who may do what with which resources. */
 final class AclOptions {
-    private static final String ANY = "*";
+    private static final String ANY = AccessNames.ANY;
+
+    /** The names of the options, as they were typed or as they are meant. */
+    private record Names(String user, String host, List<String> topics) {}
 
     @Option(names = "--user", required = true, paramLabel = "NAME", description = "The user; * for everybody")
     private String user = "";
 
-    @Option(names = "--host", paramLabel = "ADDRESS", description = "The address of the user's machine (default: any)")
+    @Option(
+            names = "--host",
+            paramLabel = "ADDRESS",
+            description = "The IP address of the user's machine (default: any)")
     private String host = ANY;
 
-    @Option(names = "--topic", paramLabel = "NAME", description = "A topic; * for all")
+    @Option(names = "--topic", paramLabel = "NAME", description = "A topic, or several separated by commas; * for all")
     private List<String> topics = new ArrayList<>();
 
     @Option(names = "--group", paramLabel = "NAME", description = "A consumer group; * for all")
@@ -57,32 +63,98 @@ final class AclOptions {
             description = "Operations such as read, write, describe, create, delete, alter, two_phase_commit or all")
     private List<AclOperation> operations = new ArrayList<>();
 
-    /** One ACL for each combination. */
+    /**
+     * One ACL for each combination.
+     *
+     * @throws CommandFailure (usage) if one of them could never match
+     */
     List<AclBinding> bindings() {
+        String address = AccessNames.address("--host", host);
+        // Brokers understand every form of an IPv6 address in an ACL, and the usual one is the shortest.
+        return bindings(new Names(
+                AccessNames.user(user),
+                host.contains(":") ? host : address,
+                topics.stream()
+                        .flatMap(text -> AccessNames.topics(text).stream())
+                        .toList()));
+    }
+
+    /** The ACLs with the names exactly as they were typed. Other tools and older versions create such ACLs. */
+    List<AclBinding> literalBindings() {
+        return bindings(new Names(user, host, topics));
+    }
+
+    /**
+     * One sentence for each option that probably does not do what the user expects.
+     *
+     * @throws CommandFailure (usage) if a denial would leave out a resource
+     */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>(unusedResources());
+        if (deny && !warnings.isEmpty()) {
+            throw CommandFailure.usage(String.join(" ", warnings));
+        }
+        AccessNames.doubtAboutUser(AccessNames.user(user)).ifPresent(warnings::add);
+        groups.forEach(group -> AccessNames.doubtAboutId("--group", group).ifPresent(warnings::add));
+        transactionalIds.forEach(
+                id -> AccessNames.doubtAboutId("--transactional-id", id).ifPresent(warnings::add));
+        return warnings;
+    }
+
+    /** {@code --producer} and {@code --consumer} have operations for some types of resources only. */
+    private List<String> unusedResources() {
+        List<String> unused = new ArrayList<>();
+        if (!groups.isEmpty() && ofGroups().isEmpty()) {
+            unused.add(unused("--producer", "--group", "read"));
+        }
+        if (!transactionalIds.isEmpty() && ofTransactionalIds().isEmpty()) {
+            unused.add(unused("--consumer", "--transactional-id", "write"));
+        }
+        if (cluster && operations.isEmpty()) {
+            unused.add(unused(
+                    producer ? "--producer" : "--consumer", "--cluster", producer ? "idempotent_write" : "describe"));
+        }
+        return unused;
+    }
+
+    private static String unused(String role, String resource, String operation) {
+        return role + " makes no ACL for " + resource + ": give " + resource
+                + " in a command of its own, such as with --operation " + operation + ".";
+    }
+
+    private List<AclBinding> bindings(Names names) {
         if (!producer && !consumer && operations.isEmpty()) {
             throw CommandFailure.usage("Say what is allowed: --producer, --consumer or --operation.");
         }
         List<AclBinding> all = new ArrayList<>();
-        topics.forEach(topic -> add(all, ResourceType.TOPIC, topic, ofTopics()));
-        groups.forEach(group -> add(all, ResourceType.GROUP, group, with(consumer, AclOperation.READ)));
-        transactionalIds.forEach(id ->
-                add(all, ResourceType.TRANSACTIONAL_ID, id, with(producer, AclOperation.WRITE, AclOperation.DESCRIBE)));
+        names.topics().forEach(topic -> all.addAll(of(names, resource(ResourceType.TOPIC, topic), ofTopics())));
+        groups.forEach(group -> all.addAll(of(names, resource(ResourceType.GROUP, group), ofGroups())));
+        transactionalIds.forEach(
+                id -> all.addAll(of(names, resource(ResourceType.TRANSACTIONAL_ID, id), ofTransactionalIds())));
         if (cluster) {
-            add(all, ResourceType.CLUSTER, Resource.CLUSTER_NAME, operations);
+            all.addAll(of(names, resource(ResourceType.CLUSTER, Resource.CLUSTER_NAME), operations));
         }
         if (all.isEmpty()) {
-            throw CommandFailure.usage("Name what it is about: --topic, --group, --transactional-id or --cluster.");
+            List<String> unused = unusedResources();
+            throw CommandFailure.usage(
+                    unused.isEmpty()
+                            ? "Name what it is about: --topic, --group, --transactional-id or --cluster."
+                            : String.join(" ", unused));
         }
-        return all;
+        return all.stream().distinct().toList();
+    }
+
+    private List<AclOperation> ofGroups() {
+        return with(consumer, AclOperation.READ);
+    }
+
+    private List<AclOperation> ofTransactionalIds() {
+        return with(producer, AclOperation.WRITE, AclOperation.DESCRIBE);
     }
 
     private List<AclOperation> ofTopics() {
         List<AclOperation> wanted = with(producer, AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE);
-        for (AclOperation more : with(consumer, AclOperation.READ, AclOperation.DESCRIBE)) {
-            if (!wanted.contains(more)) {
-                wanted.add(more);
-            }
-        }
+        wanted.addAll(with(consumer, AclOperation.READ, AclOperation.DESCRIBE));
         return wanted;
     }
 
@@ -94,15 +166,17 @@ final class AclOptions {
         return wanted;
     }
 
-    private void add(List<AclBinding> all, ResourceType type, String name, List<AclOperation> wanted) {
+    private ResourcePattern resource(ResourceType type, String name) {
         boolean beginning = prefix && type != ResourceType.CLUSTER && !name.equals(ANY);
-        ResourcePattern resource =
-                new ResourcePattern(type, name, beginning ? PatternType.PREFIXED : PatternType.LITERAL);
-        for (AclOperation operation : wanted) {
-            all.add(new AclBinding(
-                    resource,
-                    new AccessControlEntry(
-                            "User:" + user, host, operation, deny ? AclPermissionType.DENY : AclPermissionType.ALLOW)));
-        }
+        return new ResourcePattern(type, name, beginning ? PatternType.PREFIXED : PatternType.LITERAL);
+    }
+
+    private List<AclBinding> of(Names names, ResourcePattern resource, List<AclOperation> wanted) {
+        String principal = AccessNames.USER_PREFIX + names.user();
+        AclPermissionType permission = deny ? AclPermissionType.DENY : AclPermissionType.ALLOW;
+        return wanted.stream()
+                .map(operation -> new AclBinding(
+                        resource, new AccessControlEntry(principal, names.host(), operation, permission)))
+                .toList();
     }
 }

@@ -171,13 +171,13 @@ final class QuotaCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws Exception {
-            ClientQuotaEntity entity = options.entity();
+            ClientQuotaEntity literal = options.literalEntity();
             try (Admin admin = connection.admin()) {
-                Collection<String> set = admin.describeClientQuotas(ClientQuotaFilter.all())
+                var quotas = admin.describeClientQuotas(ClientQuotaFilter.all())
                         .entities()
-                        .get()
-                        .getOrDefault(entity, Map.of())
-                        .keySet();
+                        .get();
+                ClientQuotaEntity entity = quotas.containsKey(literal) ? literal : options.entity();
+                Collection<String> set = quotas.getOrDefault(entity, Map.of()).keySet();
                 if (set.isEmpty()) {
                     throw CommandFailure.failed("There are no such quotas. `barnabas quota list` shows all.");
                 }

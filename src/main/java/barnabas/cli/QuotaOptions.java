@@ -24,14 +24,25 @@ final class QuotaOptions {
     @Option(names = "--client-id", paramLabel = "ID", description = "A client id; * for each")
     private @Nullable String clientId;
 
-    @Option(names = "--ip", paramLabel = "ADDRESS", description = "The address of a client; * for each")
+    @Option(names = "--ip", paramLabel = "ADDRESS", description = "The IP address of a client; * for each")
     private @Nullable String ip;
 
+    /** @throws CommandFailure (usage) if no client could ever match */
     ClientQuotaEntity entity() {
+        return entity(
+                user == null ? null : AccessNames.user(user), ip == null ? null : AccessNames.address("--ip", ip));
+    }
+
+    /** With the names exactly as they were typed. Other tools and older versions set such quotas. */
+    ClientQuotaEntity literalEntity() {
+        return entity(user, ip);
+    }
+
+    private ClientQuotaEntity entity(@Nullable String userName, @Nullable String address) {
         Map<String, @Nullable String> names = new HashMap<>();
-        put(names, ClientQuotaEntity.USER, user);
+        put(names, ClientQuotaEntity.USER, userName);
         put(names, ClientQuotaEntity.CLIENT_ID, clientId);
-        put(names, ClientQuotaEntity.IP, ip);
+        put(names, ClientQuotaEntity.IP, address);
         if (names.isEmpty()) {
             throw CommandFailure.usage("Say whom it is about: --user, --client-id or --ip.");
         }

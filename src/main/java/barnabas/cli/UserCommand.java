@@ -84,6 +84,11 @@ final class UserCommand implements Callable<Integer> {
                 alter(admin, upsertions);
             }
             terminal.print("User '" + name + "' has this password now.\n");
+            if (name.startsWith(AccessNames.USER_PREFIX)) {
+                terminal.err()
+                        .println("barnabas: This user must log in as '" + name + "'. The name of a user usually has no "
+                                + AccessNames.USER_PREFIX + " in front.");
+            }
             return 0;
         }
     }

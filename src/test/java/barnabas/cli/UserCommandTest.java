@@ -101,6 +101,11 @@ class UserCommandTest {
     }
 
     @Test
+    void aPrincipalInPlaceOfANameGetsAWarning() {
+        assertThat(user("create User:ned").err()).contains("must log in as 'User:ned'");
+    }
+
+    @Test
     void anInvalidCredentialKeepsTheOtherOneOfItsUserFromBeingSet() {
         assertThatThrownBy(() -> alter(
                         old("lee", ScramMechanism.SCRAM_SHA_256, 4096), old("lee", ScramMechanism.SCRAM_SHA_512, 1)))

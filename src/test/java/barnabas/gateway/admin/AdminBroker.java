@@ -92,6 +92,11 @@ public final class AdminBroker implements AutoCloseable {
     private final ControllerClient client;
 
     public AdminBroker(Path dataDirectory) throws Exception {
+        this(dataDirectory, Authorizer.Mode.OFF);
+    }
+
+    /** With a mode other than {@code OFF}, the broker stores ACLs. It never enforces them. */
+    public AdminBroker(Path dataDirectory, Authorizer.Mode authorization) throws Exception {
         MemoryReplica metadataLog = MemoryReplica.ofMetadata();
         replicas.opened(metadataLog);
         ActorRef<Controller.Command> controller = Adapter.spawnAnonymous(
@@ -143,7 +148,7 @@ public final class AdminBroker implements AutoCloseable {
                                 Adapter.toTyped(system).scheduler(),
                                 system.dispatcher()),
                         client,
-                        Authorizer.Mode.OFF,
+                        authorization,
                         Usage.UNLIMITED,
                         () -> Set.of(SELF),
                         broker -> features.highestLevel(broker),
