@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * Encodes and decodes what a broker announces in its Akka cluster roles: its id, the port for replication on the host
@@ -36,6 +37,11 @@ public final class BrokerRoles {
         return number.isPresent() ? Optional.of(new BrokerId(number.getAsInt())) : Optional.empty();
     }
 
+    /** All ids in the roles. A broker has one, but roles that come from the network can name several. */
+    static List<BrokerId> brokers(Collection<String> roles) {
+        return numbers(roles, BROKER).mapToObj(BrokerId::new).toList();
+    }
+
     /** The highest feature level that a member supports. The first release does not announce it. */
     public static int highestLevel(Member member) {
         return number(member.getRoles(), FEATURES).orElse(FeatureLevel.FIRST);
@@ -52,11 +58,14 @@ public final class BrokerRoles {
     }
 
     private static OptionalInt number(Collection<String> roles, String prefix) {
+        return numbers(roles, prefix).findFirst();
+    }
+
+    private static IntStream numbers(Collection<String> roles, String prefix) {
         return roles.stream()
                 .filter(role -> role.startsWith(prefix))
                 .map(role -> role.substring(prefix.length()))
                 .filter(digits -> digits.matches("\\d{1,9}"))
-                .mapToInt(Integer::parseInt)
-                .findFirst();
+                .mapToInt(Integer::parseInt);
     }
 }

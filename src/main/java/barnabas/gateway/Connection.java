@@ -5,6 +5,7 @@ import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Cancellable;
 import akka.actor.DeadLetterSuppression;
+import akka.actor.PoisonPill;
 import akka.io.Tcp;
 import akka.io.TcpMessage;
 import barnabas.sockets.WireChannel;
@@ -103,7 +104,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         this.peer = peer;
         this.shared = shared;
         this.reception = new Reception(shared, peer.getAddress(), channel);
-        this.deadlines = new Deadlines(shared.limits(), reception::isAuthenticated, deadline);
+        var entry = shared.unauthenticated().add(peer.getAddress(), () -> self.tell(PoisonPill.getInstance(), self));
+        this.deadlines = new Deadlines(shared.limits(), reception::isAuthenticated, entry, deadline);
         this.input = new RequestInput(channel, reception, shared.requests(), this);
         this.throttle = new Throttle(shared.entrance().usage(), reception.session(), this::pause);
         this.responder = new Responder(shared, peer, responses, throttle);
@@ -118,6 +120,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     @Override
     public void postStop() throws IOException {
         pauseEnds.cancel();
+        deadlines.close();
         channel.close();
         reception.close();
         input.close();
@@ -152,6 +155,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
 
     private void onReady() {
         writing = false;
+        deadlines.heard();
         read();
         settle();
     }
@@ -369,7 +373,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         deadlines.progressed();
         try {
             int written = responses.writeTo(channel, WRITE_MAX);
-            sent(written);
+            shared.responses().give(written);
+            deadlines.progressed();
             if (!responses.nothingUnsent()) {
                 writing = true;
                 channel.awaitWritable();
@@ -379,11 +384,6 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
             abort("a response could not be sent: " + e.getMessage());
             return false;
         }
-    }
-
-    private void sent(int bytes) {
-        shared.responses().give(bytes);
-        deadlines.progressed();
     }
 
     private void complain(@Nullable String reason) {

@@ -1,5 +1,6 @@
 package barnabas.gateway;
 
+import barnabas.sockets.Unauthenticated;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -23,6 +24,7 @@ final class Deadlines {
 
     private final Limits limits;
     private final BooleanSupplier authenticated;
+    private final Unauthenticated.Entry entry;
     private final AtomicLong published;
     private Waiting waiting = Waiting.FOR_THE_REST_OF_A_REQUEST;
     private boolean anyRequest;
@@ -35,8 +37,13 @@ final class Deadlines {
     /** When the incomplete frame began. For the first request, when the connection was opened. */
     private long frameBegan;
 
-    /** @param authenticated whether the client has authenticated */
-    Deadlines(Limits limits, BooleanSupplier authenticated, AtomicLong published) {
+    /**
+     * @param authenticated whether the client has authenticated
+     * @param entry counts the connection until it has authenticated and sent a request. So silent connections also count
+     *     on a listener without authentication
+     */
+    Deadlines(Limits limits, BooleanSupplier authenticated, Unauthenticated.Entry entry, AtomicLong published) {
+        this.entry = entry;
         this.limits = limits;
         this.authenticated = authenticated;
         this.published = published;
@@ -47,11 +54,24 @@ final class Deadlines {
         authenticationBegan = now;
     }
 
+    /** Bytes have arrived. */
+    void heard() {
+        entry.heard();
+    }
+
+    /** The connection is closed. */
+    void close() {
+        entry.remove();
+    }
+
     /** A complete request has arrived. */
     void request() {
         anyRequest = true;
         midFrame = false;
         lastRequest = System.nanoTime();
+        if (authenticated.getAsBoolean()) {
+            entry.remove(); // BEFORE the response, so that a client that was served is never displaced
+        }
     }
 
     /** The client has read a part of its responses. */
@@ -81,6 +101,9 @@ final class Deadlines {
         authenticating = !authenticated.getAsBoolean();
         if (authenticating && !wasAuthenticating) {
             authenticationBegan = System.nanoTime();
+        }
+        if (!authenticating && anyRequest) {
+            entry.remove();
         }
         if (incomplete && !midFrame) {
             frameBegan = System.nanoTime();

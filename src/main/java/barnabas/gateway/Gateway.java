@@ -86,6 +86,7 @@ public final class Gateway {
                 new ByteBudget(half),
                 new ByteBudget(half),
                 new ByteBudget(Math.min(STRANGERS_BYTES_MAX, half / STRANGERS_SHARE)),
+                ListenerContext.unauthenticatedOf(config.listener()),
                 meters,
                 new RateLimitedLog(LoggerFactory.getLogger(Gateway.class), events));
         return bind(system, config, shared);

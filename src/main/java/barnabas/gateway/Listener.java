@@ -176,15 +176,18 @@ final class Listener extends AbstractActorWithTimers {
         release.tcp().tell(TcpMessage.abort(), getSelf());
     }
 
+    /** At a limit, a connection that has not authenticated is closed for the new one, if there is any. */
     private @Nullable String refusal(InetAddress from) {
         if (draining) {
             return "shutting down";
         }
-        if (connections.size() >= limit.most()) {
-            return "connections=" + connections.size() + " limit reached";
-        }
         int same = perIp.getOrDefault(from, 0);
-        return same >= limit.perIp() ? "connections-per-ip=" + same + " limit reached" : null;
+        if (same >= limit.perIp()) {
+            return shared.unauthenticated().closeOneOf(from) ? null : "connections-per-ip=" + same + " limit reached";
+        }
+        return connections.size() < limit.most() || shared.unauthenticated().closeOne()
+                ? null
+                : "connections=" + connections.size() + " limit reached";
     }
 
     private void open(ActorRef tcp, SocketChannel socket, InetSocketAddress peer) {

@@ -1,6 +1,7 @@
 package barnabas.gateway;
 
 import barnabas.metrics.Meters;
+import barnabas.sockets.Unauthenticated;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -13,6 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * @param requests the budget for received bytes
  * @param responses the budget for unsent bytes. It is separate, so that slow readers cannot stop producers
  * @param strangers the budget for what clients hold that have not authenticated yet
+ * @param unauthenticated limits their number, on this listener
  * @param meters counts requests and connections
  * @param log logs what clients do wrong
  */
@@ -25,9 +27,28 @@ record ListenerContext(
         ByteBudget requests,
         ByteBudget responses,
         ByteBudget strangers,
+        Unauthenticated unauthenticated,
         Meters meters,
         RateLimitedLog log) {
+    /** More than on the other ports, because thousands of clients connect at the same moment when a broker is back. */
+    static final int UNAUTHENTICATED_MAX = 4096;
+
+    static Unauthenticated unauthenticatedOf(String listener) {
+        return new Unauthenticated(listener.isEmpty() ? "kafka" : "kafka.listeners." + listener, UNAUTHENTICATED_MAX);
+    }
+
     ListenerContext withListener(String name, Entrance other) {
-        return new ListenerContext(name, other, parser, guards, limits, requests, responses, strangers, meters, log);
+        return new ListenerContext(
+                name,
+                other,
+                parser,
+                guards,
+                limits,
+                requests,
+                responses,
+                strangers,
+                unauthenticatedOf(name),
+                meters,
+                log);
     }
 }

@@ -54,20 +54,22 @@ public final class ManagementServer {
             int port) {
         ServingCheck.Serving.of(system.classicSystem()).answer(services.serving());
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
+        HttpConnections connections = new HttpConnections(system);
         LazyHandler handler = new LazyHandler(
                 () -> handler(
                         system,
                         services,
                         access,
                         visitors,
+                        connections,
                         access.identifiesClients() || tls != null
                                 ? HostHeaderCheck.ANY
                                 : names(system, host, bound.join()),
                         contactPoint(system, tls != null, bound.join())),
                 system.dispatchers().lookup(DispatcherSelector.blocking()));
-        ServerBuilder server = Http.get(system).newServerAt(host, port);
+        ServerBuilder server = Http.get(system).newServerAt(host, port).adaptSettings(connections::addTo);
         return (tls == null ? server : server.enableHttps(tls.server()))
-                .bind(handler)
+                .bind(connections.hearing(handler))
                 .handle((binding, failure) -> {
                     if (failure != null) {
                         throw new CompletionException(new ManagementBindException(host, port, failure));
@@ -107,6 +109,7 @@ public final class ManagementServer {
             ManagementServices services,
             Access access,
             Visitors visitors,
+            HttpConnections connections,
             HostHeaderCheck names,
             Uri contactPoint) {
         Executor slow = system.dispatchers().lookup(DispatcherSelector.blocking());
@@ -114,9 +117,10 @@ public final class ManagementServer {
                 access,
                 visitors,
                 names,
-                new RoutePermissions(new ManagementRoutes(services, access.writable(), system, slow)
-                        .all(system, contactPoint)
-                        .function(system)),
+                connections.admitting(
+                        new RoutePermissions(new ManagementRoutes(services, access.writable(), system, slow)
+                                .all(system, contactPoint)
+                                .function(system))),
                 slow,
                 system);
     }

@@ -40,7 +40,7 @@ final class BrokerRequests {
     /** The requests to this broker itself. */
     private final PendingRequests local = new PendingRequests();
 
-    private final ThrottledWarnings warnings = new ThrottledWarnings();
+    private final ThrottledWarnings warnings = new ThrottledWarnings("link");
 
     /**
      * @param between returns a broker that has links to this one and to another one, null if there is none

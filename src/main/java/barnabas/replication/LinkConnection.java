@@ -7,8 +7,10 @@ import akka.io.TcpMessage;
 import akka.io.TcpSO;
 import barnabas.consensus.ReplicaId;
 import barnabas.events.FailedLogin;
+import barnabas.sockets.Accepted;
 import barnabas.sockets.ConnectedSockets;
 import barnabas.sockets.ReceiveBuffer;
+import barnabas.sockets.Unauthenticated;
 import barnabas.sockets.WireChannel;
 import barnabas.tls.RefusedCertificate;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,13 +63,6 @@ final class LinkConnection extends AbstractActorWithTimers {
         NOT_OPEN_IN_TIME
     }
 
-    /**
-     * A connection that was accepted.
-     *
-     * @param tcp Akka's actor for it
-     */
-    record Accepted(ActorRef tcp, SocketChannel socket, InetSocketAddress from) {}
-
     private final LinkRouter board;
     private final ThrottledWarnings complaints;
     /** The broker that is dialed, and its address; null if the other side has dialed. */
@@ -80,6 +76,8 @@ final class LinkConnection extends AbstractActorWithTimers {
     private final ConnectedSockets sockets = new ConnectedSockets();
 
     private final @Nullable Accepted accepted;
+    /** Counts an accepted connection until a broker has introduced itself. */
+    private final Optional<Unauthenticated.Entry> entry;
     /** Null until there is a connection. So are the next two. */
     private @Nullable ActorRef tcp;
 
@@ -116,6 +114,8 @@ final class LinkConnection extends AbstractActorWithTimers {
         this.wire = new LinkSession(
                 command -> self.tell(command, ActorRef.noSender()), dialed != null, settings.outgoingBytes());
         this.frames = new FrameReader(settings.recordsBytes());
+        this.entry =
+                Optional.ofNullable(accepted).map(it -> it.unauthenticated().add(it.from(), wire::abort));
     }
 
     static LinkConnection dialing(
@@ -125,12 +125,7 @@ final class LinkConnection extends AbstractActorWithTimers {
 
     static LinkConnection accepted(LinkRouter board, ThrottledWarnings complaints, Accepted accepted) {
         return new LinkConnection(
-                board,
-                complaints,
-                null,
-                null,
-                accepted,
-                accepted.from().getAddress().getHostAddress());
+                board, complaints, null, null, accepted, accepted.from().getHostAddress());
     }
 
     @Override
@@ -152,6 +147,7 @@ final class LinkConnection extends AbstractActorWithTimers {
 
     @Override
     public void postStop() throws IOException {
+        entry.ifPresent(Unauthenticated.Entry::remove);
         if (channel != null) {
             channel.close();
         }
@@ -271,6 +267,7 @@ final class LinkConnection extends AbstractActorWithTimers {
         if (from == null || stopping) {
             return;
         }
+        entry.ifPresent(Unauthenticated.Entry::heard);
         try {
             byte[] received = ReceiveBuffer.read(from);
             if (received.length > 0) {
@@ -349,9 +346,7 @@ final class LinkConnection extends AbstractActorWithTimers {
     /** Tells the operators that somebody wanted to connect who may not. */
     private void report(@Nullable String reason) {
         if (accepted != null && reason != null) {
-            board.settings()
-                    .events()
-                    .tell(FailedLogin.event("replication", accepted.from().getAddress(), reason));
+            board.settings().events().tell(FailedLogin.event("replication", accepted.from(), reason));
         }
     }
 
@@ -359,6 +354,7 @@ final class LinkConnection extends AbstractActorWithTimers {
         wire.introduced(introduced, as.held());
         Refusal refusal = as.greeted(wire, introduced, now);
         if (refusal == null) {
+            entry.ifPresent(Unauthenticated.Entry::remove);
             hello = introduced;
             peer = as;
             who = "broker-id=" + as.id();

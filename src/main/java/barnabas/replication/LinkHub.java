@@ -9,7 +9,9 @@ import akka.io.Inet;
 import akka.io.Tcp;
 import akka.io.TcpMessage;
 import akka.io.TcpSO;
+import barnabas.sockets.Accepted;
 import barnabas.sockets.ConnectedSockets;
+import barnabas.sockets.Unauthenticated;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LinkHub extends AbstractActorWithTimers {
     private static final Logger LOG = LoggerFactory.getLogger(LinkHub.class);
-    private static final int BACKLOG = 256;
+    private static final int BACKLOG = 1024;
     /** Limit for all connections at a time, including those of unknown senders. */
     private static final int CONNECTIONS_MAX = 1024;
 
@@ -51,8 +53,9 @@ final class LinkHub extends AbstractActorWithTimers {
     private final LinkRouter board;
     private final CompletableFuture<InetSocketAddress> bound;
     private final CompletableFuture<Void> closed;
-    private final ThrottledWarnings complaints = new ThrottledWarnings();
+    private final ThrottledWarnings complaints = new ThrottledWarnings("link");
     private final ConnectedSockets sockets = new ConnectedSockets();
+    private final Unauthenticated unauthenticated = new Unauthenticated("replication", Unauthenticated.FEW);
     private final Set<ActorRef> connections = new HashSet<>();
     private @Nullable ActorRef socket;
     private boolean closing;
@@ -119,7 +122,7 @@ final class LinkHub extends AbstractActorWithTimers {
         if (closing || accepted == null || connections.size() >= CONNECTIONS_MAX) {
             tcp.tell(TcpMessage.abort(), getSelf());
         } else {
-            LinkConnection.Accepted connection = new LinkConnection.Accepted(tcp, accepted, from);
+            Accepted connection = new Accepted(tcp, accepted, from.getAddress(), unauthenticated);
             connection(
                     Props.create(LinkConnection.class, () -> LinkConnection.accepted(board, complaints, connection)));
         }

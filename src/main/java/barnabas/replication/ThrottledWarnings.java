@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Logs why connections were closed and requests refused, at most once in ten seconds for each peer, because a peer could
  * fill the log otherwise. Thread-safe.
  */
-final class ThrottledWarnings {
+public final class ThrottledWarnings {
     static final long QUIET_MS = 10_000;
     private static final int KNOWN_MAX = 256;
     private static final Logger LOG = LoggerFactory.getLogger(ThrottledWarnings.class);
@@ -24,15 +24,23 @@ final class ThrottledWarnings {
         }
     };
 
-    void about(String peer, String what, long nowMs) {
+    private final String subject;
+
+    /** @param subject the first word of each line */
+    public ThrottledWarnings(String subject) {
+        this.subject = subject;
+    }
+
+    /** A connection of this peer was closed. */
+    public void about(String peer, String what, long nowMs) {
         if (mayLog(peer, nowMs)) {
-            LOG.warn("link peer={} closed: {}", peer, what);
+            LOG.warn("{} peer={} closed: {}", subject, peer, what);
         }
     }
 
     void refused(BrokerId peer, String why, long nowMs) {
         if (mayLog(peer.toString(), nowMs)) {
-            LOG.warn("link broker-id={} request refused: {}", peer, why);
+            LOG.warn("{} broker-id={} request refused: {}", subject, peer, why);
         }
     }
 

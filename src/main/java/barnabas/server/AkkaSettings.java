@@ -5,6 +5,7 @@ import barnabas.journal.PartitionJournalActor;
 import barnabas.server.NodeConfig.Endpoint;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -43,8 +44,11 @@ final class AkkaSettings {
                 BrokerRoles.of(node.brokerId(), node.replication().port()));
         derived.put("akka.remote.artery.canonical.hostname", node.cluster().host());
         derived.put("akka.remote.artery.canonical.port", node.cluster().port());
-        derived.put("akka.remote.artery.bind.hostname", node.clusterBind().host());
-        derived.put("akka.remote.artery.bind.port", node.clusterBind().port());
+        // ClusterPort binds the address for other brokers, and passes their connections on to this one.
+        derived.put(
+                "akka.remote.artery.bind.hostname",
+                InetAddress.getLoopbackAddress().getHostAddress());
+        derived.put("akka.remote.artery.bind.port", 0);
         derived.put("akka.actor.default-dispatcher.thread-pool-executor.fixed-pool-size", node.threads());
         derived.put("akka.management.http.hostname", node.management().host());
         derived.put("akka.management.http.port", node.management().port());

@@ -98,7 +98,8 @@ final class Incarnation {
         BrokerCertificates certificates = config.brokerCertificates();
         return certificates == null
                 ? setup
-                : setup.withSetup(SSLEngineProviderSetup.create(system -> new RemotingTls(certificates)));
+                : setup.withSetup(
+                        SSLEngineProviderSetup.create(system -> new RemotingTls(certificates, config.brokerId())));
     }
 
     /** Completes when the broker serves clients. If it fails, the caller must end the broker. */

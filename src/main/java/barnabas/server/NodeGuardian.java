@@ -135,7 +135,7 @@ final class NodeGuardian {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             context.setLoggerName(NodeGuardian.class);
             context.pipeToSelf(
-                    NodeParts.startLinks(context.getSystem(), config, storage),
+                    BrokerPorts.bind(context.getSystem(), config, storage),
                     (links, cause) -> cause == null ? new Linked(links) : new CannotServe(cause));
             return Behaviors.receive(Command.class)
                     .onMessage(Linked.class, linked -> {

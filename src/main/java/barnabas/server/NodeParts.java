@@ -77,7 +77,6 @@ import barnabas.partition.FeedMemory;
 import barnabas.partition.FeedThrottle;
 import barnabas.partition.PartitionReplica;
 import barnabas.partition.ReplicaContext;
-import barnabas.replication.LinkSettings;
 import barnabas.replication.TcpReplicationLinks;
 import barnabas.server.NodeConfig.Endpoint;
 import java.time.Clock;
@@ -188,23 +187,6 @@ final class NodeParts {
 
     private Membership founders(PartitionId id) {
         return id.equals(METADATA_LOG) ? storage.founders() : InitialVoters.of(cache.image(), id, storage.self());
-    }
-
-    /** Binds the port for connections of other brokers. Fails if it is not available. */
-    static CompletionStage<TcpReplicationLinks> startLinks(
-            ActorSystem<?> system, NodeConfig config, NodeStorage storage) {
-        return TcpReplicationLinks.start(
-                system,
-                LinkSettings.of(
-                                config.brokerId(),
-                                storage.self().directory(),
-                                () -> storage.directory().meta().clusterId(),
-                                () -> storage.directory().meta().formatVersion(),
-                                System.currentTimeMillis(),
-                                config.replicationBind().host(),
-                                config.replicationBind().port(),
-                                AkkaSettings.DISPATCHER)
-                        .with(config.brokerCertificates(), storage.events()));
     }
 
     /** Sends the last messages on the links, and closes them. */

@@ -7,7 +7,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Checks whether the broker's addresses can be bound, before anything is created or changed. */
 final class Ports {
@@ -17,22 +19,32 @@ final class Ports {
     private Ports() {}
 
     /**
-     * Chooses ports for Kafka clients and for replication if the configuration leaves this to the operating system. The
-     * ports must be known BEFORE they are bound, because the broker announces them when it registers, and in its
-     * cluster roles.
+     * Chooses ports for Kafka clients and for other brokers if the configuration leaves this to the operating system.
+     * The ports must be known BEFORE they are bound, because the broker announces them when it registers, and in its
+     * cluster address and roles.
      */
     static NodeConfig advertisable(NodeConfig config) {
-        NodeConfig kafka = config.kafka().port() != 0
-                ? config
-                : config.with("barnabas.kafka.port", free("barnabas.kafka", config.kafka()));
-        return kafka.replication().port() != 0
-                ? kafka
-                : kafka.with("barnabas.replication.port", free("barnabas.replication", kafka.replicationBind()));
+        Set<Integer> chosen = new HashSet<>();
+        NodeConfig known = config;
+        if (config.kafka().port() == 0) {
+            known = known.with("barnabas.kafka.port", free("barnabas.kafka", config.kafka(), chosen));
+        }
+        if (config.replication().port() == 0) {
+            known = known.with(
+                    "barnabas.replication.port", free("barnabas.replication", config.replicationBind(), chosen));
+        }
+        if (config.cluster().port() == 0) {
+            Endpoint bind = config.clusterBind();
+            known = known.with(
+                    "barnabas.cluster.port", bind.port() != 0 ? bind.port() : free("barnabas.cluster", bind, chosen));
+        }
+        return known;
     }
 
-    private static int free(String setting, Endpoint endpoint) {
+    /** The system can offer a port again that was chosen, but is not bound yet. Then it stays bound for the next try. */
+    private static int free(String setting, Endpoint endpoint, Set<Integer> chosen) {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(endpoint.host()))) {
-            return socket.getLocalPort();
+            return chosen.add(socket.getLocalPort()) ? socket.getLocalPort() : free(setting, endpoint, chosen);
         } catch (IOException refused) {
             throw new ConfigException(
                     "'" + setting + "': there is no free port on '" + endpoint.host() + "' (" + refused.getMessage()

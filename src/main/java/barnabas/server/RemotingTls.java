@@ -1,18 +1,26 @@
 package barnabas.server;
 
 import akka.remote.artery.tcp.SSLEngineProvider;
+import barnabas.cluster.ClusterPort;
+import barnabas.model.BrokerId;
 import barnabas.tls.BrokerCertificates;
 import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import scala.Option;
 
-/** Encrypts Akka's remoting between brokers, and accepts only brokers. */
+/**
+ * Encrypts Akka's remoting, which connects only to brokers. It accepts only this broker's own certificate, because other
+ * brokers come in through {@link ClusterPort}.
+ */
 final class RemotingTls implements SSLEngineProvider {
     private final BrokerCertificates certificates;
+    private final BrokerId self;
 
-    RemotingTls(BrokerCertificates certificates) {
+    RemotingTls(BrokerCertificates certificates, BrokerId self) {
+        this.self = self;
         this.certificates = certificates;
     }
 
@@ -28,22 +36,26 @@ final class RemotingTls implements SSLEngineProvider {
 
     @Override
     public Option<Throwable> verifyClientSession(String host, SSLSession session) {
-        return objection(session);
+        return objection(
+                session,
+                certificates::areOfABroker,
+                "does not contain the DNS name " + certificates.name() + ", so it is not that of a broker");
     }
 
     @Override
     public Option<Throwable> verifyServerSession(String host, SSLSession session) {
-        return objection(session);
+        return objection(
+                session,
+                certificate -> certificates.areOf(self.value(), certificate),
+                "is not that of broker-id=" + self);
     }
 
-    private Option<Throwable> objection(SSLSession session) {
+    private static Option<Throwable> objection(
+            SSLSession session, Predicate<X509Certificate> accepted, String otherwise) {
         try {
-            boolean broker = session.getPeerCertificates()[0] instanceof X509Certificate certificate
-                    && certificates.areOfABroker(certificate);
-            return broker
+            return session.getPeerCertificates()[0] instanceof X509Certificate certificate && accepted.test(certificate)
                     ? Option.empty()
-                    : Option.apply(new SSLPeerUnverifiedException("the certificate does not contain the DNS name "
-                            + certificates.name() + ", so it is not that of a broker"));
+                    : Option.apply(new SSLPeerUnverifiedException("the certificate " + otherwise));
         } catch (SSLPeerUnverifiedException none) {
             return Option.apply(none);
         }

@@ -3,6 +3,7 @@ package barnabas.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.sockets.SilentConnections;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Invalid input: the broker closes the connection and logs one line, and other clients are not affected. */
 class BadInputTest {
@@ -160,7 +163,8 @@ class BadInputTest {
         for (int i = 1; i < TestBroker.LIMITS.connections(); i++) {
             clients.add(broker.connect());
         }
-        assertThatServed(clients.get(clients.size() - 1));
+        assertThatServed(bystander);
+        clients.forEach(BadInputTest::assertThatServed);
         assertThat(broker.refusesConnections()).isTrue();
         assertThat(broker.logLines()).anyMatch(line -> line.contains("connections=200 limit reached"));
         clients.remove(0).close();
@@ -186,6 +190,23 @@ class BadInputTest {
             assertThatServed(three);
             assertThat(strict.refusesConnections()).isTrue();
             assertThat(strict.logLines()).anyMatch(line -> line.contains("connections-per-ip=3 limit reached"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 1000})
+    void atALimitOfConnectionsASilentOneMakesRoom(int perIp) throws Exception {
+        try (TestBroker strict = new TestBroker(with(TestBroker.LIMITS, perIp, Duration.ofMinutes(10)));
+                RawClient earlier = strict.connect();
+                SilentConnections silent = new SilentConnections()) {
+            assertThatServed(earlier);
+            int limit = Math.min(perIp, TestBroker.LIMITS.connections());
+            silent.open(earlier.socket().getPort(), limit + 10);
+            await().until(() -> silent.stillOpen() < limit);
+            try (RawClient later = strict.connect()) {
+                assertThatServed(later);
+            }
+            assertThatServed(earlier);
         }
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.model.BrokerId;
+import barnabas.sockets.SilentConnections;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -72,6 +73,17 @@ class StrangerTest {
     void aSilentConnectionIsClosedWithoutALogLine() throws IOException {
         assertThat(answer(new byte[0])).isEmpty();
         assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void silentConnectionsDoNotLockABrokerOut() throws IOException {
+        try (SilentConnections silent =
+                        new SilentConnections().open(one.links.address().getPort(), 1100);
+                Socket socket = connected()) {
+            open(socket, hello(TWO, 1));
+            await().until(() -> one.links.contacts().containsKey(TWO));
+            assertThat(silent.stillOpen()).isLessThan(1024);
+        }
     }
 
     @Test
