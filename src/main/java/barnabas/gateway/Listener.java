@@ -182,12 +182,14 @@ final class Listener extends AbstractActorWithTimers {
             return "shutting down";
         }
         int same = perIp.getOrDefault(from, 0);
-        if (same >= limit.perIp()) {
-            return shared.unauthenticated().closeOneOf(from) ? null : "connections-per-ip=" + same + " limit reached";
+        boolean full = connections.size() >= limit.most();
+        boolean room = same >= limit.perIp()
+                ? shared.unauthenticated().closeOneOf(from)
+                : !full || shared.unauthenticated().closeOne();
+        if (room) {
+            return null;
         }
-        return connections.size() < limit.most() || shared.unauthenticated().closeOne()
-                ? null
-                : "connections=" + connections.size() + " limit reached";
+        return (full ? "connections=" + connections.size() : "connections-per-ip=" + same) + " limit reached";
     }
 
     private void open(ActorRef tcp, SocketChannel socket, InetSocketAddress peer) {
