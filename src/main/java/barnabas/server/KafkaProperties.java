@@ -94,6 +94,7 @@ final class KafkaProperties {
             if (entry.list().size() > 1) {
                 file.note("A broker has one data directory, so only the first of " + entry.key() + " is used.");
             }
+            file.note("If Kafka still runs on this machine, choose a data-dir outside its " + entry.key() + ".");
             return KafkaFile.quoted(entry.list().stream().findFirst().orElse(".") + "/barnabas");
         }
         if (value.startsWith("-")

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three brokers get new certificates, and then a new CA, while clients use them. */
+/** Three brokers get new certificates, and then a new CA and new keys, while clients use them. */
 @Tag("cluster")
 class RenewalIT {
     private static final String NAME = "barnabas-broker";
@@ -56,6 +56,9 @@ class RenewalIT {
     private final AtomicLong connected = new AtomicLong();
     private final List<Thread> clients = new ArrayList<>();
     private volatile boolean ended;
+
+    /** Until then, the number of written records can still grow. */
+    private volatile boolean producerClosed;
 
     @AfterEach
     void stop() throws InterruptedException {
@@ -78,7 +81,6 @@ class RenewalIT {
             authority.broker(id, List.of("127.0.0.1"), NAME);
             BrokerProcess broker = BrokerProcess.create();
             Path own = Files.createDirectory(broker.folder().resolve("tls"));
-            Files.copy(authority.folder().resolve("broker-" + id + "/key.pem"), own.resolve("key.pem"));
             broker.with("broker-id = " + id)
                     .with("tls { certificate = \"%1$s/certificate.pem\", key = \"%1$s/key.pem\", ca = \"%1$s/ca.pem\" }"
                             .formatted(own))
@@ -95,10 +97,11 @@ class RenewalIT {
         brokers.forEach(BrokerProcess::awaitStarted);
     }
 
-    /** Copies the current certificate and CAs to a broker, as an operator does. */
+    /** Copies the current key, certificate and CAs to a broker, as an operator does. */
     private void install(int id) throws IOException {
         Path own = brokers.get(id - 1).folder().resolve("tls");
         copy(authority.certificate(), own.resolve("ca.pem"));
+        copy(authority.folder().resolve("broker-" + id + "/key.pem"), own.resolve("key.pem"));
         copy(authority.folder().resolve("broker-" + id + "/certificate.pem"), own.resolve("certificate.pem"));
     }
 
@@ -170,13 +173,15 @@ class RenewalIT {
                             .map(metric -> metric.getValue().metricValue()))
                     .as("no request had to be repeated")
                     .containsOnly(0.0);
+        } finally {
+            producerClosed = true;
         }
     }
 
     private void consume() throws Exception {
         try (Consumer<byte[], byte[]> consumer = all().consumer(settings(Map.of("group.id", "billing")))) {
             consumer.subscribe(List.of(TOPIC));
-            while (!ended || read.get() < written.get()) {
+            while (!producerClosed || read.get() < written.get()) {
                 read.addAndGet(consumer.poll(Duration.ofMillis(100)).count());
                 consumer.commitSync();
             }
@@ -228,11 +233,15 @@ class RenewalIT {
         long before = elections();
 
         Renewal renewal = new Renewal(authority);
-        renewAll(renewal);
+        for (String name : renewal.names()) {
+            renewal.renew(name);
+        }
         roll(1);
         renewal.addCa(LocalDate.EPOCH);
         roll(2);
-        renewAll(renewal);
+        for (String name : renewal.names()) {
+            renewal.renewWithNewKey(name);
+        }
         roll(3);
         renewal.removeOldCa();
         roll(4);
@@ -247,11 +256,5 @@ class RenewalIT {
         third.terminate();
         third.awaitEnd();
         third.start();
-    }
-
-    private static void renewAll(Renewal renewal) throws IOException {
-        for (String name : renewal.names()) {
-            renewal.renew(name);
-        }
     }
 }
