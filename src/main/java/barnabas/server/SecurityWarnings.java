@@ -23,6 +23,7 @@ final class SecurityWarnings {
                 .distinct()
                 .sorted()
                 .forEach(warnings::add);
+        warnings.addAll(SuperUsers.warnings(config.security().superUsers()));
         warnings.addAll(DoubtfulTimes.warnings(config.config().getConfig("barnabas")));
         return warnings;
     }

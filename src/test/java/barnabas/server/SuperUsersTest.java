@@ -2,6 +2,8 @@ package barnabas.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,5 +31,11 @@ class SuperUsersTest {
     void principalsGetNoWarning() {
         assertThat(SuperUsers.warnings(List.of("User:admin", "User:CN=a b,OU=Ops\\; EU", "User:system:account")))
                 .isEmpty();
+    }
+
+    @Test
+    void theBrokerWarnsOfAnEntryThatMatchesNobody() {
+        NodeConfig config = NodeConfig.of(ConfigFactory.parseString("barnabas.security.super-users = [admin]"));
+        assertThat(SecurityWarnings.of(config, Instant.EPOCH)).anyMatch(warning -> warning.contains("User:admin"));
     }
 }
