@@ -881,6 +881,23 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- The permission matrix and other tests compare with a broker of Apache Kafka. -->
+            <id>kafka-tools</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="${maven.home}/bin/mvn" failonerror="true">
+                  <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package"/>
+                  <arg value="-Dkafka.version=${kafka.version}"/>
+                  <arg value="-Dkafka-tools=${project.build.directory}/kafka-tools"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -972,22 +989,6 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>kafka-tools</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <exec executable="${maven.home}/bin/mvn" failonerror="true">
-                      <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package"/>
-                      <arg value="-Dkafka.version=${kafka.version}"/>
-                      <arg value="-Dkafka-tools=${kafka-tools}"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
-              <execution>
                 <id>releases</id>
                 <phase>package</phase>
                 <goals>
@@ -1053,22 +1054,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
-              <execution>
-                <id>kafka-tools</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <exec executable="${maven.home}/bin/mvn" failonerror="true">
-                      <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package"/>
-                      <arg value="-Dkafka.version=${kafka.version}"/>
-                      <arg value="-Dkafka-tools=${kafka-tools}"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
               <execution>
                 <id>compare</id>
                 <phase>integration-test</phase>

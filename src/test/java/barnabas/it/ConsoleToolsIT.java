@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Kafka's console tools, each in its own process. The Maven profile {@code full} provides them. */
+/** Kafka's console tools, each in its own process. */
 @Tag("kafka")
 class ConsoleToolsIT {
     @RegisterExtension

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Kafka's console tools, each in its own process, from the folder to which the Maven profile {@code full} copies them.
+ * Kafka's console tools, each in its own process, from the folder to which the build copies them.
  */
 public final class KafkaTools {
     private static final Path TOOLS = Path.of(System.getProperty("barnabas.kafka-tools", "target/kafka-tools"));
@@ -24,7 +24,7 @@ public final class KafkaTools {
 
     /** Skips the test if the tools are missing. */
     public static void areThere() {
-        Assumptions.assumeTrue(Files.isDirectory(TOOLS), "no Kafka tools in " + TOOLS + ": run mvn -Pfull verify");
+        Assumptions.assumeTrue(Files.isDirectory(TOOLS), "no Kafka tools in " + TOOLS + ": run mvn verify");
     }
 
     /**

@@ -16,7 +16,7 @@ class ClientOnKafkaClusterIT extends ClientGroupContract {
     @BeforeAll
     static void startCluster() throws Exception {
         Assumptions.assumeTrue(
-                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn -Pfull verify");
+                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn verify");
         cluster = Cluster.kafka(3, Map.of("offsets.topic.num.partitions", "4"));
         cluster.start();
     }

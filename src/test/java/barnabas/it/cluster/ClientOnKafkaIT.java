@@ -17,7 +17,7 @@ class ClientOnKafkaIT extends ClientGroupContract {
     @BeforeAll
     static void startKafka() throws Exception {
         Assumptions.assumeTrue(
-                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn -Pfull verify");
+                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn verify");
         nodes = KafkaNode.cluster(
                 1,
                 Map.of(

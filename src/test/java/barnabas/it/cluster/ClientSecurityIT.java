@@ -62,7 +62,7 @@ class ClientSecurityIT {
     @BeforeAll
     static void startKafka() throws Exception {
         Assumptions.assumeTrue(
-                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn -Pfull verify");
+                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn verify");
         certificates = new Certificates(folder);
         ports = FreePorts.take(5);
         nodes = KafkaNode.cluster(1, settings());

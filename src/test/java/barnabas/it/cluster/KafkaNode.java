@@ -39,7 +39,7 @@ final class KafkaNode implements Node {
 
     /** Skips a test if Kafka's jars are missing. */
     static void assumeInstalled() {
-        Assumptions.assumeTrue(Files.isDirectory(LIBRARY), "no Kafka in " + LIBRARY + ": run mvn -Pfull verify");
+        Assumptions.assumeTrue(Files.isDirectory(LIBRARY), "no Kafka in " + LIBRARY + ": run mvn verify");
     }
 
     /**

@@ -40,15 +40,13 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Sends each kind of request without an ACL, with a useless one, with the right ones, and with a denial. Barnabas must
  * refuse what Apache Kafka refuses, and report the same if it only observes.
  */
-@Tag("cluster")
-@Tag("full")
-@Timeout(600)
+@Tag("kafka")
+@Tag("quick")
 class PermissionMatrixIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final String PASSWORD = "pears pears";
@@ -100,7 +98,6 @@ class PermissionMatrixIT {
     }
 
     @Test
-    @Tag("kafka")
     void everyApiRefusesWhatApacheKafkaRefuses() throws Exception {
         KafkaNode.assumeInstalled();
         int port = FreePorts.take(1).get(0);

@@ -48,7 +48,7 @@ class ThroughputIT {
 
     private static double ratio(String flush) throws Exception {
         Assumptions.assumeTrue(
-                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn -Pfull verify");
+                Files.isDirectory(KafkaNode.LIBRARY), "no Kafka in " + KafkaNode.LIBRARY + ": run mvn verify");
         try (Cluster ours = Cluster.barnabas("log.flush = " + flush).start();
                 Cluster theirs = Cluster.kafka(3, Map.of()).start()) {
             Contender barnabas = new Contender("Barnabas flush=" + flush, ours, new ArrayList<>());
