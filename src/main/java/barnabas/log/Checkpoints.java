@@ -42,9 +42,6 @@ public final class Checkpoints {
     }
 
     private static boolean fits(Checkpoint checkpoint, LogView log) throws IOException {
-        if (checkpoint.endOffset() < log.segments()[0].baseOffset()) {
-            return false; // the deleted batches above it may have ended its transactions, and raised its sequences
-        }
         // A crash may have removed batches that the checkpoint includes. What is written there next will be different.
         EpochEnd end = log.endOffsetFor(checkpoint.position().epoch());
         return checkpoint.endOffset() <= log.endOffset()
@@ -123,7 +120,7 @@ public final class Checkpoints {
     }
 
     /** Deleting is the way out of a full disk and of damaged segments, so it goes on without a checkpoint. */
-    private void cover(PartitionLog log, long newStart, ProducerLimits limits) {
+    private void cover(PartitionLog log, long newStart, ProducerLimits limits) throws IOException {
         if (storedEnd >= newStart) {
             return;
         }
@@ -137,6 +134,7 @@ public final class Checkpoints {
                     folder,
                     newStart,
                     e.toString());
+            delete(); // an unknown producer may continue with any sequence, and an outdated one may not
         }
     }
 

@@ -464,7 +464,7 @@ public final class PartitionLog implements AutoCloseable {
      * @param voters the voters at the new start: see {@link LogOrigin}
      * @param beforeDeletion runs if segments are to be deleted, when the new start is on disk and the view still has them
      */
-    void advanceStart(long newStart, List<Vote> voters, Runnable beforeDeletion) throws IOException {
+    void advanceStart(long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion) throws IOException {
         requireUsable();
         LogView now = view;
         if (newStart > now.endOffset()) {
@@ -652,7 +652,7 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, Runnable beforeDeletion)
+    private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion)
             throws IOException {
         synchronized (flushLock) {
             try {

@@ -181,7 +181,7 @@ class DeletedBatchesTest {
     }
 
     @Test
-    void aCheckpointBelowTheFirstSegmentIsDiscarded() throws IOException {
+    void aCheckpointBelowTheFirstSegmentLosesItsTransactionAndKeepsItsProducers() throws IOException {
         commitAfterACheckpoint();
         Checkpoint outdated = stored();
         deleteBelow(5);
@@ -189,7 +189,7 @@ class DeletedBatchesTest {
         CheckpointFile.write(host.folder(), outdated);
         start();
         assertNoTransactionIsOpen();
-        assertThat(append(Batches.idempotent(IDEMPOTENT, 0, 2, "third"))).isEqualTo(6);
+        assertThat(producers()).extracting(Active::producerId).containsExactly(TRANSACTIONAL, IDEMPOTENT);
     }
 
     /** Release 0.1.0 recovered from such a checkpoint, and carried the transaction into its later ones. */
@@ -232,5 +232,6 @@ class DeletedBatchesTest {
         deleteBelow(5);
         crash();
         assertNoTransactionIsOpen();
+        assertThat(append(Batches.idempotent(IDEMPOTENT, 0, 2, "third"))).isEqualTo(6);
     }
 }
