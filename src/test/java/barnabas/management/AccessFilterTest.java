@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessFilterTest {
     private static final Access LOCKED = new Access("admin", "no one knows", true);
     private static final Access READ_ONLY = new Access("", "", false);
-    private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private static TestNode node;
     private static ManagementServer locked;
@@ -124,9 +123,11 @@ class AccessFilterTest {
     @ParameterizedTest
     @MethodSource("wrongCredentials")
     void everyRouteRefusesMissingOrWrongCredentials(@Nullable String given) {
+        // A shared client would reuse connections that the port is about to close, because they have not authenticated.
+        HttpClient client = HttpClient.newHttpClient();
         Map<String, CompletableFuture<HttpResponse<Void>>> answers = new HashMap<>();
         ROUTES.forEach(route ->
-                answers.put(route, CLIENT.sendAsync(request(locked, route, given), BodyHandlers.discarding())));
+                answers.put(route, client.sendAsync(request(locked, route, given), BodyHandlers.discarding())));
 
         answers.forEach((route, later) -> {
             HttpResponse<Void> answer = later.orTimeout(30, TimeUnit.SECONDS).join();
