@@ -77,7 +77,7 @@ final class TopicChanges extends AllDirectives {
                             + "\"configs\":{\"retention.ms\":\"86400000\"}}. Only the name is required.");
         }
         String name = body.path(NAME).asText();
-        if (!Visitor.of(request).may().show(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
+        if (!Visitor.of(request).may().include(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
             Visitor.require(request, AclOperation.CREATE, ResourceType.TOPIC, name);
         }
         NewTopic topic =

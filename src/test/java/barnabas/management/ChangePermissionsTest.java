@@ -10,6 +10,7 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.access.Authorizer;
 import barnabas.access.Permissions;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -115,6 +116,17 @@ class ChangePermissionsTest {
         broker.allow(CREATE, CLUSTER, Permissions.CLUSTER);
         assertThat(broker.post(ANNA, "/api/topics", "{\"name\":\"notes\"}").statusCode())
                 .isEqualTo(503);
+    }
+
+    @Test
+    void observeReportsTheCreationThatWouldBeRefused(@TempDir Path folder) throws Exception {
+        try (SecuredNode observing = new SecuredNode(folder, Authorizer.Mode.OBSERVE)) {
+            assertThat(observing
+                            .post(ANNA, "/api/topics", "{\"name\":\"notes\"}")
+                            .statusCode())
+                    .isEqualTo(503);
+            assertThat(observing.denied).containsExactly(new Permissions.Wanted(CREATE, TOPIC, "notes"));
+        }
     }
 
     @ParameterizedTest

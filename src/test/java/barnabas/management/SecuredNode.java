@@ -11,6 +11,7 @@ import barnabas.access.Authorizer;
 import barnabas.access.CertificateNames;
 import barnabas.access.Credentials;
 import barnabas.access.KnownUsers;
+import barnabas.access.Permissions.Wanted;
 import barnabas.access.Users;
 import barnabas.access.oauth.BearerTokens;
 import barnabas.access.oauth.OAuthRules;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -78,6 +80,7 @@ final class SecuredNode implements AutoCloseable {
 
     final TestNode node = new TestNode("");
     final SigningKeys provider = new SigningKeys();
+    final List<Wanted> denied = new CopyOnWriteArrayList<>();
     final EventLog events;
     final ManagementServer server;
     volatile Users users = Users.NONE;
@@ -86,6 +89,10 @@ final class SecuredNode implements AutoCloseable {
     private final PartitionId offsets;
 
     SecuredNode(Path folder) throws Exception {
+        this(folder, Authorizer.Mode.ON);
+    }
+
+    SecuredNode(Path folder, Authorizer.Mode mode) throws Exception {
         reset();
         node.metadata.publish(
                 node.metadata.image().replay(new BrokerRegistered(ONE, 1, new Uuid(0, 1), "127.0.0.1", 9092, null)));
@@ -113,11 +120,11 @@ final class SecuredNode implements AutoCloseable {
         node.visitors = new Visitors(
                 new KnownUsers(Users.NONE, () -> users),
                 new Authorizer(
-                        Authorizer.Mode.ON,
+                        mode,
                         Set.of("User:root"),
                         false,
                         () -> acls,
-                        (client, request, wanted, because, refused) -> {}),
+                        (client, request, wanted, because, refused) -> denied.add(wanted)),
                 CertificateNames.DEFAULT,
                 null,
                 node.refusals::add,
