@@ -119,7 +119,11 @@ class TransactionFaultsIT {
             throws Exception {
         String what = step + " of " + target;
         System.out.println(Instant.now() + " begins " + what);
+        if (step.first() == Fault.STOP_IN_TURN) {
+            workload.slowWriter().hold();
+        }
         new Faults(cluster, target).pass(step, ALL_TOPICS, () -> {
+            workload.slowWriter().release();
             System.out.println(Instant.now() + " healed");
             long millis = workload.awaitContinues(what, CONTINUES_MAX);
             System.out.println(Instant.now() + " continues after ms=" + millis + ", gaps: " + workload.gaps());

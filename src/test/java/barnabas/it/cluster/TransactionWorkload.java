@@ -48,9 +48,10 @@ final class TransactionWorkload implements AutoCloseable {
 
     private final Cluster cluster;
     private final TransactionHistory history = new TransactionHistory(Set.copyOf(TOPICS), PARTITIONS);
-    private final List<TransactionalWriter> writers = new ArrayList<>();
+    private final List<TransactionalClient> writers = new ArrayList<>();
     private final List<Copier> copiers = new ArrayList<>();
     private final Map<Reader, String> readers = new LinkedHashMap<>();
+    private final SlowWriter slow;
     private final RepeatedRequest trimmer;
     private final RepeatedRequest stableOffsets;
 
@@ -77,6 +78,8 @@ final class TransactionWorkload implements AutoCloseable {
         List<TopicPartition> all = allPartitions();
         writers.add(new TransactionalWriter("patient", cluster.clients(), true, history, all, PAUSE, seed));
         writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, PAUSE, seed + 1));
+        slow = new SlowWriter(cluster.clients(), history, partitions(TRIMMED));
+        writers.add(slow);
         for (int i = 1; i <= COPIERS; i++) {
             copiers.add(new Copier("copier-" + i, cluster.clients(), Map.of(), groupProtocol, history, IN, OUT));
         }
@@ -112,6 +115,10 @@ final class TransactionWorkload implements AutoCloseable {
 
     private List<TransactionalClient> clients() {
         return Stream.concat(writers.stream(), copiers.stream()).toList();
+    }
+
+    SlowWriter slowWriter() {
+        return slow;
     }
 
     /**
