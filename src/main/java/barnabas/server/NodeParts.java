@@ -469,7 +469,8 @@ final class NodeParts {
                             access.authorizer(),
                             config.security().names(),
                             config.brokerCertificates(),
-                            storage.events()),
+                            storage.events(),
+                            config.security().tokens()),
                     config.tls(),
                     http.host(),
                     http.port());

@@ -10,6 +10,9 @@ import barnabas.access.oauth.SigningKeys;
 import barnabas.client.ClientException;
 import barnabas.client.ProducerSettings;
 import com.typesafe.config.ConfigFactory;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,6 +58,7 @@ class OAuthIT {
                 .with("security.oauth { jwks-url = \"%s\", issuer = \"%s\", audience = \"%s\" }"
                         .formatted(provider.keysUrl(), SigningKeys.ISSUER, SigningKeys.AUDIENCE))
                 .with("security.super-users = [\"User:anna\"]")
+                .with("management.password = \"no one knows\"")
                 .start();
         clients = Clients.of(broker);
         system = ActorSystem.create(
@@ -90,6 +94,22 @@ class OAuthIT {
                     .cause()
                     .isInstanceOf(ClusterAuthorizationException.class);
         }
+    }
+
+    @Test
+    void theManagementPortAcceptsTheSameTokens() throws Exception {
+        assertThat(statusOfBrokers(provider.token("anna"))).isEqualTo(200);
+        assertThat(statusOfBrokers(provider.token("bert"))).isEqualTo(403);
+        assertThat(statusOfBrokers("nonsense")).isEqualTo(401);
+    }
+
+    private static int statusOfBrokers(String token) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(broker.management().resolve("/api/brokers"))
+                .header("Authorization", "Bearer " + token)
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, BodyHandlers.discarding())
+                .statusCode();
     }
 
     @Test

@@ -62,6 +62,10 @@ public final class TokenProvider implements AutoCloseable {
         }
     }
 
+    public String token(String user) {
+        return keys.token(user, Duration.ofHours(1));
+    }
+
     public String tokenUrl() {
         return "http://127.0.0.1:" + tokens.getAddress().getPort() + "/token";
     }
