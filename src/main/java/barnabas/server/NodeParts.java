@@ -515,6 +515,7 @@ final class NodeParts {
         ProducerIds ids = new ProducerIds(config.brokerId(), controller);
         ids.prepare();
         coordinators.takeProducerIdsFrom(ids);
+        coordinators.createStateTopicThrough(controller);
         // Kafka first, because HTTP takes longer to start.
         return new KafkaListeners(system, config, produceGate, meters, storage.events(), access)
                 .start(
