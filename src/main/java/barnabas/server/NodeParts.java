@@ -69,6 +69,7 @@ import barnabas.management.TransactionsResponder;
 import barnabas.management.Visitors;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.InternalTopics;
+import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicDefaults;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
@@ -148,7 +149,9 @@ final class NodeParts {
         this.runTimeSettings = new RunTimeSettings(config.brokerId(), brokerKeys, storage.cleaner());
         this.links = links;
         this.start = StartStatus.of(system.classicSystem());
-        this.access = ClientAccess.of(config.security(), cache::image, storage.events());
+        // BEFORE the registration, the image can lack any user or ACL.
+        this.access = ClientAccess.of(
+                config.security(), () -> controllerApi == null ? MetadataImage.EMPTY : cache.image(), storage.events());
         this.features = new MemberFeatures(Cluster.get(system.classicSystem()));
         this.clockWatch = new ClockWatch(clock, links::nowMs, storage.events());
         this.leaders = new ClusterLeaders(links);
