@@ -70,7 +70,9 @@ final class VotersRoute extends AllDirectives {
 
     private CompletionStage<HttpResponse> change(JsonNode asked) {
         boolean add = asked.path("add").isInt();
-        int broker = asked.path(add ? "add" : "remove").asInt(-1);
+        JsonNode named = asked.path(add ? "add" : "remove");
+        // Jackson would read true as 1, and 1.5 too.
+        int broker = named.isInt() || named.isTextual() ? named.asInt(-1) : -1;
         if (broker < 0 || asked.size() != 1) {
             return CompletableFuture.completedFuture(Json.failure(
                     StatusCodes.BAD_REQUEST,

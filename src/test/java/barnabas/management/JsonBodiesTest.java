@@ -44,6 +44,15 @@ class JsonBodiesTest {
         return TestNode.json(answer);
     }
 
+    @Test
+    void onlyAWholeNumberNamesAVoter() {
+        for (String body : List.of("{\"remove\":true}", "{\"remove\":1.5}")) {
+            assertThat(broker.post(ROOT, "/api/cluster/voters", body).statusCode())
+                    .as(body)
+                    .isEqualTo(400);
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("withBodies")
     void textAfterTheFirstValueIsRefused(Operation operation) {
