@@ -210,7 +210,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
         akkasTcp = getSender();
         akkasTcp.tell(TcpMessage.register(self), self);
         BrokerCertificates own = certificates;
-        akka = (own == null ? Channels.PLAIN : Channels.tls(() -> own.files().client("", -1, false)))
+        akka = (own == null ? Channels.PLAIN : Channels.tls(() -> own.files().toItself(true)))
                 .open(socket, () -> self.tell(Signal.AKKA_READY, self));
         onSignal(Signal.AKKA_READY);
     }

@@ -98,8 +98,7 @@ final class Incarnation {
         BrokerCertificates certificates = config.brokerCertificates();
         return certificates == null
                 ? setup
-                : setup.withSetup(
-                        SSLEngineProviderSetup.create(system -> new RemotingTls(certificates, config.brokerId())));
+                : setup.withSetup(SSLEngineProviderSetup.create(system -> new RemotingTls(certificates)));
     }
 
     /** Completes when the broker serves clients. If it fails, the caller must end the broker. */

@@ -2,7 +2,6 @@ package barnabas.server;
 
 import akka.remote.artery.tcp.SSLEngineProvider;
 import barnabas.cluster.ClusterPort;
-import barnabas.model.BrokerId;
 import barnabas.tls.BrokerCertificates;
 import java.security.cert.X509Certificate;
 import java.util.function.Predicate;
@@ -17,16 +16,14 @@ import scala.Option;
  */
 final class RemotingTls implements SSLEngineProvider {
     private final BrokerCertificates certificates;
-    private final BrokerId self;
 
-    RemotingTls(BrokerCertificates certificates, BrokerId self) {
-        this.self = self;
+    RemotingTls(BrokerCertificates certificates) {
         this.certificates = certificates;
     }
 
     @Override
     public SSLEngine createServerSSLEngine(String host, int port) {
-        return certificates.server();
+        return certificates.files().toItself(false);
     }
 
     @Override
@@ -44,10 +41,7 @@ final class RemotingTls implements SSLEngineProvider {
 
     @Override
     public Option<Throwable> verifyServerSession(String host, SSLSession session) {
-        return objection(
-                session,
-                certificate -> certificates.areOf(self.value(), certificate),
-                "is not that of broker-id=" + self);
+        return objection(session, certificates.files()::isOwn, "is not this broker's own");
     }
 
     private static Option<Throwable> objection(

@@ -55,6 +55,7 @@ final class Certificates {
 
     private final DefaultSslEngineFactory engines;
     private final SSLContext unverified;
+    private final SSLContext toItself;
     private final X509TrustManager trusted;
     private final List<List<X509Certificate>> chains;
 
@@ -67,6 +68,8 @@ final class Certificates {
         this.unverified = SSLContext.getInstance("TLS");
         unverified.init(
                 keys.getKeyManagers(), new TrustManager[] {new TrustEverything(trusted.getAcceptedIssuers())}, null);
+        this.toItself = SSLContext.getInstance("TLS");
+        toItself.init(keys.getKeyManagers(), new TrustManager[] {new TrustEverything()}, null);
     }
 
     /** A key store can have several keys. The chain of each begins with its own certificate. */
@@ -200,6 +203,13 @@ final class Certificates {
         if (ofClients == ClientCertificates.REQUIRED) {
             engine.setNeedClientAuth(true);
         }
+        return engine;
+    }
+
+    SSLEngine toItself(boolean client) {
+        SSLEngine engine = toItself.createSSLEngine();
+        engine.setUseClientMode(client);
+        engine.setNeedClientAuth(true);
         return engine;
     }
 

@@ -77,6 +77,19 @@ public final class LiveCertificates {
     }
 
     /**
+     * A new engine for one end of a connection within this process. It verifies nothing, because the trusted CAs need not
+     * include that of the port's own certificate. The accepting end must ask {@link #isOwn}.
+     */
+    public SSLEngine toItself(boolean client) {
+        return current.toItself(client);
+    }
+
+    /** Whether this is the certificate that new connections use. */
+    public boolean isOwn(X509Certificate certificate) {
+        return current.leaves().contains(certificate);
+    }
+
+    /**
      * Checks a certificate that the other side of a connection has shown, by what is trusted now.
      *
      * @param chain begins with the certificate

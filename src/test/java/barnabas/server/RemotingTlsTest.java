@@ -19,7 +19,6 @@ import barnabas.cluster.ClusterPort;
 import barnabas.events.Event;
 import barnabas.it.Certificates;
 import barnabas.it.FreePorts;
-import barnabas.model.BrokerId;
 import barnabas.tls.BrokerCertificates;
 import barnabas.tls.CertificateFiles;
 import barnabas.tls.LiveCertificates;
@@ -63,14 +62,14 @@ class RemotingTlsTest {
     static void create() throws IOException {
         Authority authority = new Authority(dir.resolve("certs"));
         authority.create();
-        ofOne = certificates(authority, 1);
-        ofTwo = certificates(authority, 2);
+        ofOne = certificates(authority, 1, authority);
+        ofTwo = certificates(authority, 2, authority);
     }
 
-    private static BrokerCertificates certificates(Authority authority, int id) throws IOException {
+    private static BrokerCertificates certificates(Authority authority, int id, Authority trusted) throws IOException {
         Path folder = authority.broker(id, List.of("127.0.0.1"), NAME);
         CertificateFiles files = new CertificateFiles(
-                folder.resolve("certificate.pem"), folder.resolve("key.pem"), "", authority.certificate(), "");
+                folder.resolve("certificate.pem"), folder.resolve("key.pem"), "", trusted.certificate(), "");
         return new BrokerCertificates(LiveCertificates.read(files), NAME);
     }
 
@@ -83,8 +82,7 @@ class RemotingTlsTest {
                 .join());
     }
 
-    /** @param certified the id that {@code certificates} are valid for */
-    private Cluster member(int id, int certified, BrokerCertificates certificates) throws Exception {
+    private Cluster member(int id, BrokerCertificates certificates) throws Exception {
         int port = FreePorts.take(1).get(0);
         Config config = ConfigFactory.parseString(
                         """
@@ -107,7 +105,7 @@ class RemotingTlsTest {
                 AkkaSettings.SYSTEM,
                 ActorSystemSetup.create(
                         BootstrapSetup.create(config),
-                        SSLEngineProviderSetup.create(any -> new RemotingTls(certificates, new BrokerId(certified)))));
+                        SSLEngineProviderSetup.create(any -> new RemotingTls(certificates))));
         systems.add(system);
         ClusterPort.start(system, new ClusterPort.Settings("127.0.0.1", port, PATIENCE, certificates, refusals::add))
                 .toCompletableFuture()
@@ -136,8 +134,8 @@ class RemotingTlsTest {
 
     @Test
     void brokersWithTheirOwnCertificatesFormAClusterAndExchangeLargeMessages() throws Exception {
-        Cluster one = member(1, 1, ofOne);
-        Cluster two = member(2, 2, ofTwo);
+        Cluster one = member(1, ofOne);
+        Cluster two = member(2, ofTwo);
         join(two, one);
         await().atMost(PATIENCE).until(() -> members(two).size() == 2);
 
@@ -160,24 +158,35 @@ class RemotingTlsTest {
     }
 
     @Test
+    void aBrokerNeedNotTrustTheCaOfItsOwnCertificate() throws Exception {
+        Authority east = new Authority(dir.resolve("east"));
+        Authority west = new Authority(dir.resolve("west"));
+        east.create();
+        west.create();
+        Cluster two = member(2, certificates(west, 2, east));
+        join(two, member(1, certificates(east, 1, west)));
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(members(two)).hasSize(2));
+    }
+
+    @Test
     void aBrokerCannotJoinWithTheCertificateOfAnother() throws Exception {
-        Cluster one = member(1, 1, ofOne);
-        join(member(3, 2, ofTwo), one);
+        Cluster one = member(1, ofOne);
+        join(member(3, ofTwo), one);
         awaitRefusalOf(3);
         assertThat(members(one)).containsExactly(one.selfAddress());
     }
 
     @Test
     void aBrokerDoesNotJoinOneWithTheCertificateOfAnother() throws Exception {
-        Cluster one = member(1, 1, ofOne);
-        join(one, member(3, 2, ofTwo));
+        Cluster one = member(1, ofOne);
+        join(one, member(3, ofTwo));
         awaitRefusalOf(3);
         assertThat(members(one)).isEmpty();
     }
 
     @Test
     void aBrokerCannotSendInTheNameOfAMember() throws Exception {
-        Cluster one = member(1, 1, ofOne);
+        Cluster one = member(1, ofOne);
         one.join(one.selfAddress());
         await().atMost(PATIENCE).until(() -> !members(one).isEmpty());
         requireClosedAfterAFrameOfTwo(one.selfAddress(), one.selfUniqueAddress().longUid());
