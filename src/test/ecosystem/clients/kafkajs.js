@@ -75,8 +75,8 @@ async function main() {
     await Promise.all([copy(), print()]);
     const written = await write();
     while (done.size < written) await new Promise((resolve) => setTimeout(resolve, 50));
-    await Promise.all(clients.map((client) => client.disconnect()));
-    // kafkajs leaves a connection open if a group rebalances meanwhile.
+    // Everything is committed. After the loss of a broker, kafkajs does not reliably finish disconnecting.
+    if (confluent) await Promise.all(clients.map((client) => client.disconnect()));
     process.exit();
 }
 

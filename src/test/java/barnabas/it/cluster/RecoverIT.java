@@ -81,7 +81,7 @@ class RecoverIT {
         assertThat(done.exitCode()).as(done.said()).isZero();
         assertThat(done.said())
                 .as("partitions of the metadata, orders, never-written and __consumer_offsets")
-                .contains("Recovered 9.");
+                .contains("Recovered 9 partitions.");
 
         for (Node node : cluster.nodes()) {
             node.launch();

@@ -208,7 +208,16 @@ class SecuredToolsIT {
         sameForOperator(CONFIGS, with(add, "SCRAM-SHA-256=[iterations=8192,password=plums]"));
         sameForOperator(CONFIGS, with(add, "SCRAM-SHA-512=[password=plums]"));
         sameForOperator(CONFIGS, with(add, "SCRAM-SHA-256=[iterations=100,password=plums]"));
-        sameForOperator(CONFIGS, with(dora, "--describe"));
+        // Apache Kafka lists the mechanisms of a user in the order of a hash map.
+        for (int port : ports) {
+            assertThat(run(port, OPERATOR, CONFIGS, List.of(with(dora, "--describe")))
+                            .split(" are |, |\n"))
+                    .containsExactlyInAnyOrder(
+                            "SCRAM credential configs for user-principal 'dora'",
+                            "SCRAM-SHA-256=iterations=8192",
+                            "SCRAM-SHA-512=iterations=4096",
+                            "exit code 0");
+        }
         sameForStranger(CONFIGS, with(dora, "--describe"));
         String[] delete = with(dora, "--alter", "--delete-config");
         sameForStranger(CONFIGS, with(delete, "SCRAM-SHA-256"));
