@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of {@code docs/use-cases.md} against a broker, and some commands of operators. */
-@Tag("cluster")
+@Tag("system")
 class UseCasesIT {
     private static final Pattern SHOWN =
             Pattern.compile("## ([^\n]+)\n(?:(?!\n## ).)*?```sh\n(.*?)```\n\n```out\n(.*?)```", Pattern.DOTALL);

@@ -298,7 +298,7 @@ class KnownFaultsIT {
     }
 
     /** Some ten thousand requests. A failure names the seed of the request. */
-    @Tag("cluster")
+    @Tag("system")
     @ParameterizedTest
     @EnumSource(
             value = Sender.class,

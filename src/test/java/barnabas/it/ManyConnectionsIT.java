@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The memory of thousands of connections: {@code mvn verify -Pfull -Dit.test=ManyConnectionsIT}. */
-@Tag("cluster")
+@Tag("system")
 class ManyConnectionsIT {
     private static final int UNAUTHENTICATED = 10_000;
     private static final int IDLE = 5_000;

@@ -46,7 +46,7 @@ class QuickstartIT {
     }
 
     @Test
-    @Tag("cluster")
+    @Tag("system")
     void everyConnectionCanBeEncrypted() throws Exception {
         Process quickstart = start("deploy/quickstart", "--once", "--secure");
         String output = output(quickstart);
@@ -55,7 +55,7 @@ class QuickstartIT {
     }
 
     @Test
-    @Tag("cluster")
+    @Tag("system")
     void theBrokersServeOtherCommandsUntilTheQuickstartIsStopped() throws Exception {
         Process quickstart = start("deploy/quickstart");
         try (var reader =

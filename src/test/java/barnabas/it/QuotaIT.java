@@ -250,7 +250,7 @@ class QuotaIT {
     }
 
     @Test
-    @Tag("cluster")
+    @Tag("system")
     void aClientIsSlowedDownToItsQuota() throws Exception {
         clients.createTopic("steady", 1, Map.of());
         set(entity("client-id", "steady"), "producer_byte_rate", 500_000.0);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three brokers get new certificates, and then a new CA and new keys, while clients use them. */
-@Tag("cluster")
+@Tag("system")
 class RenewalIT {
     private static final String NAME = "barnabas-broker";
     private static final String TOPIC = "orders";

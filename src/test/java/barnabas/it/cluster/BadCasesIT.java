@@ -132,6 +132,7 @@ class BadCasesIT {
     }
 
     @Test
+    @Tag("system")
     void aBrokerRecoversFromAPauseOfThirtySeconds() throws Exception {
         serve(Cluster.barnabas());
         Node node = cluster.leader(TOPIC, 0);
@@ -144,6 +145,7 @@ class BadCasesIT {
     }
 
     @Test
+    @Tag("system")
     void aBrokerRecoversFromALongNetworkPartition() throws Exception {
         serve(Cluster.proxied());
         new Faults(cluster, TOPIC).isolate(cluster.leader(TOPIC, 0), Channel.CLUSTER, Channel.LINK);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka Streams with {@code exactly_once_v2} counts each word once, while brokers and the application itself are killed. */
-@Tag("cluster")
+@Tag("system")
 @Timeout(900)
 class ExactlyOnceStreamsIT {
     private static final int KILLS = 10;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * Clients without a certificate begin TLS handshakes as fast as they can. That costs them nothing, and a broker a
  * signature each time.
  */
-@Tag("cluster")
+@Tag("system")
 class HandshakeStormIT {
     private static final String TOPIC = "healthy";
     private static final int CLIENTS = 2;

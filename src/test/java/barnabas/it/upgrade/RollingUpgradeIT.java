@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("cluster")
 @Timeout(900)
 class RollingUpgradeIT {
+    private static final String OLDEST = "6219a62";
     private static final int LOG_SHOWN = 12_000;
 
     /** What happens to the brokers while clients work. */
@@ -33,7 +35,20 @@ class RollingUpgradeIT {
     }
 
     static List<Version> releases() throws Exception {
-        return Version.releases();
+        return Version.releases().stream()
+                .filter(release -> !release.name().equals(OLDEST))
+                .toList();
+    }
+
+    @Test
+    @Tag("system")
+    void clientsNoticeNothingOfUpgradesFromTheOldestRelease() throws Exception {
+        Version oldest = Version.releases().stream()
+                .filter(release -> release.name().equals(OLDEST))
+                .findAny()
+                .orElseThrow();
+        clientsNoticeNothingWhileBrokersAreUpgradedAndDowngraded(oldest);
+        clientsNoticeNothingWhenBrokersAreKilledInTheMiddleOfAnUpgrade(oldest);
     }
 
     private static void whileClientsWork(Version old, Story story) throws Exception {
