@@ -265,6 +265,12 @@ public final class BrokerProcess
         return read(err);
     }
 
+    /** Waits for these texts in the log. A broker writes its log in a thread of its own, a moment after the event. */
+    public void awaitLog(String... texts) {
+        Awaitility.await().atMost(START_MAX).untilAsserted(() -> assertThat(log())
+                .contains(texts));
+    }
+
     private static String read(Path file) {
         try {
             return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";

@@ -23,7 +23,7 @@ class WarningsIT {
                             .formatted(store, Certificates.PASSWORD))
                     .start();
 
-            assertThat(broker.log()).contains(warnings);
+            broker.awaitLog(warnings);
             assertThat(doctor(broker, dir.resolve("doctor.out")))
                     .contains(warnings)
                     .contains("BAD  configuration: barnabas.limits.idle-timeout");

@@ -228,9 +228,12 @@ class BadCasesIT {
         Path segment = lastSegment(node);
         flipTheByteAt(Files.size(segment) - 10, segment);
         node.start();
+        // Only the replica knows when it has flushed its copy. The list of in-sync replicas is another broker's view.
+        broker(node)
+                .awaitLog(
+                        "partition=bad-0 is offline because its log is damaged",
+                        "partition=bad-0 has caught up with its leader, and its vote counts again");
         cluster.awaitInSync(TOPIC, SERVES_MAX);
-        assertThat(node.log()).contains("partition=bad-0 is offline because its log is damaged");
-        assertThat(node.log()).contains("partition=bad-0 has caught up with its leader, and its vote counts again");
         awaitAcks();
         assertClean();
     }
@@ -263,7 +266,7 @@ class BadCasesIT {
             workload.history().controlsBesides(partition, 2);
         }
         node.start();
-        assertThat(node.log()).contains("had a damaged state.log (it is missing)");
+        broker(node).awaitLog("had a damaged state.log (it is missing)");
         cluster.awaitInSync(TOPIC, SERVES_MAX);
         awaitAcks();
         assertClean();
@@ -313,7 +316,7 @@ class BadCasesIT {
         broker(node).with("cluster.voters = [2, 3, 4]");
         node.start();
         cluster.awaitInSync(TOPIC, SERVES_MAX);
-        assertThat(node.log()).contains("voters");
+        broker(node).awaitLog("voters");
         awaitAcks();
         assertClean();
     }

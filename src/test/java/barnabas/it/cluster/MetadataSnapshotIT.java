@@ -70,13 +70,13 @@ class MetadataSnapshotIT {
 
         straggler.start();
         awaitTopics(straggler.bootstrap(), topics + 1);
-        assertThat(straggler.log()).contains(CONTINUES);
+        ((BarnabasNode) straggler).broker().awaitLog(CONTINUES);
         await("the broker removes the deleted topic").atMost(PATIENCE).until(() -> isGone(doomed));
 
         BrokerProcess newcomer = newcomer();
         newcomer.start();
         awaitTopics(newcomer.bootstrap(), topics + 1);
-        assertThat(newcomer.log()).contains(CONTINUES);
+        newcomer.awaitLog(CONTINUES);
         assertThat(AccessSettings.at(straggler.bootstrap())).isEqualTo(access);
         assertThat(AccessSettings.at(newcomer.bootstrap())).isEqualTo(access);
 
