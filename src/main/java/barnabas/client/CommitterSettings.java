@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public record CommitterSettings(
         long maxBatch, Duration maxInterval, int parallelism, CommitDelivery delivery, CommitWhen when) {
     /** When a commit counts as done. */
-    public enum CommitDelivery {
+    public enum CommitDelivery implements barnabas.client.CommitDelivery {
         /** When the broker has acknowledged the commit. If it fails, the stream fails. */
         WAIT_FOR_ACK,
         /** When the commit is sent. If it fails, the client only logs a warning. */
@@ -36,17 +36,25 @@ public record CommitterSettings(
             "OffsetFirstObserved", CommitWhen.OFFSET_FIRST_OBSERVED,
             "NextOffsetObserved", CommitWhen.NEXT_OFFSET_OBSERVED));
 
+    /** Where the defaults are. */
+    public static String configPath() {
+        return "barnabas.client.committer";
+    }
+
     /** Reads {@code barnabas.client.committer} in the system's configuration. */
     public static CommitterSettings create(ClassicActorSystemProvider system) {
-        return create(system.classicSystem().settings().config().getConfig("barnabas.client.committer"));
+        return create(system.classicSystem().settings().config().getConfig(configPath()));
     }
 
     /**
-     * Reads a section with the same settings as {@code barnabas.client.committer}.
+     * Reads a section like {@code barnabas.client.committer}. Missing keys come from {@code ConfigFactory.load()}.
      *
-     * @throws ConfigException if a setting is missing or invalid
+     * @throws ConfigException if a setting is invalid
      */
-    public static CommitterSettings create(Config config) {
+    public static CommitterSettings create(Config section) {
+        boolean complete =
+                Defaults.reference(configPath()).root().keySet().stream().allMatch(section::hasPath);
+        Config config = complete ? section : section.withFallback(Defaults.loaded(configPath()));
         return new CommitterSettings(
                 config.getLong("max-batch"),
                 config.getDuration("max-interval"),
@@ -80,6 +88,10 @@ public record CommitterSettings(
 
     public CommitterSettings withDelivery(CommitDelivery newDelivery) {
         return new CommitterSettings(maxBatch, maxInterval, parallelism, newDelivery, when);
+    }
+
+    public CommitterSettings withDelivery(barnabas.client.CommitDelivery newDelivery) {
+        return withDelivery((CommitDelivery) newDelivery);
     }
 
     public CommitterSettings withCommitWhen(CommitWhen newWhen) {

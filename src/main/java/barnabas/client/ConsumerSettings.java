@@ -5,10 +5,17 @@ import barnabas.client.consume.ConsumeOptions;
 import barnabas.client.consume.GroupOptions;
 import barnabas.client.net.ConnectionOptions;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  * Settings of a {@link Consumer} source. Immutable: every {@code with} method returns a changed copy. The defaults are
  * in {@code reference.conf}, under {@code barnabas.client.consumer} and {@code barnabas.client.connection}.
  */
-public final class ConsumerSettings<K, V> {
+public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSettings<K, V>> {
     private static final Set<String> FILLED =
             Set.of(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG);
+
+    private static final Set<String> PLUGINS = Set.of(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
 
     private static final Set<String> USED = Set.of(
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
@@ -39,56 +48,121 @@ public final class ConsumerSettings<K, V> {
     private final Config consumer;
     private final Config connection;
     private final Properties properties;
-    private final Deserializer<K> keyDeserializer;
-    private final Deserializer<V> valueDeserializer;
-    private final Duration commitTimeout;
-    private final Duration revocationTimeout;
+    private final Code<K, V> code;
+    private final Own own;
 
-    private ConsumerSettings(
-            Config consumer,
-            Config connection,
-            Properties properties,
-            Deserializer<K> keyDeserializer,
-            Deserializer<V> valueDeserializer,
+    /** The objects that the user passed. */
+    private record Code<K, V>(
+            @Nullable Deserializer<K> keyDeserializer,
+            @Nullable Deserializer<V> valueDeserializer,
+            @Nullable Function<ConsumerSettings<K, V>, CompletionStage<ConsumerSettings<K, V>>> enrich) {}
+
+    /** The settings that Kafka's consumer does not have. */
+    private record Own(
             Duration commitTimeout,
-            Duration revocationTimeout) {
+            Duration revocationTimeout,
+            Duration stopTimeout,
+            Duration commitRefreshInterval,
+            boolean waitsForTopics,
+            ConnectionCheckerSettings connectionChecker,
+            OffsetResetProtectionSettings resetProtection) {
+        static Own of(Config consumer) {
+            boolean never = Set.of("infinite", "off").contains(consumer.getString("commit-refresh-interval"));
+            return new Own(
+                    consumer.getDuration("commit-timeout"),
+                    consumer.getDuration("revocation-timeout"),
+                    notNegative(consumer, "stop-timeout"),
+                    never ? Duration.ZERO : notNegative(consumer, "commit-refresh-interval"),
+                    consumer.getBoolean("wait-for-topics"),
+                    ConnectionCheckerSettings.create(consumer.getConfig(ConnectionCheckerSettings.configPath())),
+                    OffsetResetProtectionSettings.create(
+                            consumer.getConfig(OffsetResetProtectionSettings.configPath())));
+        }
+
+        private static Duration notNegative(Config consumer, String name) {
+            Duration value = consumer.getDuration(name);
+            if (value.isNegative()) {
+                throw new IllegalArgumentException(name + "=" + value.toMillis() + "ms is negative");
+            }
+            return value;
+        }
+    }
+
+    private ConsumerSettings(Config consumer, Config connection, Properties properties, Code<K, V> code) {
         this.consumer = consumer;
         this.connection = connection;
         this.properties = properties;
-        this.keyDeserializer = keyDeserializer;
-        this.valueDeserializer = valueDeserializer;
-        this.commitTimeout = commitTimeout;
-        this.revocationTimeout = revocationTimeout;
+        this.code = code;
+        this.own = Own.of(consumer);
     }
 
-    /** Reads {@code barnabas.client} in the system's configuration. */
+    /** Where the defaults are. */
+    public static String configPath() {
+        return "barnabas.client.consumer";
+    }
+
+    /**
+     * Reads {@code barnabas.client} in the system's configuration. If a deserializer is null, each stream creates the
+     * class that {@code key.deserializer} or {@code value.deserializer} names, configures it, and closes it at its end.
+     */
     public static <K, V> ConsumerSettings<K, V> create(
-            ClassicActorSystemProvider system, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
+            ClassicActorSystemProvider system,
+            @Nullable Deserializer<K> keyDeserializer,
+            @Nullable Deserializer<V> valueDeserializer) {
+        Config config = system.classicSystem().settings().config();
         return create(
-                system.classicSystem().settings().config().getConfig("barnabas.client.consumer"),
-                system.classicSystem().settings().config().getConfig("barnabas.client.connection"),
+                config.getConfig(configPath()),
+                config.getConfig(Defaults.CONNECTION),
                 keyDeserializer,
                 valueDeserializer);
+    }
+
+    /** Reads {@code barnabas.client} in the system's configuration. The properties name an absent deserializer. */
+    public static <K, V> ConsumerSettings<K, V> create(
+            ClassicActorSystemProvider system,
+            Optional<Deserializer<K>> keyDeserializer,
+            Optional<Deserializer<V>> valueDeserializer) {
+        return create(system, keyDeserializer.orElse(null), valueDeserializer.orElse(null));
+    }
+
+    /**
+     * Reads a section like {@code barnabas.client.consumer}. Missing keys, and {@code barnabas.client.connection},
+     * come from {@code ConfigFactory.load()}. The properties name a deserializer that is null.
+     */
+    public static <K, V> ConsumerSettings<K, V> create(
+            Config consumer, @Nullable Deserializer<K> keyDeserializer, @Nullable Deserializer<V> valueDeserializer) {
+        return create(
+                consumer.withFallback(Defaults.loaded(configPath())),
+                Defaults.loaded(Defaults.CONNECTION),
+                keyDeserializer,
+                valueDeserializer);
+    }
+
+    /** Reads a section like {@code barnabas.client.consumer}. The properties name an absent deserializer. */
+    public static <K, V> ConsumerSettings<K, V> create(
+            Config consumer, Optional<Deserializer<K>> keyDeserializer, Optional<Deserializer<V>> valueDeserializer) {
+        return create(consumer, keyDeserializer.orElse(null), valueDeserializer.orElse(null));
     }
 
     /**
      * Reads sections with the same settings as {@code barnabas.client.consumer} and {@code barnabas.client.connection}.
      */
     public static <K, V> ConsumerSettings<K, V> create(
-            Config consumer, Config connection, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
+            Config consumer,
+            Config connection,
+            @Nullable Deserializer<K> keyDeserializer,
+            @Nullable Deserializer<V> valueDeserializer) {
+        Properties properties = Properties.of(
+                ConsumerConfig.configDef(),
+                USED,
+                FILLED,
+                connection.getConfig("kafka-clients"),
+                consumer.getConfig("kafka-clients"));
         return new ConsumerSettings<>(
-                consumer,
+                Defaults.completed(consumer, configPath()),
                 connection,
-                Properties.of(
-                        ConsumerConfig.configDef(),
-                        USED,
-                        FILLED,
-                        connection.getConfig("kafka-clients"),
-                        consumer.getConfig("kafka-clients")),
-                keyDeserializer,
-                valueDeserializer,
-                consumer.getDuration("commit-timeout"),
-                consumer.getDuration("revocation-timeout"));
+                properties,
+                new Code<>(keyDeserializer, valueDeserializer, null));
     }
 
     /** Addresses for the first connection: {@code host:port}, separated by commas. */
@@ -120,34 +194,76 @@ public final class ConsumerSettings<K, V> {
      * fails it. The client logs one warning for all settings that have no effect.
      */
     public ConsumerSettings<K, V> withProperty(String name, String value) {
-        return copy(properties.with(name, value), commitTimeout, revocationTimeout);
+        return copy(consumer, properties.with(name, value));
     }
 
     /** Changes several settings of kafka-clients, as {@link #withProperty} does. */
     public ConsumerSettings<K, V> withProperties(Map<String, String> values) {
-        return copy(properties.with(values), commitTimeout, revocationTimeout);
+        return copy(consumer, properties.with(values));
     }
 
     /** How long a commit is retried before it fails. */
     public ConsumerSettings<K, V> withCommitTimeout(Duration newCommitTimeout) {
-        return copy(properties, newCommitTimeout, revocationTimeout);
+        return with("commit-timeout", newCommitTimeout);
     }
 
     /** How long a revoked partition waits until the records that were read from it are committed. */
     public ConsumerSettings<K, V> withRevocationTimeout(Duration newRevocationTimeout) {
-        return copy(properties, commitTimeout, newRevocationTimeout);
+        return with("revocation-timeout", newRevocationTimeout);
     }
 
-    private ConsumerSettings<K, V> copy(
-            Properties newProperties, Duration newCommitTimeout, Duration newRevocationTimeout) {
+    /** How long a source that has ended waits for the commits of the records that it has emitted, at most. */
+    public ConsumerSettings<K, V> withStopTimeout(Duration newStopTimeout) {
+        return with("stop-timeout", newStopTimeout);
+    }
+
+    /** How often a source commits its last offsets again, so that they do not expire. Zero means never. */
+    public ConsumerSettings<K, V> withCommitRefreshInterval(Duration newCommitRefreshInterval) {
+        return with("commit-refresh-interval", newCommitRefreshInterval);
+    }
+
+    /** Whether and when a source fails because no broker responds any more. */
+    public ConsumerSettings<K, V> withConnectionChecker(ConnectionCheckerSettings checker) {
+        return with(
+                ConnectionCheckerSettings.configPath(),
+                Map.of(
+                        "enable", checker.enable(),
+                        "max-retries", checker.maxRetries(),
+                        "check-interval", checker.checkInterval(),
+                        "backoff-factor", checker.factor()));
+    }
+
+    /** Whether a source refuses to read old records again after an unexpected offset reset. */
+    public ConsumerSettings<K, V> withResetProtectionSettings(OffsetResetProtectionSettings protection) {
+        return with(
+                OffsetResetProtectionSettings.configPath(),
+                Map.of(
+                        "enable", protection.enable(),
+                        "offset-threshold", protection.offsetThreshold(),
+                        "time-threshold", protection.timeThreshold()));
+    }
+
+    /**
+     * Completes the settings each time a source starts, for example with addresses or passwords from another service.
+     * If the function fails, so does the start.
+     */
+    public ConsumerSettings<K, V> withEnrichCompletionStage(
+            Function<ConsumerSettings<K, V>, CompletionStage<ConsumerSettings<K, V>>> function) {
+        return withEnrichment(Objects.requireNonNull(function, "function"));
+    }
+
+    private ConsumerSettings<K, V> withEnrichment(
+            @Nullable Function<ConsumerSettings<K, V>, CompletionStage<ConsumerSettings<K, V>>> function) {
         return new ConsumerSettings<>(
-                consumer,
-                connection,
-                newProperties,
-                keyDeserializer,
-                valueDeserializer,
-                newCommitTimeout,
-                newRevocationTimeout);
+                consumer, connection, properties, new Code<>(code.keyDeserializer, code.valueDeserializer, function));
+    }
+
+    private ConsumerSettings<K, V> with(String name, Object value) {
+        return copy(consumer.withValue(name, ConfigValueFactory.fromAnyRef(value)), properties);
+    }
+
+    private ConsumerSettings<K, V> copy(Config newConsumer, Properties newProperties) {
+        return new ConsumerSettings<>(newConsumer, connection, newProperties, code);
     }
 
     /** The value that was given for a setting of kafka-clients, or an empty string. */
@@ -161,19 +277,64 @@ public final class ConsumerSettings<K, V> {
     }
 
     public Duration commitTimeout() {
-        return commitTimeout;
+        return own.commitTimeout;
     }
 
     public Duration revocationTimeout() {
-        return revocationTimeout;
+        return own.revocationTimeout;
+    }
+
+    public Duration stopTimeout() {
+        return own.stopTimeout;
+    }
+
+    public ConnectionCheckerSettings connectionCheckerSettings() {
+        return own.connectionChecker;
+    }
+
+    public OffsetResetProtectionSettings resetProtectionSettings() {
+        return own.resetProtection;
+    }
+
+    /** Null means never. */
+    @Nullable Duration commitRefreshInterval() {
+        return own.commitRefreshInterval.isZero() ? null : own.commitRefreshInterval;
+    }
+
+    boolean waitsForTopics() {
+        return own.waitsForTopics;
+    }
+
+    /** The settings after the function of {@link #withEnrichCompletionStage}. Never throws. */
+    CompletionStage<ConsumerSettings<K, V>> enriched() {
+        return code.enrich == null
+                ? CompletableFuture.completedFuture(this)
+                : Enrichment.of(withEnrichment(null), code.enrich);
+    }
+
+    /** @throws ClientException if a plugin is missing or cannot be created */
+    ConsumerPlugins<K, V> openPlugins() {
+        return new ConsumerPlugins<>(properties, code.keyDeserializer, code.valueDeserializer);
     }
 
     Deserializer<K> keyDeserializer() {
-        return keyDeserializer;
+        return Objects.requireNonNull(code.keyDeserializer);
     }
 
     Deserializer<V> valueDeserializer() {
-        return valueDeserializer;
+        return Objects.requireNonNull(code.valueDeserializer);
+    }
+
+    /** The properties whose classes {@link #openPlugins} creates. */
+    private Set<String> pluginProperties() {
+        Set<String> names = new HashSet<>(PLUGINS);
+        if (code.keyDeserializer == null) {
+            names.add(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG);
+        }
+        if (code.valueDeserializer == null) {
+            names.add(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG);
+        }
+        return names;
     }
 
     /** The validated settings. */
@@ -181,7 +342,7 @@ public final class ConsumerSettings<K, V> {
 
     /** @throws ClientException if a setting is invalid */
     Resolved resolve() {
-        Properties.Parsed parsed = properties.parse();
+        Properties.Parsed parsed = properties.parse(pluginProperties());
         ConsumeOptions consume = new ConsumeOptions(
                 parsed.integer(ConsumerConfig.FETCH_MIN_BYTES_CONFIG),
                 parsed.integer(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG),
@@ -200,7 +361,7 @@ public final class ConsumerSettings<K, V> {
                 optional(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG),
                 optional(ConsumerConfig.GROUP_REMOTE_ASSIGNOR_CONFIG),
                 parsed.integer(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG),
-                commitTimeout);
+                own.commitTimeout);
         boolean createTopics = parsed.flag(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG);
         return new Resolved(parsed.connection(connection, createTopics), consume, group);
     }

@@ -7,10 +7,17 @@ import barnabas.client.transaction.TransactionSession;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of a {@link Producer} or {@link SendProducer}. Immutable: every {@code with} method returns a changed copy.
@@ -20,6 +27,9 @@ import org.apache.kafka.common.serialization.Serializer;
 public final class ProducerSettings<K, V> {
     private static final Set<String> FILLED =
             Set.of(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG);
+
+    private static final Set<String> PLUGINS =
+            Set.of(ProducerConfig.INTERCEPTOR_CLASSES_CONFIG, ProducerConfig.PARTITIONER_CLASS_CONFIG);
 
     private static final Set<String> USED = Set.of(
             ProducerConfig.ACKS_CONFIG,
@@ -36,9 +46,14 @@ public final class ProducerSettings<K, V> {
     private final Config producer;
     private final Config connection;
     private final Properties properties;
-    private final Serializer<K> keySerializer;
-    private final Serializer<V> valueSerializer;
+    private final Code<K, V> code;
     private final Own own;
+
+    /** The objects that the user passed. */
+    private record Code<K, V>(
+            @Nullable Serializer<K> keySerializer,
+            @Nullable Serializer<V> valueSerializer,
+            @Nullable Function<ProducerSettings<K, V>, CompletionStage<ProducerSettings<K, V>>> enrich) {}
 
     /** The settings that Kafka's producer does not have. */
     private record Own(
@@ -47,59 +62,88 @@ public final class ProducerSettings<K, V> {
             Duration closeTimeout,
             Duration eosCommitInterval,
             String transactionIdPrefix) {
-        /** A program may pass a configuration from before transactions. */
         static Own of(Config producer) {
             return new Own(
                     producer.getInt("parallelism"),
                     producer.getBytes("buffer-bytes"),
                     producer.getDuration("close-timeout"),
-                    producer.hasPath("eos-commit-interval")
-                            ? producer.getDuration("eos-commit-interval")
-                            : Duration.ofMillis(100),
-                    producer.hasPath("transaction-id-prefix") ? producer.getString("transaction-id-prefix") : "");
+                    producer.getDuration("eos-commit-interval"),
+                    producer.getString("transaction-id-prefix"));
         }
     }
 
-    private ProducerSettings(
-            Config producer,
-            Config connection,
-            Properties properties,
-            Serializer<K> keySerializer,
-            Serializer<V> valueSerializer) {
+    private ProducerSettings(Config producer, Config connection, Properties properties, Code<K, V> code) {
         this.producer = producer;
         this.connection = connection;
         this.properties = properties;
-        this.keySerializer = keySerializer;
-        this.valueSerializer = valueSerializer;
+        this.code = code;
         this.own = Own.of(producer);
     }
 
-    /** Reads {@code barnabas.client} in the system's configuration. */
+    /** Where the defaults are. */
+    public static String configPath() {
+        return "barnabas.client.producer";
+    }
+
+    /**
+     * Reads {@code barnabas.client} in the system's configuration. If a serializer is null, each stream creates the
+     * class that {@code key.serializer} or {@code value.serializer} names, configures it, and closes it at its end.
+     */
     public static <K, V> ProducerSettings<K, V> create(
-            ClassicActorSystemProvider system, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
+            ClassicActorSystemProvider system,
+            @Nullable Serializer<K> keySerializer,
+            @Nullable Serializer<V> valueSerializer) {
+        Config config = system.classicSystem().settings().config();
         return create(
-                system.classicSystem().settings().config().getConfig("barnabas.client.producer"),
-                system.classicSystem().settings().config().getConfig("barnabas.client.connection"),
+                config.getConfig(configPath()), config.getConfig(Defaults.CONNECTION), keySerializer, valueSerializer);
+    }
+
+    /** Reads {@code barnabas.client} in the system's configuration. The properties name an absent serializer. */
+    public static <K, V> ProducerSettings<K, V> create(
+            ClassicActorSystemProvider system,
+            Optional<Serializer<K>> keySerializer,
+            Optional<Serializer<V>> valueSerializer) {
+        return create(system, keySerializer.orElse(null), valueSerializer.orElse(null));
+    }
+
+    /**
+     * Reads a section like {@code barnabas.client.producer}. Missing keys, and {@code barnabas.client.connection},
+     * come from {@code ConfigFactory.load()}. The properties name a serializer that is null.
+     */
+    public static <K, V> ProducerSettings<K, V> create(
+            Config producer, @Nullable Serializer<K> keySerializer, @Nullable Serializer<V> valueSerializer) {
+        return create(
+                producer.withFallback(Defaults.loaded(configPath())),
+                Defaults.loaded(Defaults.CONNECTION),
                 keySerializer,
                 valueSerializer);
+    }
+
+    /** Reads a section like {@code barnabas.client.producer}. The properties name an absent serializer. */
+    public static <K, V> ProducerSettings<K, V> create(
+            Config producer, Optional<Serializer<K>> keySerializer, Optional<Serializer<V>> valueSerializer) {
+        return create(producer, keySerializer.orElse(null), valueSerializer.orElse(null));
     }
 
     /**
      * Reads sections with the same settings as {@code barnabas.client.producer} and {@code barnabas.client.connection}.
      */
     public static <K, V> ProducerSettings<K, V> create(
-            Config producer, Config connection, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
+            Config producer,
+            Config connection,
+            @Nullable Serializer<K> keySerializer,
+            @Nullable Serializer<V> valueSerializer) {
+        Properties properties = Properties.of(
+                ProducerConfig.configDef(),
+                USED,
+                FILLED,
+                connection.getConfig("kafka-clients"),
+                producer.getConfig("kafka-clients"));
         return new ProducerSettings<>(
-                producer,
+                Defaults.completed(producer, configPath()),
                 connection,
-                Properties.of(
-                        ProducerConfig.configDef(),
-                        USED,
-                        FILLED,
-                        connection.getConfig("kafka-clients"),
-                        producer.getConfig("kafka-clients")),
-                keySerializer,
-                valueSerializer);
+                properties,
+                new Code<>(keySerializer, valueSerializer, null));
     }
 
     /** Addresses for the first connection: {@code host:port}, separated by commas. */
@@ -162,12 +206,37 @@ public final class ProducerSettings<K, V> {
         return with("transaction-id-prefix", newTransactionIdPrefix);
     }
 
+    /** Has no effect: the protocol runs on the client's own dispatcher, and stages on that of their stream. */
+    public ProducerSettings<K, V> withDispatcher(String ignored) {
+        return this;
+    }
+
+    /** Has no effect: streams share no producer, and each closes its own connections. */
+    public ProducerSettings<K, V> withCloseProducerOnStop(boolean ignored) {
+        return this;
+    }
+
+    /**
+     * Completes the settings each time a producer starts, for example with addresses or passwords from another service.
+     * If the function fails, so does the start.
+     */
+    public ProducerSettings<K, V> withEnrichCompletionStage(
+            Function<ProducerSettings<K, V>, CompletionStage<ProducerSettings<K, V>>> function) {
+        return withEnrichment(Objects.requireNonNull(function, "function"));
+    }
+
+    private ProducerSettings<K, V> withEnrichment(
+            @Nullable Function<ProducerSettings<K, V>, CompletionStage<ProducerSettings<K, V>>> function) {
+        return new ProducerSettings<>(
+                producer, connection, properties, new Code<>(code.keySerializer, code.valueSerializer, function));
+    }
+
     private ProducerSettings<K, V> with(String name, Object value) {
         return copy(producer.withValue(name, ConfigValueFactory.fromAnyRef(value)), properties);
     }
 
     private ProducerSettings<K, V> copy(Config newProducer, Properties newProperties) {
-        return new ProducerSettings<>(newProducer, connection, newProperties, keySerializer, valueSerializer);
+        return new ProducerSettings<>(newProducer, connection, newProperties, code);
     }
 
     /** The value that was given for a setting of kafka-clients, or an empty string. */
@@ -200,12 +269,36 @@ public final class ProducerSettings<K, V> {
         return own.transactionIdPrefix;
     }
 
+    /** The settings after the function of {@link #withEnrichCompletionStage}. Never throws. */
+    CompletionStage<ProducerSettings<K, V>> enriched() {
+        return code.enrich == null
+                ? CompletableFuture.completedFuture(this)
+                : Enrichment.of(withEnrichment(null), code.enrich);
+    }
+
+    /** @throws ClientException if a plugin is missing or cannot be created */
+    ProducerPlugins<K, V> openPlugins() {
+        return new ProducerPlugins<>(properties, code.keySerializer, code.valueSerializer);
+    }
+
     Serializer<K> keySerializer() {
-        return keySerializer;
+        return Objects.requireNonNull(code.keySerializer);
     }
 
     Serializer<V> valueSerializer() {
-        return valueSerializer;
+        return Objects.requireNonNull(code.valueSerializer);
+    }
+
+    /** The properties whose classes {@link #openPlugins} creates. */
+    private Set<String> pluginProperties() {
+        Set<String> names = new HashSet<>(PLUGINS);
+        if (code.keySerializer == null) {
+            names.add(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG);
+        }
+        if (code.valueSerializer == null) {
+            names.add(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG);
+        }
+        return names;
     }
 
     /** The validated settings. */
@@ -221,7 +314,7 @@ public final class ProducerSettings<K, V> {
         if (transactionalId.isEmpty()) {
             throw ClientException.giveUp("the transactional id is empty", null);
         }
-        Properties.Parsed parsed = properties.parse();
+        Properties.Parsed parsed = properties.parse(pluginProperties());
         Duration timeout = parsed.ms(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG);
         if (own.eosCommitInterval.compareTo(timeout) >= 0) {
             throw ClientException.giveUp(
@@ -238,7 +331,7 @@ public final class ProducerSettings<K, V> {
 
     /** @throws ClientException if a setting is invalid */
     Resolved resolve() {
-        Properties.Parsed parsed = properties.parse();
+        Properties.Parsed parsed = properties.parse(pluginProperties());
         boolean createTopics = !properties.get(Properties.CREATE_TOPICS).equals("false");
         short acks = acks(parsed.text(ProducerConfig.ACKS_CONFIG));
         boolean chosen = properties.has(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG);
@@ -254,7 +347,7 @@ public final class ProducerSettings<K, V> {
                     parsed.number(ProducerConfig.LINGER_MS_CONFIG),
                     parsed.integer(ProducerConfig.MAX_REQUEST_SIZE_CONFIG),
                     deliveryTimeoutMs(parsed),
-                    producer.hasPath("wait-for-quota") && producer.getBoolean("wait-for-quota"),
+                    producer.getBoolean("wait-for-quota"),
                     parsed.number(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG),
                     parsed.number(ProducerConfig.MAX_BLOCK_MS_CONFIG),
                     acks,

@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -64,12 +66,21 @@ final class Properties {
     static Properties of(ConfigDef definitions, Set<String> used, Set<String> filled, Config... sections) {
         Map<String, String> given = new HashMap<>();
         for (Config section : sections) {
-            section.entrySet()
+            // To HOCON, "linger.ms" in quotes is another key than the default linger.ms. It comes last, so it wins.
+            section.entrySet().stream()
+                    .sorted(Comparator.comparing(entry -> entry.getKey().contains("\"")))
                     .forEach(entry -> given.put(
                             String.join(".", ConfigUtil.splitPath(entry.getKey())),
-                            String.valueOf(entry.getValue().unwrapped())));
+                            text(entry.getValue().unwrapped())));
         }
         return new Properties(definitions, used, filled, given);
+    }
+
+    /** A list has commas between its elements, as in Kafka's files. */
+    private static String text(Object value) {
+        return value instanceof List<?> list
+                ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                : String.valueOf(value);
     }
 
     Properties with(String name, String value) {
@@ -96,11 +107,16 @@ final class Properties {
     }
 
     /** Logs one warning for all settings that have no effect here, even if kafka-clients knows them. */
-    private void warnOfUnknown() {
+    private void warnOfUnknown(Set<String> plugins) {
         Set<String> unknown = new TreeSet<>(given.keySet());
         unknown.removeAll(used);
         unknown.removeAll(USED_BY_ALL);
         unknown.removeIf(SecuritySettings::isUsed);
+        unknown.removeAll(plugins);
+        if (plugins.stream().anyMatch(name -> !get(name).isBlank())) {
+            // A plugin gets all properties, so a name that Kafka does not define may be one of the plugin's.
+            unknown.retainAll(definitions.names());
+        }
         if (!unknown.isEmpty()) {
             LOG.warn("client properties={} have no effect", unknown);
         }
@@ -117,11 +133,16 @@ final class Properties {
         }
     }
 
-    /** @throws ClientException if a value is invalid, or asks for something that this client does not support */
-    Parsed parse() {
+    /**
+     * @param plugins the properties whose classes the client creates, if they are set
+     * @throws ClientException if a value is invalid, or asks for something that this client does not support
+     */
+    Parsed parse(Set<String> plugins) {
         refuseUnserved();
-        warnOfUnknown();
+        warnOfUnknown(plugins);
         Map<String, Object> raw = new HashMap<>(given);
+        // Plugins loads these classes, and says more exactly what is wrong with one.
+        raw.keySet().removeAll(plugins);
         required.forEach(name -> raw.put(name, Object.class));
         if (get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG).isBlank()) {
             throw ClientException.giveUp("bootstrap.servers is not set", null);

@@ -1,0 +1,79 @@
+package barnabas.client;
+
+import java.time.Duration;
+
+/**
+ * The methods with which Alpakka Kafka tunes its use of a {@code KafkaConsumer}. {@link ConsumerSettings} accepts them,
+ * so that programs for Alpakka Kafka compile. They return the settings unchanged.
+ */
+public sealed interface PollLoopSettings<S extends PollLoopSettings<S>> permits ConsumerSettings {
+    /** Has no effect: the client has no poll loop. */
+    default S withPollInterval(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: the client has no poll loop. */
+    default S withPollTimeout(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: the protocol runs on the client's own dispatcher, and stages on that of their stream. */
+    default S withDispatcher(String ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: there is no {@code KafkaConsumer} to close. {@code stop-timeout} limits the end of a source. */
+    default S withCloseTimeout(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: a slow commit blocks nothing, and fails after {@code commit-timeout}. */
+    default S withCommitWarning(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: a revoked partition waits for its commits, up to {@code revocation-timeout}. */
+    default S withWaitClosePartition(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: a source asks for its position until a broker responds. */
+    default S withPositionTimeout(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: a source asks for the offsets until a broker responds. */
+    default S withOffsetForTimesTimeout(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: a {@link MetadataClient} gets its timeout when it is created. */
+    default S withMetadataRequestTimeout(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: a transactional source is notified of commits, and does not poll for them. */
+    default S withDrainingCheckInterval(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: a slow handler does not delay heartbeats. */
+    default S withPartitionHandlerWarning(Duration ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: the broker assigns the partitions (KIP-848). Set {@code group.remote.assignor} instead. */
+    default S withPartitionAssignmentStrategies(String[] ignored) {
+        return unchanged();
+    }
+
+    /** Has no effect: with KIP-848, every rebalance is cooperative and sticky. */
+    default S withPartitionAssignmentStrategyCooperativeStickyAssignor() {
+        return unchanged();
+    }
+
+    @SuppressWarnings("unchecked") // The only permitted class passes itself as S.
+    private S unchanged() {
+        return (S) this;
+    }
+}
