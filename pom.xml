@@ -381,6 +381,13 @@
       <version>${jqwik.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The database of the example in docs/client.md. -->
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>3.50.3.0</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For tests of the YAML files in deploy/. -->
     <dependency>
       <groupId>org.yaml</groupId>

@@ -20,12 +20,15 @@ import barnabas.client.ProducerSettings;
 import barnabas.client.SendProducer;
 import barnabas.client.Subscriptions;
 import barnabas.client.Transactional;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -209,6 +212,32 @@ final class ClientExamples {
                 .run(system);
         // end
         return control.streamCompletion();
+    }
+
+    /** {@link DatabaseExampleIT} runs this example. */
+    static Consumer.DrainingControl<Done> writeToDatabase(
+            ConsumerSettings<String, String> consumerSettings,
+            CommitterSettings committerSettings,
+            DataSource database,
+            ActorSystem system) {
+        // begin
+        String upsert = "INSERT INTO orders (id, state) VALUES (?, ?)"
+                + " ON CONFLICT (id) DO UPDATE SET state = excluded.state";
+        Consumer.DrainingControl<Done> control = Consumer.committableSource(
+                        consumerSettings, Subscriptions.topics("orders"))
+                .map(message -> {
+                    try (Connection connection = database.getConnection();
+                            PreparedStatement statement = connection.prepareStatement(upsert)) {
+                        statement.setString(1, message.record().key());
+                        statement.setString(2, message.record().value());
+                        statement.executeUpdate();
+                    }
+                    return message.committableOffset();
+                })
+                .toMat(Committer.sink(committerSettings), Consumer::createDrainingControl)
+                .run(system);
+        // end
+        return control;
     }
 
     CompletionStage<Done> transactional() {
