@@ -152,6 +152,7 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
             Config connection,
             @Nullable Deserializer<K> keyDeserializer,
             @Nullable Deserializer<V> valueDeserializer) {
+        Properties.requireUsableKafkaClients();
         Properties properties = Properties.of(
                 ConsumerConfig.configDef(),
                 USED,

@@ -133,6 +133,7 @@ public final class ProducerSettings<K, V> {
             Config connection,
             @Nullable Serializer<K> keySerializer,
             @Nullable Serializer<V> valueSerializer) {
+        Properties.requireUsableKafkaClients();
         Properties properties = Properties.of(
                 ProducerConfig.configDef(),
                 USED,

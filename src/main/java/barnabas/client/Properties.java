@@ -1,6 +1,7 @@
 package barnabas.client;
 
 import barnabas.client.net.ConnectionOptions;
+import barnabas.records.KafkaClients;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import java.time.Duration;
@@ -55,6 +56,13 @@ final class Properties {
         this.used = used;
         this.required = required;
         this.given = Map.copyOf(given);
+    }
+
+    /** @throws ClientException if the client cannot work with the kafka-clients on the class path */
+    static void requireUsableKafkaClients() {
+        KafkaClients.refusal().ifPresent(refusal -> {
+            throw ClientException.giveUp(refusal, null);
+        });
     }
 
     /**

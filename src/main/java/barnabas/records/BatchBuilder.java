@@ -8,7 +8,6 @@ import org.apache.kafka.common.record.internal.AbstractRecords;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one batch record by record, as a producer does. Not thread-safe. */
@@ -29,7 +28,7 @@ public final class BatchBuilder {
      */
     public static BatchBuilder create(String codec, int bytesExpected, int bytesMax) {
         return new BatchBuilder(new MemoryRecordsBuilder(
-                new ByteBufferOutputStream(bytesExpected),
+                ByteBuffer.allocate(bytesExpected),
                 RecordBatch.CURRENT_MAGIC_VALUE,
                 Compression.of(CompressionType.forName(codec)).build(),
                 TimestampType.CREATE_TIME,

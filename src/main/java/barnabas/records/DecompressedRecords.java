@@ -9,7 +9,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.utils.BufferSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +54,7 @@ final class DecompressedRecords extends InputStream {
     private static InputStream open(ByteBuffer batch) {
         DefaultRecordBatch whole = (DefaultRecordBatch)
                 MemoryRecords.readableRecords(batch).batches().iterator().next();
-        return whole.recordInputStream(BufferSupplier.NO_CACHING);
+        return KafkaClients.recordInputStream(whole);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +19,6 @@ import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,6 @@ public final class RecordBatches {
     public static final int DECOMPRESSED_MAX = 64 * 1024 * 1024;
 
     private static final int CONTROL_BATCH_BYTES = 512;
-    private static final int CHUNK_BYTES = 16 * 1024;
 
     private RecordBatches() {}
 
@@ -126,7 +125,7 @@ public final class RecordBatches {
         int estimate = BatchHeader.SIZE
                 + records.stream().mapToInt(RecordBatches::sizeAtMost).sum();
         try (MemoryRecordsBuilder builder = new MemoryRecordsBuilder(
-                new ByteBufferOutputStream(estimate),
+                ByteBuffer.allocate(estimate),
                 RecordBatch.CURRENT_MAGIC_VALUE,
                 compression,
                 TimestampType.CREATE_TIME,
@@ -253,16 +252,22 @@ public final class RecordBatches {
     }
 
     private static ByteBuffer decompress(ByteBuffer batch, int bytesMax) {
-        try (InputStream in = DecompressedRecords.of(batch);
-                ByteBufferOutputStream out = new ByteBufferOutputStream(Math.min(bytesMax, 4 * batch.limit()))) {
-            byte[] chunk = new byte[CHUNK_BYTES];
-            for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-                if (read > bytesMax - out.position()) {
+        try (InputStream in = DecompressedRecords.of(batch)) {
+            byte[] records = new byte[(int) Math.min(bytesMax, 4L * batch.limit())];
+            int size = in.readNBytes(records, 0, records.length);
+            while (size == records.length) {
+                int next = in.read();
+                if (next < 0) {
+                    break;
+                }
+                if (size == bytesMax) {
                     throw new CorruptBatchException("records take more than bytes=" + bytesMax);
                 }
-                out.write(chunk, 0, read);
+                records = Arrays.copyOf(records, (int) Math.min(bytesMax, 3L * size / 2));
+                records[size++] = (byte) next;
+                size += in.readNBytes(records, size, records.length - size);
             }
-            return out.buffer().flip();
+            return ByteBuffer.wrap(records, 0, size);
         } catch (IOException e) {
             throw new CorruptBatchException("records cannot be decompressed: " + e.getMessage(), e);
         }

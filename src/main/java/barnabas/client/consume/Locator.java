@@ -5,6 +5,7 @@ import barnabas.client.net.Brokers.Lane;
 import barnabas.client.net.Call;
 import barnabas.client.net.Metadata;
 import barnabas.client.net.RequestFailure;
+import barnabas.records.KafkaClients;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -180,7 +181,7 @@ public final class Locator {
             OffsetForLeaderTopic topic = request.topics().find(partition.topic());
             if (topic == null) {
                 topic = new OffsetForLeaderTopic().setTopic(partition.topic());
-                request.topics().add(topic);
+                KafkaClients.add(request.topics(), topic);
             }
             topic.partitions()
                     .add(new OffsetForLeaderPartition()

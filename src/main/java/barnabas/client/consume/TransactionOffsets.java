@@ -7,6 +7,7 @@ import barnabas.client.net.Loop;
 import barnabas.client.net.Reply;
 import barnabas.client.transaction.TransactionQuery;
 import barnabas.client.transaction.TransactionalProducer;
+import barnabas.records.KafkaClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,13 +86,12 @@ final class TransactionOffsets {
                         .setCommittedOffset(offset.offset())
                         .setCommittedLeaderEpoch(offset.leaderEpoch().orElse(-1))
                         .setCommittedMetadata(offset.metadata())));
-        return new TxnOffsetCommitRequestData()
+        return KafkaClients.withMemberEpoch(new TxnOffsetCommitRequestData(), as.epoch())
                 .setTransactionalId(by.transactionalId())
                 .setProducerId(by.producerId())
                 .setProducerEpoch(by.epoch())
                 .setGroupId(coordinator.key())
                 .setMemberId(as.memberId())
-                .setGenerationId(as.epoch())
                 .setTopics(new ArrayList<>(topics.values()));
     }
 

@@ -1,5 +1,6 @@
 package barnabas.client.produce;
 
+import barnabas.records.KafkaClients;
 import barnabas.records.RecordBatches;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ final class ProduceCall {
             TopicProduceData topic = request.topicData().find(partition.topic(), Uuid.ZERO_UUID);
             if (topic == null) {
                 topic = new TopicProduceData().setName(partition.topic());
-                request.topicData().add(topic);
+                KafkaClients.add(request.topicData(), topic);
             }
             topic.partitionData()
                     .add(new PartitionProduceData()

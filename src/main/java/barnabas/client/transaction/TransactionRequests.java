@@ -4,6 +4,7 @@ import barnabas.client.net.Coordinator;
 import barnabas.client.net.Failure.Remedy;
 import barnabas.client.net.Loop;
 import barnabas.client.net.Reply;
+import barnabas.records.KafkaClients;
 import java.time.Duration;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -99,7 +100,7 @@ final class TransactionRequests {
             AddPartitionsToTxnTopic topic = request.v3AndBelowTopics().find(partition.topic());
             if (topic == null) {
                 topic = new AddPartitionsToTxnTopic().setName(partition.topic());
-                request.v3AndBelowTopics().add(topic);
+                KafkaClients.add(request.v3AndBelowTopics(), topic);
             }
             topic.partitions().add(partition.partition());
         }
