@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import java.util.List;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
@@ -76,25 +77,51 @@ class SettingsTest {
                 .matches(options -> options.rack().equals("r1"));
     }
 
-    @Test
-    void settingsWithoutEffectCauseOneWarning() {
+    /** What the client logs as warnings meanwhile. */
+    static List<String> warnings(Runnable action) {
         Logger logger = (Logger) LoggerFactory.getLogger("barnabas.client");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
         logger.addAppender(log);
         try {
-            producer()
-                    .withProperty("no.such.thing", "1")
-                    .withProperty("buffer.memory", "2")
-                    .resolve();
-            producer().withProperty("allow.auto.create.topics", "false").resolve();
+            action.run();
         } finally {
             logger.detachAppender(log);
         }
-        assertThat(log.list).singleElement().satisfies(event -> {
-            assertThat(event.getLevel()).isEqualTo(Level.WARN);
-            assertThat(event.getFormattedMessage()).contains("no.such.thing").contains("buffer.memory");
-        });
+        return log.list.stream()
+                .filter(event -> event.getLevel() == Level.WARN)
+                .filter(event ->
+                        event.getThreadName().equals(Thread.currentThread().getName()))
+                .map(ILoggingEvent::getFormattedMessage)
+                .toList();
+    }
+
+    @Test
+    void settingsWithoutEffectCauseOneWarning() {
+        var useless = producer().withProperty("no.such.thing", "1").withProperty("buffer.memory", "2");
+        assertThat(warnings(useless::resolve))
+                .containsExactly("client properties=[buffer.memory, no.such.thing] have no effect");
+        assertThat(warnings(producer().withProperty("allow.auto.create.topics", "false")::resolve))
+                .isEmpty();
+    }
+
+    @Test
+    void sectionsFromAnEarlierReleaseGetTheNewKeysAndNoProperties() {
+        var consumer = ConsumerSettings.create(
+                ConfigFactory.parseString(
+                        "buffer-bytes = 1 MiB, commit-timeout = 1s, revocation-timeout = 2s, kafka-clients {}"),
+                CLIENT.getConfig("connection"),
+                new StringDeserializer(),
+                new StringDeserializer());
+        assertThat(consumer.stopTimeout()).hasSeconds(30);
+        var producer = ProducerSettings.create(
+                ConfigFactory.parseString(
+                        "parallelism = 1, buffer-bytes = 1 MiB, close-timeout = 1s, kafka-clients {}"),
+                CLIENT.getConfig("connection"),
+                new StringSerializer(),
+                new StringSerializer());
+        assertThat(producer.eosCommitInterval()).hasMillis(100);
+        assertThat(producer.getProperties()).containsOnlyKeys("client.id");
     }
 
     @Test

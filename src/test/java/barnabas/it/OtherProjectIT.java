@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Applications outside of this repository use the client and the journal. Everything is installed from a clone, as
@@ -28,6 +30,9 @@ class OtherProjectIT {
 
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();
+
+    @RegisterExtension
+    private static final SecuredBroker secured = new SecuredBroker("groups.initial-delay = 0s");
 
     @TempDir
     private static Path folder;
@@ -58,6 +63,27 @@ class OtherProjectIT {
         assertThat(java(classPath, "shop.Orders", broker.bootstrap())).isEqualTo("bread milk");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"4.3.0", "4.4.0"})
+    void codecsTransactionsTlsAndSaslWorkBesideTheApplicationsKafkaClients(String kafka) throws Exception {
+        String classPath = build("barnabas-client", "-Dkafka.version=" + kafka);
+        assertThat(classPath).contains("kafka-clients-" + kafka + ".jar");
+        var login = new SecuredBroker.Login("SASL_SSL", "SCRAM-SHA-512");
+        List<String> properties = new ArrayList<>(List.of(
+                "group.id=beside-" + kafka,
+                "bootstrap.servers=" + secured.clients(login).bootstrap()));
+        secured.settingsOfAdmin(login).forEach((name, value) -> properties.add(name + "=" + value));
+        assertThat(java(classPath, "shop.Copies", properties.toArray(String[]::new)))
+                .isEqualTo("none gzip snappy lz4 zstd");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.9.2", "4.0.0", "4.1.0", "4.2.0"})
+    void besideAnOlderKafkaClientsTheApplicationCatchesOneSentenceAndGoesOn(String kafka) throws Exception {
+        assertThat(java(build("barnabas-client", "-Dkafka.version=" + kafka), "shop.Copies"))
+                .startsWith("barnabas-client needs kafka-clients 4.3 or 4.4, but the class path has version=" + kafka);
+    }
+
     @Test
     void aPersistentActorRecoversFromTheJournal() throws Exception {
         String classPath = build("barnabas-journal");
@@ -71,10 +97,12 @@ class OtherProjectIT {
     }
 
     /** Compiles the sources that use this artifact, and returns the class path of the application. */
-    private static String build(String artifact) throws Exception {
-        Path project = folder.resolve("project-" + artifact);
-        run("cp", "--recursive", "src/test/other-project", project.toString());
-        maven(project, "compile", "-Dartifact=" + artifact, "-Dbarnabas.version=" + version);
+    private static String build(String artifact, String... options) throws Exception {
+        Path project = Files.createTempDirectory(folder, artifact);
+        run("cp", "--recursive", "src/test/other-project/.", project.toString());
+        List<String> arguments = new ArrayList<>(List.of(options));
+        arguments.addAll(List.of("compile", "-Dartifact=" + artifact, "-Dbarnabas.version=" + version));
+        maven(project, arguments.toArray(String[]::new));
         return project.resolve("target/classes")
                 + File.pathSeparator
                 + Files.readString(project.resolve("target/class-path"));

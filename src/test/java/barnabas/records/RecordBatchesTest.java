@@ -171,6 +171,17 @@ class RecordBatchesTest {
         assertThatThrownBy(() -> RecordBatches.records(bomb, 1_000_000)).isInstanceOf(CorruptBatchException.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
+    void aBatchMayExpandExactlyToTheLimit(String codec) {
+        ByteBuffer value = bytes("abc".repeat(100_000));
+        List<LogRecord> records = List.of(LogRecord.of(0, null, value));
+        int size = RecordBatches.build(BatchFields.at(0, 0), "none", records).limit() - BatchHeader.SIZE;
+        ByteBuffer batch = RecordBatches.build(BatchFields.at(0, 0), codec, records);
+        assertThat(RecordBatches.records(batch, size)).isEqualTo(records);
+        assertThatThrownBy(() -> RecordBatches.records(batch, size - 1)).isInstanceOf(CorruptBatchException.class);
+    }
+
     @Test
     void compactionDoesNotKeepAllRecordsOfABatchInMemory() {
         ByteBuffer batch = RecordBatches.build(
