@@ -194,6 +194,7 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
      * Changes a setting of kafka-clients, such as {@code auto.offset.reset}. When the stream starts, an invalid value
      * fails it. The client logs one warning for all settings that have no effect.
      */
+    @Override
     public ConsumerSettings<K, V> withProperty(String name, String value) {
         return copy(consumer, properties.with(name, value));
     }

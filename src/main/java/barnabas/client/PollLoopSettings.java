@@ -1,10 +1,11 @@
 package barnabas.client;
 
 import java.time.Duration;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 /**
  * The methods with which Alpakka Kafka tunes its use of a {@code KafkaConsumer}. {@link ConsumerSettings} accepts them,
- * so that programs for Alpakka Kafka compile. They return the settings unchanged.
+ * so that programs for Alpakka Kafka compile.
  */
 public sealed interface PollLoopSettings<S extends PollLoopSettings<S>> permits ConsumerSettings {
     /** Has no effect: the client has no poll loop. */
@@ -62,15 +63,18 @@ public sealed interface PollLoopSettings<S extends PollLoopSettings<S>> permits 
         return unchanged();
     }
 
-    /** Has no effect: the broker assigns the partitions (KIP-848). Set {@code group.remote.assignor} instead. */
-    default S withPartitionAssignmentStrategies(String[] ignored) {
-        return unchanged();
+    /** Only sets the property, which has no effect: the broker assigns the partitions (KIP-848). */
+    default S withPartitionAssignmentStrategies(String[] classNames) {
+        return withProperty(ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, String.join(",", classNames));
     }
 
     /** Has no effect: with KIP-848, every rebalance is cooperative and sticky. */
     default S withPartitionAssignmentStrategyCooperativeStickyAssignor() {
         return unchanged();
     }
+
+    /** Changes a setting of kafka-clients. */
+    S withProperty(String name, String value);
 
     @SuppressWarnings("unchecked") // The only permitted class passes itself as S.
     private S unchanged() {

@@ -152,6 +152,16 @@ class AlpakkaSettingsTest {
     }
 
     @Test
+    void assignmentStrategiesAreKeptAndCauseTheWarning() {
+        var settings = consumer("")
+                .withBootstrapServers("one:9092")
+                .withPartitionAssignmentStrategies(new String[] {"shop.First", "shop.Second"});
+        assertThat(settings.getProperty("partition.assignment.strategy")).isEqualTo("shop.First,shop.Second");
+        assertThat(SettingsTest.warnings(settings::resolve))
+                .containsExactly("client properties=[partition.assignment.strategy] have no effect");
+    }
+
+    @Test
     void deliveryHasAlpakkasNames() {
         var forgetting = CommitterSettings.create(ConfigFactory.empty()).withDelivery(CommitDelivery.sendAndForget());
         assertThat(forgetting.delivery()).isEqualTo(CommitterSettings.CommitDelivery.SEND_AND_FORGET);
