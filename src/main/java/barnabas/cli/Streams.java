@@ -26,7 +26,7 @@ final class Streams implements AutoCloseable {
 
     /**
      * Turns off what Akka offers for long-running services, because it would slow down the start. A quota slows a
-     * command down, and does not make it fail.
+     * command down, and does not make it fail. A missing topic does.
      */
     private static final Config SYSTEM = ConfigFactory.parseString(
             """
@@ -44,9 +44,10 @@ final class Streams implements AutoCloseable {
                 run-by-actor-system-terminate = off
               }
               # Answers need not change threads.
-              io.tcp.worker-dispatcher = akka.actor.default-dispatcher
+              io.tcp.worker-dispatcher = barnabas.client.dispatcher
             }
             barnabas.client.producer.wait-for-quota = on
+            barnabas.client.consumer.wait-for-topics = off
             """);
 
     private final String bootstrap;

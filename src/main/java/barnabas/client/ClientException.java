@@ -6,13 +6,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The client could not do what it was asked for. {@link #advice} says whether to try again. The cause, if there is one,
  * is usually Kafka's own exception.
  */
-public final class ClientException extends KafkaException {
+public sealed class ClientException extends KafkaException permits CommitTimeoutException, KafkaConnectionFailed {
     /** What the caller can do. */
     public enum Advice {
         /** Nothing was done. The same operation may succeed later. */
@@ -29,7 +30,7 @@ public final class ClientException extends KafkaException {
     private final @Nullable TopicPartition partition;
     private final long offset;
 
-    private ClientException(
+    ClientException(
             Advice advice, String message, @Nullable TopicPartition partition, long offset, @Nullable Throwable cause) {
         super(message, cause);
         this.advice = advice;
@@ -47,10 +48,20 @@ public final class ClientException extends KafkaException {
         return new ClientException(advice, failure.message(), failure.partition(), failure.offset(), failure.cause());
     }
 
+    static ClientException ofCommit(Failure failure) {
+        return failure.cause() instanceof TimeoutException
+                ? new CommitTimeoutException(failure.message())
+                : of(failure);
+    }
+
+    /** What a future has failed with, without the wrapper that dependent futures add. */
+    static Throwable unwrapped(Throwable thrown) {
+        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+    }
+
     /** The failure of an operation. A failure that is no ClientException says nothing about a retry. */
     static Failure failure(Throwable thrown) {
-        Throwable cause =
-                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable cause = unwrapped(thrown);
         if (!(cause instanceof ClientException known)) {
             return Failure.of(Failure.Remedy.GIVE_UP, String.valueOf(cause), cause);
         }

@@ -9,6 +9,7 @@ import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Sink;
 import barnabas.client.ConsumerMessage.Committable;
 import barnabas.client.ConsumerMessage.CommittableOffsetBatch;
+import barnabas.client.OffsetCollector.Commit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ public final class Committer {
     public static <C extends Committable> Flow<C, CommittableOffsetBatch, NotUsed> batchFlow(
             CommitterSettings settings) {
         return Flow.fromGraph(new OffsetGatheringStage<C>(settings))
-                .mapAsync(settings.parallelism(), batch -> commit(batch, settings));
+                .mapAsync(settings.parallelism(), commit -> result(commit, settings));
     }
 
     /** Commits offsets, and emits {@link Done} after the commit of each batch. */
@@ -71,20 +72,22 @@ public final class Committer {
         return Flow.<Pair<E, C>>create().map(Pair::second).toMat(Committer.<C>sink(settings), Keep.right());
     }
 
-    private static CompletionStage<CommittableOffsetBatch> commit(
-            CommittableOffsetBatch batch, CommitterSettings settings) {
-        CompletionStage<CommittableOffsetBatch> acked = batch.commitJavadsl().thenApply(done -> batch);
+    private static CompletionStage<CommittableOffsetBatch> result(Commit commit, CommitterSettings settings) {
         if (settings.delivery() == CommitterSettings.CommitDelivery.WAIT_FOR_ACK) {
-            return acked;
+            return commit.result().thenApply(done -> commit.batch());
         }
-        acked.whenComplete((done, failure) -> {
+        logFailure(commit);
+        return CompletableFuture.completedFuture(commit.batch());
+    }
+
+    static void logFailure(Commit commit) {
+        commit.result().whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.warn(
                         "offsets={} were not committed, so their records may be processed again",
-                        batch.getOffsets(),
+                        commit.batch().getOffsets(),
                         failure);
             }
         });
-        return CompletableFuture.completedFuture(batch);
     }
 }

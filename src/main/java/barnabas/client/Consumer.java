@@ -10,10 +10,13 @@ import barnabas.client.ConsumerMessage.CommittableMessage;
 import barnabas.client.ConsumerMessage.CommittableOffset;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -50,11 +53,12 @@ public final class Consumer {
         CompletionStage<Done> stop();
 
         /**
-         * Stops emitting records, waits for commits in progress, leaves the consumer group and closes the connections.
-         * The result completes when this is done.
+         * Stops emitting records, waits for their commits, leaves the consumer group and closes the connections. The
+         * result completes when this is done.
          *
-         * <p>It does not wait for records that are still being processed. Their offsets can no longer be committed, so
-         * they are read again. {@link #drainAndShutdown} avoids this.
+         * <p>It waits while a {@link Committer} that has got offsets of this source is running, for {@code stop-timeout}
+         * at most. Without one, it waits until no commit has come for a second. Later commits fail, and their records
+         * are read again. {@link #drainAndShutdown} waits for the stream, however long it takes.
          */
         CompletionStage<Done> shutdown();
 
@@ -71,6 +75,19 @@ public final class Consumer {
 
         /** Completes when the source has ended for any reason, including a failure. */
         CompletionStage<Done> isShutdown();
+
+        /**
+         * The current values of the source's metrics, under the names that Kafka's consumer uses. Fails when the source
+         * has ended.
+         */
+        default CompletionStage<Map<MetricName, Metric>> getMetrics() {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+    }
+
+    /** A placeholder for the control of a source that has not started yet. All its operations fail. */
+    public static Control createNoopControl() {
+        return new NoopControl();
     }
 
     /** The control of a source, together with the completion of its stream. */
@@ -109,6 +126,11 @@ public final class Consumer {
             @Override
             public CompletionStage<Done> isShutdown() {
                 return control.isShutdown();
+            }
+
+            @Override
+            public CompletionStage<Map<MetricName, Metric>> getMetrics() {
+                return control.getMetrics();
             }
 
             @Override
@@ -211,10 +233,10 @@ public final class Consumer {
     /**
      * Emits a source of records for each partition that the consumer group assigns. That source completes when the
      * partition is revoked. If the stream cancels it earlier, a new one is emitted, which continues after the last
-     * emitted record. Run each of these sources only once.
+     * emitted record. Each of these sources runs once: a second run completes at once.
      *
-     * <p>If the stream of a partition fails, end the whole stream and start it again. Otherwise records that were
-     * emitted but not processed are skipped. If the partition's source itself fails, for example at a record that
+     * <p>Nothing tells this source which records were processed. So if the stream of a partition fails, end the whole
+     * stream, or use {@link #committablePartitionedSource}. If the partition's source itself fails, for example at a record that
      * cannot be deserialized, the whole source fails with it.
      */
     public static <K, V>
@@ -225,20 +247,36 @@ public final class Consumer {
 
     /**
      * Like {@link #plainPartitionedSource}, with the offset of each record, to be committed as with
-     * {@link #committableSource}.
+     * {@link #committableSource}. If the stream of a partition fails or cancels its source, the new source continues
+     * after the last committed record. It is emitted when the stream has committed all records or its {@link Committer}
+     * has ended, or after {@code revocation-timeout}.
      */
     public static <K, V>
             Source<Pair<TopicPartition, Source<CommittableMessage<K, V>, NotUsed>>, Control>
                     committablePartitionedSource(ConsumerSettings<K, V> settings, AutoSubscription subscription) {
+        return commitWithMetadataPartitionedSource(settings, subscription, record -> "");
+    }
+
+    /**
+     * Like {@link #committablePartitionedSource}, with a text that is committed along with each offset.
+     *
+     * @param metadataFromRecord returns the text for a record
+     */
+    public static <K, V>
+            Source<Pair<TopicPartition, Source<CommittableMessage<K, V>, NotUsed>>, Control>
+                    commitWithMetadataPartitionedSource(
+                            ConsumerSettings<K, V> settings,
+                            AutoSubscription subscription,
+                            Function<ConsumerRecord<K, V>, String> metadataFromRecord) {
         return Source.fromGraph(
-                new PartitionedSourceStage<>(settings, subscription, Elements.<K, V>committable(record -> ""), null));
+                new PartitionedSourceStage<>(settings, subscription, Elements.committable(metadataFromRecord), null));
     }
 
     /**
      * Like {@link #plainPartitionedSource}, for applications that store the offsets themselves.
      *
      * @param getOffsetsOnAssign returns the offsets where newly assigned partitions begin. Partitions that it leaves
-     *     out begin as {@code auto.offset.reset} says. It must not block
+     *     out begin at the group's committed offset
      */
     public static <K, V>
             Source<Pair<TopicPartition, Source<ConsumerRecord<K, V>, NotUsed>>, Control>
@@ -254,8 +292,8 @@ public final class Consumer {
      * Like {@link #plainPartitionedSource}, for applications that store the offsets themselves.
      *
      * @param getOffsetsOnAssign returns the offsets where newly assigned partitions begin. Partitions that it leaves
-     *     out begin as {@code auto.offset.reset} says. It must not block
-     * @param onRevoke called with partitions that the consumer group has taken away. It must not block
+     *     out begin at the group's committed offset
+     * @param onRevoke called with partitions that the consumer group has taken away
      */
     public static <K, V>
             Source<Pair<TopicPartition, Source<ConsumerRecord<K, V>, NotUsed>>, Control>
@@ -269,7 +307,7 @@ public final class Consumer {
                 settings,
                 subscription,
                 Elements.plain(),
-                new PartitionedSourceStage.Offsets(getOffsetsOnAssign, onRevoke)));
+                new SourceRecipe.ManualOffsets(getOffsetsOnAssign, onRevoke)));
     }
 
     /**
@@ -277,7 +315,7 @@ public final class Consumer {
      * be committed as well.
      *
      * @param getOffsetsOnAssign returns the offsets where newly assigned partitions begin. Partitions that it leaves
-     *     out begin as {@code auto.offset.reset} says. It must not block
+     *     out begin at the group's committed offset
      */
     public static <K, V>
             Source<Pair<TopicPartition, Source<CommittableMessage<K, V>, NotUsed>>, Control>
@@ -294,8 +332,8 @@ public final class Consumer {
      * be committed as well.
      *
      * @param getOffsetsOnAssign returns the offsets where newly assigned partitions begin. Partitions that it leaves
-     *     out begin as {@code auto.offset.reset} says. It must not block
-     * @param onRevoke called with partitions that the consumer group has taken away. It must not block
+     *     out begin at the group's committed offset
+     * @param onRevoke called with partitions that the consumer group has taken away
      */
     public static <K, V>
             Source<Pair<TopicPartition, Source<CommittableMessage<K, V>, NotUsed>>, Control>
@@ -309,6 +347,6 @@ public final class Consumer {
                 settings,
                 subscription,
                 Elements.committable(record -> ""),
-                new PartitionedSourceStage.Offsets(getOffsetsOnAssign, onRevoke)));
+                new SourceRecipe.ManualOffsets(getOffsetsOnAssign, onRevoke)));
     }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -130,12 +132,12 @@ public final class ConsumerMessage {
 
         @Override
         public CompletionStage<Done> commitJavadsl() {
-            return handle.commit(Map.of(partition, next));
+            return handle.results().relay(commitIfOwned().thenApply(owned -> Done.getInstance()));
         }
 
         /** Commits the offset. Completes with false if it is not committed, because the partition was revoked. */
         CompletionStage<Boolean> commitIfOwned() {
-            return handle.commitIfOwned(Map.of(partition, next));
+            return handle.commit(Map.of(partition, next));
         }
 
         @Override
@@ -161,7 +163,7 @@ public final class ConsumerMessage {
 
         /** Returns a batch that contains this one and one more element. */
         public CommittableOffsetBatch updated(Committable more) {
-            OffsetGathering gathering = new OffsetGathering(CommitWhen.OFFSET_FIRST_OBSERVED);
+            OffsetGathering gathering = new OffsetGathering();
             gathering.add(this);
             gathering.add(more);
             return gathering.take();
@@ -182,9 +184,19 @@ public final class ConsumerMessage {
 
         @Override
         public CompletionStage<Done> commitJavadsl() {
+            return commit((handle, some) -> handle.results().relay(handle.commit(some)));
+        }
+
+        /** The result completes in the actor of a source, so it is not for the application. */
+        CompletionStage<Done> commit() {
+            return commit(CommitHandle::commit);
+        }
+
+        private CompletionStage<Done> commit(
+                BiFunction<CommitHandle, Map<TopicPartition, OffsetAndMetadata>, CompletionStage<Boolean>> how) {
             CompletableFuture<Done> all = CompletableFuture.completedFuture(Done.getInstance());
             for (var each : offsets.entrySet()) {
-                all = all.thenCombine(each.getKey().commit(each.getValue()), (one, other) -> other);
+                all = all.thenCombine(how.apply(each.getKey(), each.getValue()), (done, owned) -> done);
             }
             return all;
         }
@@ -198,12 +210,19 @@ public final class ConsumerMessage {
     /** Collects offsets, and keeps the latest of each partition. Not thread-safe. */
     static final class OffsetGathering {
         private final CommitWhen when;
+        private final BiConsumer<CommitHandle, TopicPartition> seen;
         private final Map<CommitHandle, Map<TopicPartition, OffsetAndMetadata>> deferred = new HashMap<>();
         private Map<CommitHandle, Map<TopicPartition, OffsetAndMetadata>> offsets = new LinkedHashMap<>();
         private long size;
 
-        OffsetGathering(CommitWhen when) {
+        OffsetGathering() {
+            this(CommitWhen.OFFSET_FIRST_OBSERVED, (handle, partition) -> {});
+        }
+
+        /** @param seen called for each offset */
+        OffsetGathering(CommitWhen when, BiConsumer<CommitHandle, TopicPartition> seen) {
             this.when = when;
+            this.seen = seen;
         }
 
         /**
@@ -223,6 +242,7 @@ public final class ConsumerMessage {
         }
 
         private void add(CommitHandle handle, TopicPartition partition, OffsetAndMetadata next) {
+            seen.accept(handle, partition);
             if (when == CommitWhen.OFFSET_FIRST_OBSERVED) {
                 of(handle).put(partition, next);
                 return;
@@ -240,10 +260,6 @@ public final class ConsumerMessage {
 
         private Map<TopicPartition, OffsetAndMetadata> of(CommitHandle handle) {
             return offsets.computeIfAbsent(handle, any -> new HashMap<>());
-        }
-
-        Iterable<CommitHandle> handles() {
-            return offsets.keySet();
         }
 
         long size() {
@@ -264,7 +280,7 @@ public final class ConsumerMessage {
      * are lower. So add the offsets in the order of their records.
      */
     public static CommittableOffsetBatch createCommittableOffsetBatch(List<? extends Committable> offsets) {
-        OffsetGathering gathering = new OffsetGathering(CommitWhen.OFFSET_FIRST_OBSERVED);
+        OffsetGathering gathering = new OffsetGathering();
         offsets.forEach(gathering::add);
         return gathering.take();
     }

@@ -1,9 +1,12 @@
 package barnabas.client;
 
 import akka.actor.ClassicActorSystemProvider;
+import barnabas.client.consume.ClusterReader;
 import barnabas.client.consume.ConsumeOptions;
 import barnabas.client.consume.GroupOptions;
+import barnabas.client.net.ClientActor;
 import barnabas.client.net.ConnectionOptions;
+import barnabas.client.net.Failure;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import java.time.Duration;
@@ -340,7 +343,12 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
     }
 
     /** The validated settings. */
-    record Resolved(ConnectionOptions connection, ConsumeOptions consume, GroupOptions group) {}
+    record Resolved(ConnectionOptions connection, ConsumeOptions consume, GroupOptions group) {
+        /** @param broken called if the reader cannot work, for example because no broker responds */
+        ClusterReader reader(ClientActor actor, Duration timeout, java.util.function.Consumer<Failure> broken) {
+            return new ClusterReader(actor, actor.links(connection), connection, consume, group, timeout, broken);
+        }
+    }
 
     /** @throws ClientException if a setting is invalid */
     Resolved resolve() {
@@ -357,7 +365,8 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
                 reset(parsed.text(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)),
                 parsed.text(ConsumerConfig.CLIENT_RACK_CONFIG),
                 parsed.flag(ConsumerConfig.CHECK_CRCS_CONFIG),
-                parsed.number(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG));
+                parsed.number(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG),
+                waitsForTopics());
         GroupOptions group = new GroupOptions(
                 properties.get(ConsumerConfig.GROUP_ID_CONFIG),
                 optional(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG),

@@ -7,14 +7,13 @@ import barnabas.client.ConsumerMessage.TransactionalOffset;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Turns a consumed record into the element that a source emits: the record itself, or the record with an offset to
  * commit.
  */
 interface Elements<K, V, M> {
-    M of(ConsumerRecord<K, V> record, CommitHandle commits);
+    M of(ConsumerRecord<K, V> record, PartitionFeed feed);
 
     /** Whether the stream is expected to commit these elements. */
     boolean committable();
@@ -27,7 +26,7 @@ interface Elements<K, V, M> {
     static <K, V> Elements<K, V, ConsumerRecord<K, V>> plain() {
         return new Elements<>() {
             @Override
-            public ConsumerRecord<K, V> of(ConsumerRecord<K, V> record, CommitHandle commits) {
+            public ConsumerRecord<K, V> of(ConsumerRecord<K, V> record, PartitionFeed feed) {
                 return record;
             }
 
@@ -47,11 +46,10 @@ interface Elements<K, V, M> {
             Function<ConsumerRecord<K, V>, String> metadata) {
         return new Elements<>() {
             @Override
-            public CommittableMessage<K, V> of(ConsumerRecord<K, V> record, CommitHandle commits) {
-                TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+            public CommittableMessage<K, V> of(ConsumerRecord<K, V> record, PartitionFeed feed) {
                 OffsetAndMetadata next =
                         new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), metadata.apply(record));
-                return new CommittableMessage<>(record, new CommittableOffset(commits, partition, next));
+                return new CommittableMessage<>(record, new CommittableOffset(feed.commits(), feed.partition(), next));
             }
 
             @Override
@@ -65,12 +63,11 @@ interface Elements<K, V, M> {
     static <K, V> Elements<K, V, TransactionalMessage<K, V>> inTransactions() {
         return new Elements<>() {
             @Override
-            public TransactionalMessage<K, V> of(ConsumerRecord<K, V> record, CommitHandle commits) {
-                TransactionHandle handle = commits.transactions();
-                TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+            public TransactionalMessage<K, V> of(ConsumerRecord<K, V> record, PartitionFeed feed) {
+                TransactionHandle handle = feed.commits().transactions();
                 OffsetAndMetadata next = new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), "");
                 return new TransactionalMessage<>(
-                        record, new TransactionalOffset(handle, handle.lease(partition), partition, next));
+                        record, new TransactionalOffset(handle, feed.lease(), feed.partition(), next));
             }
 
             @Override

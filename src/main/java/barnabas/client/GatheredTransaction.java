@@ -13,14 +13,16 @@ final class GatheredTransaction<K, V> {
     private final ArrayDeque<Slot<K, V, TransactionalOffset>> slots = new ArrayDeque<>();
     private final Map<TransactionHandle, Map<TopicPartition, TransactionalOffset>> offsets = new LinkedHashMap<>();
 
+    private long bytes;
+
     void add(Slot<K, V, TransactionalOffset> slot, TransactionalOffset offset) {
         slots.add(slot);
+        bytes += slot.bytes();
         offsets.computeIfAbsent(offset.handle(), any -> new HashMap<>()).put(offset.partition(), offset);
     }
 
-    /** Leaves the records of an element out. Its offset is committed, so it is not processed again. */
-    void leaveOut(Slot<K, V, TransactionalOffset> slot) {
-        slots.remove(slot);
+    long bytes() {
+        return bytes;
     }
 
     Collection<Slot<K, V, TransactionalOffset>> slots() {

@@ -2,26 +2,19 @@ package barnabas.client;
 
 import akka.Done;
 import akka.actor.ClassicActorSystemProvider;
-import akka.japi.Pair;
-import akka.stream.Attributes;
-import akka.stream.ClosedShape;
-import akka.stream.javadsl.RunnableGraph;
-import akka.stream.stage.AbstractGraphStageWithMaterializedValue;
-import akka.stream.stage.AsyncCallback;
-import akka.stream.stage.GraphStageLogic;
-import barnabas.client.consume.ClusterReader;
+import akka.util.Timeout;
 import barnabas.client.consume.Locator;
-import barnabas.client.net.Failure;
-import barnabas.client.net.Reply;
-import barnabas.client.net.StageLoop;
-import barnabas.client.net.TcpLinks;
+import barnabas.client.net.ClientRuntime;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.PartitionInfo;
@@ -40,10 +33,14 @@ import org.jspecify.annotations.Nullable;
  * {@code UnknownTopicOrPartitionException} as the cause.
  */
 public final class MetadataClient {
-    private final Logic logic;
+    private final CompletableFuture<MetadataActor> actor;
+    private final CallbackQueue results = CallbackQueue.forResults();
+    /** Keeps the queries and the end in order while the settings are being enriched. */
+    private CompletableFuture<?> last;
 
-    private MetadataClient(Logic logic) {
-        this.logic = logic;
+    private MetadataClient(CompletableFuture<MetadataActor> actor) {
+        this.actor = actor;
+        this.last = actor;
     }
 
     /**
@@ -53,13 +50,43 @@ public final class MetadataClient {
      */
     public static MetadataClient create(
             ConsumerSettings<?, ?> settings, Duration timeout, ClassicActorSystemProvider system) {
-        return new MetadataClient(
-                RunnableGraph.fromGraph(new Stage(settings, timeout)).run(system));
+        ClientRuntime runtime = ClientRuntime.of(system);
+        return new MetadataClient(settings.enriched()
+                .toCompletableFuture()
+                .thenApply(enriched -> MetadataActor.start(runtime, enriched, timeout)));
+    }
+
+    /** The same with the arguments of Alpakka Kafka. The executor is not needed. */
+    public static MetadataClient create(
+            ConsumerSettings<?, ?> settings, Timeout timeout, ClassicActorSystemProvider system, Executor executor) {
+        return create(settings, Duration.ofNanos(timeout.duration().toNanos()), system);
+    }
+
+    private synchronized <T> CompletionStage<T> ask(Function<MetadataActor, CompletionStage<T>> question) {
+        CompletableFuture<CompletionStage<T>> asked = last.handle((any, failure) -> actor.thenCompose(question));
+        last = asked;
+        return results.relay(asked.thenCompose(answer -> answer));
+    }
+
+    static Map<TopicPartition, Long> each(Collection<TopicPartition> partitions, long timestamp) {
+        return partitions.stream().distinct().collect(Collectors.toMap(partition -> partition, any -> timestamp));
+    }
+
+    /** Leaves out the partitions that have no such offset. */
+    static Map<TopicPartition, Long> offsets(Map<TopicPartition, Locator.Found> found) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        found.forEach((partition, place) -> offsets.put(partition, place.offset()));
+        offsets.values().removeIf(offset -> offset < 0);
+        return offsets;
+    }
+
+    private CompletionStage<Map<TopicPartition, Long>> offsetsAt(Set<TopicPartition> partitions, long timestamp) {
+        return ask(client -> client.offsets(each(partitions, timestamp)).thenApply(MetadataClient::offsets));
     }
 
     /** All topics with their partitions. */
     public CompletionStage<Map<String, List<PartitionInfo>>> listTopics() {
-        return logic.ask((reader, reply) -> reader.topics(List.of(), false, reply));
+        return ask(MetadataActor::topics);
     }
 
     /**
@@ -67,14 +94,12 @@ public final class MetadataClient {
      * set to true, the broker may create the topic.
      */
     public CompletionStage<List<PartitionInfo>> getPartitionsFor(String topic) {
-        return logic.<Map<String, List<PartitionInfo>>>ask(
-                        (reader, reply) -> reader.topics(List.of(topic), logic.mayCreate, reply))
-                .thenApply(topics -> topics.getOrDefault(topic, List.of()));
+        return ask(client -> client.topic(topic)).thenApply(topics -> topics.getOrDefault(topic, List.of()));
     }
 
     /** The offset where each partition's log begins. */
     public CompletionStage<Map<TopicPartition, Long>> getBeginningOffsets(Set<TopicPartition> partitions) {
-        return logic.ask((reader, reply) -> reader.offsets(partitions, Locator.EARLIEST, reply));
+        return offsetsAt(partitions, Locator.EARLIEST);
     }
 
     /** The offset where the partition's log begins. */
@@ -87,7 +112,7 @@ public final class MetadataClient {
      * offset where the first open transaction begins, if there is one.
      */
     public CompletionStage<Map<TopicPartition, Long>> getEndOffsets(Set<TopicPartition> partitions) {
-        return logic.ask((reader, reply) -> reader.offsets(partitions, Locator.LATEST, reply));
+        return offsetsAt(partitions, Locator.LATEST);
     }
 
     /** The same as {@link #getEndOffsets}, for one partition. */
@@ -101,124 +126,21 @@ public final class MetadataClient {
      */
     public CompletionStage<Map<TopicPartition, Long>> getOffsetsForTimestamp(
             Set<TopicPartition> partitions, long timestamp) {
-        return logic.<Map<TopicPartition, Long>>ask(
-                        (reader, reply) -> reader.offsets(partitions, Math.max(0, timestamp), reply))
-                .thenApply(offsets -> offsets.entrySet().stream()
-                        .filter(each -> each.getValue() >= 0)
-                        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
+        return offsetsAt(partitions, Math.max(0, timestamp));
     }
 
     /** The offsets that the consumer group in the settings has committed. Partitions without one are left out. */
     public CompletionStage<Map<TopicPartition, OffsetAndMetadata>> getCommittedOffsets(Set<TopicPartition> partitions) {
-        return logic.ask((reader, reply) -> reader.committed(partitions, reply));
+        return ask(client -> client.committed(partitions));
     }
 
-    /** Disconnects. Queries without an answer fail. */
+    /** The same for one partition. The result is null if the group has committed nothing there. */
+    public CompletionStage<@Nullable OffsetAndMetadata> getCommittedOffset(TopicPartition partition) {
+        return getCommittedOffsets(Set.of(partition)).thenApply(offsets -> offsets.get(partition));
+    }
+
+    /** Disconnects when the queries in progress have their answers. Further queries fail. */
     public CompletionStage<Done> close() {
-        return logic.close();
-    }
-
-    private static final class Stage extends AbstractGraphStageWithMaterializedValue<ClosedShape, Logic> {
-        private final ConsumerSettings<?, ?> settings;
-        private final Duration timeout;
-
-        Stage(ConsumerSettings<?, ?> settings, Duration timeout) {
-            this.settings = settings;
-            this.timeout = timeout;
-        }
-
-        @Override
-        public ClosedShape shape() {
-            return ClosedShape.getInstance();
-        }
-
-        @Override
-        public Pair<GraphStageLogic, Logic> createLogicAndMaterializedValuePair(Attributes attributes) {
-            Logic logic = new Logic(settings, timeout);
-            return Pair.create(logic, logic);
-        }
-    }
-
-    private static final class Logic extends GraphStageLogic {
-        private final ConsumerSettings<?, ?> settings;
-        private final Duration timeout;
-        /** Reading creates missing topics by default. Queries do so only if the user has asked for it. */
-        private final boolean mayCreate;
-
-        private final AsyncCallback<Runnable> commands = createAsyncCallback(Runnable::run);
-        private final OpenAnswers open = new OpenAnswers();
-        private final CompletableFuture<Done> ended = new CompletableFuture<>();
-        private ClientException whyEnded = ClientException.giveUp("the client is closed", null);
-        private @Nullable ClusterReader reader;
-
-        Logic(ConsumerSettings<?, ?> settings, Duration timeout) {
-            super(ClosedShape.getInstance());
-            this.settings = settings;
-            this.timeout = timeout;
-            this.mayCreate = settings.getProperty(Properties.CREATE_TOPICS).equals("true");
-        }
-
-        @Override
-        public void preStart() {
-            setKeepGoing(true);
-            try {
-                ConsumerSettings.Resolved resolved =
-                        settings.withProperty(Properties.CREATE_TOPICS, "false").resolve();
-                StageLoop loop = StageLoop.of(this);
-                reader = new ClusterReader(
-                        loop,
-                        new TcpLinks(subFusingMaterializer(), loop, resolved.connection()),
-                        resolved.connection(),
-                        resolved.consume(),
-                        resolved.group(),
-                        timeout,
-                        failure -> fail(ClientException.of(failure)));
-            } catch (ClientException nonsense) {
-                fail(nonsense);
-            }
-        }
-
-        private void fail(ClientException failure) {
-            whyEnded = failure;
-            completeStage();
-        }
-
-        @Override
-        public void postStop() {
-            if (reader != null) {
-                reader.close();
-            }
-            open.end(whyEnded);
-            ended.complete(Done.getInstance());
-        }
-
-        <T> CompletionStage<T> ask(BiConsumer<ClusterReader, Reply<T>> question) {
-            CompletableFuture<T> answer = open.open();
-            if (!answer.isDone()) {
-                commands.invoke(() -> ask(question, answer));
-            }
-            return answer;
-        }
-
-        private <T> void ask(BiConsumer<ClusterReader, Reply<T>> question, CompletableFuture<T> answer) {
-            if (reader != null) {
-                question.accept(reader, new Reply<>() {
-                    @Override
-                    public void done(T found) {
-                        answer.complete(found);
-                    }
-
-                    @Override
-                    public void failed(Failure failure) {
-                        answer.completeExceptionally(ClientException.of(failure));
-                    }
-                });
-            }
-        }
-
-        CompletionStage<Done> close() {
-            commands.invoke(this::completeStage);
-            return ended;
-        }
+        return ask(MetadataActor::close).exceptionally(neverStarted -> Done.getInstance());
     }
 }

@@ -1,12 +1,16 @@
 package barnabas.client;
 
+import barnabas.client.net.Failure;
+import barnabas.client.net.Loop;
+import barnabas.client.net.Reply;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The futures that a stage has given to callers outside of the stream and not completed yet. When the stage ends, they
+ * The futures that a client's actor has given to its callers and not completed yet. When the actor ends, they
  * fail, so that no caller waits for ever. Thread-safe.
  */
 final class OpenAnswers {
@@ -14,7 +18,7 @@ final class OpenAnswers {
     private volatile @Nullable ClientException over;
 
     /**
-     * Adds an answer, which stays here until it is completed. If the stage has ended, the answer has already failed.
+     * Adds an answer, which stays here until it is completed. If the actor has ended, the answer has already failed.
      */
     <T> CompletableFuture<T> open() {
         CompletableFuture<T> answer = new CompletableFuture<>();
@@ -28,11 +32,28 @@ final class OpenAnswers {
         return answer;
     }
 
-    boolean isEmpty() {
-        return open.isEmpty();
+    /** Adds an answer, and runs the question in the loop. */
+    <T> CompletableFuture<T> ask(Loop loop, Consumer<Reply<T>> question) {
+        CompletableFuture<T> answer = open();
+        loop.execute(() -> question.accept(new Reply<>() {
+            @Override
+            public void done(T result) {
+                answer.complete(result);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                answer.completeExceptionally(ClientException.of(failure));
+            }
+        }));
+        return answer;
     }
 
-    /** The stage has ended. All unfinished answers fail. */
+    boolean isEmpty() {
+        return open.values().stream().allMatch(CompletableFuture::isDone);
+    }
+
+    /** The actor has ended. All unfinished answers fail. */
     void end(ClientException reason) {
         over = reason;
         open.values().forEach(answer -> answer.completeExceptionally(reason));

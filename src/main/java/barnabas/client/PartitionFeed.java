@@ -2,103 +2,89 @@ package barnabas.client;
 
 import barnabas.client.consume.Chunk;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the fetched records of one partition from a partitioned source to the source that it has emitted for this
- * partition, which may run in another actor. It hands over one chunk at a time, on request. The partitioned source's
- * stage calls all methods that change something, except {@link #given}.
+ * One run through the records of a partition, shared by the source's actor and the stage that emits them. The stage
+ * claims each record before it emits it. So the actor can close the feed at any time, and knows at once what was
+ * emitted, even if the application blocks the stage. Thread-safe.
  */
 final class PartitionFeed {
-    /** The source of the partition. Thread-safe. */
-    interface Reader {
-        void onChunk(Chunk chunk);
-
-        /** There are no more chunks. */
-        void onComplete();
-
-        void onFailure(Throwable failure);
-    }
+    /** Fetched records on their way to the stage. */
+    record Fetched(PartitionFeed feed, Chunk chunk) {}
 
     private final TopicPartition partition;
+    private final Inbox<Fetched> inbox;
     private final CommitHandle commits;
-    private @Nullable Reader reader;
-    private boolean wanted;
-    private boolean completed;
-    private long begun = -1;
-    private volatile long given = -1;
+    private final PartitionLease lease;
+    private final long endOffset;
+    private long emittedUpTo = -1;
+    private long emittedRecords;
+    private boolean closed;
 
-    PartitionFeed(TopicPartition partition, CommitHandle commits) {
+    /**
+     * @param inbox of the stage that emits the records; other feeds may share it
+     * @param endOffset records from this offset on are not emitted
+     */
+    PartitionFeed(
+            TopicPartition partition,
+            Inbox<Fetched> inbox,
+            CommitHandle commits,
+            PartitionLease lease,
+            long endOffset) {
         this.partition = partition;
+        this.inbox = inbox;
         this.commits = commits;
+        this.lease = lease;
+        this.endOffset = endOffset;
     }
 
     TopicPartition partition() {
         return partition;
     }
 
+    Inbox<Fetched> inbox() {
+        return inbox;
+    }
+
     CommitHandle commits() {
         return commits;
     }
 
-    /** The reader has started and wants a chunk. */
-    void attach(Reader newReader) {
-        reader = newReader;
-        wanted = true;
-        if (completed) {
-            newReader.onComplete();
+    PartitionLease lease() {
+        return lease;
+    }
+
+    long endOffset() {
+        return endOffset;
+    }
+
+    /** Whether the stage may emit the record at this offset. If so, the record counts as emitted. */
+    synchronized boolean claim(long offset) {
+        if (!closed) {
+            emittedUpTo = offset + 1;
+            emittedRecords++;
         }
+        return !closed;
     }
 
-    boolean isAttached() {
-        return reader != null;
-    }
-
-    void want() {
-        wanted = true;
-    }
-
-    boolean isWanted() {
-        return wanted && reader != null && !completed;
-    }
-
-    void hand(Chunk chunk) {
-        if (reader != null) {
-            wanted = false;
-            begun = chunk.records().nextOffset();
-            reader.onChunk(chunk);
+    /** No further record is emitted. */
+    void close() {
+        synchronized (this) {
+            closed = true;
         }
+        inbox.removeIf(fetched -> fetched.feed() == this);
     }
 
-    void complete() {
-        completed = true;
-        if (reader != null) {
-            reader.onComplete();
-        }
-    }
-
-    void fail(Throwable failure) {
-        completed = true;
-        if (reader != null) {
-            reader.onFailure(failure);
-        }
-    }
-
-    /** The reader reports the offset after the last record that it has emitted. */
-    void given(long upTo) {
-        given = upTo;
+    synchronized boolean isClosed() {
+        return closed;
     }
 
     /** The offset after the last emitted record, or -1 if there is none. */
-    long given() {
-        return given;
+    synchronized long emittedUpTo() {
+        return emittedUpTo;
     }
 
-    /**
-     * The offset where another reader must continue, or -1 if this one got no chunk. A reader may leave a part of its
-     * chunk, which must be fetched again.
-     */
-    long resumesAt() {
-        return Math.max(begun, given);
+    synchronized long emittedRecords() {
+        return emittedRecords;
     }
 }

@@ -3,44 +3,26 @@ package barnabas.client;
 import akka.stream.Attributes;
 import akka.stream.Outlet;
 import akka.stream.SourceShape;
-import akka.stream.stage.AbstractOutHandler;
-import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
-import barnabas.client.consume.Chunk;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The source that a partitioned source emits for one partition. It has no connections of its own, and gets the fetched
- * records from the partitioned source.
+ * The source that a partitioned source emits for one partition. If it is run a second time, as by a
+ * {@code RestartSource}, it completes at once, because the partitioned source emits its successor.
  */
 final class PartitionSourceStage<K, V, M> extends GraphStage<SourceShape<M>> {
-    /** The partitioned source. Thread-safe. */
-    interface Parent {
-        void attach(PartitionFeed feed, PartitionFeed.Reader reader);
-
-        /** The reader has finished this chunk and wants another one. */
-        void read(PartitionFeed feed, Chunk chunk);
-
-        /** The source of this partition cannot continue. {@link #ended} follows. */
-        void failed(PartitionFeed feed, Throwable failure);
-
-        /** The source of this partition has ended for any reason, for example because downstream has cancelled it. */
-        void ended(PartitionFeed feed);
-    }
-
-    private final Outlet<M> out = Outlet.create("Partition.out");
-    private final SourceShape<M> shape = SourceShape.of(out);
-    private final ConsumerSettings<K, V> settings;
+    private final SourceShape<M> shape = SourceShape.of(Outlet.create("Partition.out"));
+    private final SourceActor source;
     private final PartitionFeed feed;
-    private final Parent parent;
+    private final ConsumerPlugins<K, V> plugins;
     private final Elements<K, V, M> elements;
 
     PartitionSourceStage(
-            ConsumerSettings<K, V> settings, PartitionFeed feed, Parent parent, Elements<K, V, M> elements) {
-        this.settings = settings;
+            SourceActor source, PartitionFeed feed, ConsumerPlugins<K, V> plugins, Elements<K, V, M> elements) {
+        this.source = source;
         this.feed = feed;
-        this.parent = parent;
+        this.plugins = plugins;
         this.elements = elements;
     }
 
@@ -51,82 +33,45 @@ final class PartitionSourceStage<K, V, M> extends GraphStage<SourceShape<M>> {
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new Logic(attributes);
+        return new Logic(new Supervised(attributes));
     }
 
-    private final class Logic extends GraphStageLogic implements PartitionFeed.Reader {
-        private final RecordReader<K, V> reader = new RecordReader<>(feed.partition(), settings);
-        private final Supervised supervised;
-        private final AsyncCallback<Runnable> events = createAsyncCallback(Runnable::run);
+    private final class Logic extends InboxLogic<M> {
+        private final RecordReader<K, V, M> reader;
+        private boolean attached;
 
-        Logic(Attributes attributes) {
-            super(shape);
-            this.supervised = new Supervised(attributes);
-            setHandler(out, new AbstractOutHandler() {
-                @Override
-                public void onPull() {
-                    give();
-                }
-            });
+        Logic(Supervised supervised) {
+            super(shape, feed.inbox());
+            this.reader = new RecordReader<>(feed.inbox(), plugins, elements, supervised, source::finished);
         }
 
         @Override
         public void preStart() {
-            parent.attach(feed, this);
-        }
-
-        @Override
-        public void postStop() {
-            parent.ended(feed);
-        }
-
-        @Override
-        public void onChunk(Chunk chunk) {
-            events.invoke(() -> {
-                reader.read(chunk);
-                give();
-            });
-        }
-
-        @Override
-        public void onComplete() {
-            events.invoke(this::completeStage);
-        }
-
-        @Override
-        public void onFailure(Throwable failure) {
-            events.invoke(() -> failStage(failure));
-        }
-
-        private void give() {
-            while (isAvailable(out) && reader.hasChunk()) {
-                try {
-                    ConsumerRecord<K, V> record = reader.next();
-                    if (record != null) {
-                        M element = elements.of(record, feed.commits());
-                        feed.given(record.offset() + 1);
-                        push(out, element);
-                    } else {
-                        Chunk read = reader.drop();
-                        if (read != null) {
-                            parent.read(feed, read);
-                        }
-                    }
-                } catch (ClientException bad) {
-                    if (supervised.stopsAt(bad)) {
-                        end(bad);
-                        return;
-                    }
-                } catch (RuntimeException broken) {
-                    end(broken); // the application's function for the committed text
-                    return;
-                }
+            attached = attach();
+            if (attached) {
+                source.partitionStageStarted();
+                emit();
+            } else {
+                completeStage();
             }
         }
 
-        private void end(Throwable failure) {
-            parent.failed(feed, failure);
-            failStage(failure);
+        @Override
+        @Nullable M next() {
+            return reader.next();
+        }
+
+        /** All partitions fail, because otherwise nobody would read this one. */
+        @Override
+        void onFailure(RuntimeException failure) {
+            source.fail(failure);
+        }
+
+        @Override
+        void onEnded(boolean cleanly) {
+            if (attached) {
+                source.partitionStageEnded(feed);
+            }
         }
     }
 }

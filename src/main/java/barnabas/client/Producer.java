@@ -21,8 +21,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * partition stay in order.
  *
  * <p>If a record cannot be written, the stream's supervision strategy decides. {@code Supervision.stop()}, the default,
- * fails the stream with a {@link ClientException}. Any other decision drops the element that contains the record. Its
- * other records may have been written. With {@link #committableSink}, later commits cover the dropped element's offset,
+ * fails the stream with a {@link ClientException}. Any other decision drops the element that contains the record. If a
+ * broker has refused the record, the element's other records may have been written. With {@link #committableSink}, later commits cover the dropped element's offset,
  * so it is not processed again.
  */
 public final class Producer {
@@ -42,7 +42,8 @@ public final class Producer {
      */
     public static <K, V, P> Flow<Envelope<K, V, P>, Results<K, V, P>, NotUsed> flexiFlow(
             ProducerSettings<K, V> settings) {
-        return Flow.fromGraph(new ProducerStage<K, V, P>(settings));
+        return Flow.fromGraph(new ProducerStage<K, V, P, Envelope<K, V, P>>(
+                settings, (parts, listener, supervised) -> new PlainWriter<>(parts, listener)));
     }
 
     /**

@@ -9,51 +9,82 @@ import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import barnabas.client.ProducerMessage.Envelope;
 import barnabas.client.ProducerMessage.Results;
+import barnabas.client.net.ClientRuntime;
 import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Writes the records of its elements, and emits the results in the same order. It pulls while there is room for more
- * records. If a record cannot be written, the supervision strategy decides: stop fails the stream, anything else drops
- * the envelope.
+ * Serializes envelopes, hands them to an {@link EnvelopeWriter}, and emits their results in the same order. It pulls
+ * while there is room for more. If an envelope cannot be written, the supervision strategy decides: stop fails the
+ * stream, anything else drops the envelope.
  *
  * <p>Before the stream fails, the stage emits the results of all earlier envelopes, so that a {@link Committer}
  * downstream can commit the offsets of written records.
  */
-final class ProducerStage<K, V, P> extends GraphStage<FlowShape<Envelope<K, V, P>, Results<K, V, P>>> {
-    private final Inlet<Envelope<K, V, P>> in = Inlet.create("Producer.in");
-    private final Outlet<Results<K, V, P>> out = Outlet.create("Producer.out");
-    private final FlowShape<Envelope<K, V, P>, Results<K, V, P>> shape = FlowShape.of(in, out);
-    private final ProducerSettings<K, V> settings;
+final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphStage<FlowShape<IN, Results<K, V, P>>> {
+    private static final Logger LOG = LoggerFactory.getLogger("barnabas.client");
 
-    ProducerStage(ProducerSettings<K, V> settings) {
+    /** Creates the writer of each running stream. */
+    interface Writers<K, V, P> {
+        EnvelopeWriter<K, V, P> create(
+                EnvelopeWriter.Parts<K, V> parts, EnvelopeWriter.Listener<K, V, P> listener, Supervised supervised);
+    }
+
+    private final Inlet<IN> in = Inlet.create("Producer.in");
+    private final Outlet<Results<K, V, P>> out = Outlet.create("Producer.out");
+    private final FlowShape<IN, Results<K, V, P>> shape = FlowShape.of(in, out);
+    private final ProducerSettings<K, V> settings;
+    private final Writers<K, V, P> writers;
+
+    ProducerStage(ProducerSettings<K, V> settings, Writers<K, V, P> writers) {
         this.settings = settings;
+        this.writers = writers;
     }
 
     @Override
-    public FlowShape<Envelope<K, V, P>, Results<K, V, P>> shape() {
+    public FlowShape<IN, Results<K, V, P>> shape() {
         return shape;
     }
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new Logic(attributes);
+        return new Logic(new Supervised(attributes));
     }
 
-    private final class Logic extends GraphStageLogic {
-        private final ArrayDeque<Slot<K, V, P>> slots = new ArrayDeque<>();
+    private record Running<K, V, P>(
+            EnvelopeWriter.Parts<K, V> parts, RecordEncoder<K, V> encoder, EnvelopeWriter<K, V, P> writer) {}
+
+    private final class Logic extends GraphStageLogic implements EnvelopeWriter.Listener<K, V, P> {
         private final Supervised supervised;
-        private @Nullable SenderParts<K, V> sender;
+        private final Wakeup wakeup = new Wakeup(this, this::settle);
+        private final ArrayDeque<Slot<K, V, P>> slots = new ArrayDeque<>();
+        /** Slots that have failed in the writer. The stage must stop pulling before it is their turn. */
+        private final Queue<Slot<K, V, P>> refused = new ConcurrentLinkedQueue<>();
+        /** Whether the stream has ended without a failure that says that records are not written. */
+        private final AtomicBoolean unwatched = new AtomicBoolean();
+
+        private @Nullable Running<K, V, P> running;
+        private long bytes;
         /** Why the stream fails when all {@link #slots} are emitted. */
         private @Nullable Throwable failure;
 
-        Logic(Attributes attributes) {
+        private boolean abandoning;
+
+        Logic(Supervised supervised) {
             super(shape);
-            supervised = new Supervised(attributes);
+            this.supervised = supervised;
             setHandlers(in, out, new AbstractInOutHandler() {
                 @Override
                 public void onPush() {
                     take(grab(in));
+                    settle();
                 }
 
                 @Override
@@ -63,81 +94,176 @@ final class ProducerStage<K, V, P> extends GraphStage<FlowShape<Envelope<K, V, P
 
                 @Override
                 public void onUpstreamFinish() {
-                    if (sender != null) {
-                        sender.hurry();
+                    if (running == null) {
+                        completeStage();
+                    } else {
+                        running.writer().flush();
+                        settle();
                     }
-                    settle();
                 }
 
                 @Override
                 public void onUpstreamFailure(Throwable reason) {
-                    failure = reason;
-                    onUpstreamFinish();
+                    if (running == null) {
+                        failStage(reason);
+                    } else {
+                        failLater(running.writer().stopped().getNow(reason));
+                        settle();
+                    }
                 }
             });
         }
 
         @Override
         public void preStart() {
+            CompletableFuture<ProducerSettings<K, V>> enriched =
+                    settings.enriched().toCompletableFuture();
+            if (enriched.isDone()) {
+                start(enriched);
+            } else {
+                Wakeup later = new Wakeup(this, () -> start(enriched));
+                enriched.whenComplete((found, refusal) -> later.run());
+            }
+        }
+
+        private void start(CompletableFuture<ProducerSettings<K, V>> enriched) {
+            EnvelopeWriter.Parts<K, V> parts = null;
             try {
-                sender = new SenderParts<>(settings, this, subFusingMaterializer(), this::failStage);
+                parts = EnvelopeWriter.Parts.open(
+                        ClientRuntime.of(materializer().system()), enriched.join());
+                EnvelopeWriter<K, V, P> writer = writers.create(parts, this, supervised);
+                running = new Running<>(parts, parts.encoder(), writer);
+                writer.start();
                 settle();
-            } catch (ClientException nonsense) {
-                failStage(nonsense);
+            } catch (RuntimeException refusal) {
+                if (parts != null && running == null) {
+                    parts.plugins().close();
+                }
+                failStage(ClientException.unwrapped(refusal));
             }
         }
 
         @Override
         public void postStop() {
-            if (sender != null) {
-                sender.close();
+            Running<K, V, P> ending = running;
+            if (ending == null) {
+                return;
             }
+            if (abandoning) {
+                ending.writer().abandon();
+            } else {
+                unwatched.set(true);
+                ending.writer().close();
+            }
+            ending.writer().stopped().thenRunAsync(ending.parts().plugins()::close, CallbackQueue.inOrder());
+        }
+
+        @Override
+        public void onDone(Slot<K, V, P> slot) {
+            ClientException refusal = slot.failure();
+            if (refusal != null && !slot.isSkipped()) {
+                refused.add(slot);
+                if (unwatched.getAndSet(false)) {
+                    LOG.warn("records that a stream had accepted before its end were not written", refusal);
+                }
+            }
+            wakeup.run();
+        }
+
+        @Override
+        public void onChange() {
+            wakeup.run();
+        }
+
+        private Running<K, V, P> running() {
+            return Objects.requireNonNull(running, "the stage has not started");
         }
 
         private void take(Envelope<K, V, P> envelope) {
-            Slot<K, V, P> slot = new Slot<>(envelope, this::onDone);
-            slots.add(slot);
-            if (sender != null) {
-                sender.send(slot);
-            }
-            settle();
-        }
-
-        private void onDone(Slot<K, V, P> slot) {
+            Slot<K, V, P> slot = running().encoder().encode(envelope);
             ClientException refusal = slot.failure();
             if (refusal != null) {
-                decide(slot, refusal);
-            } else if (slot == slots.peekFirst()) {
-                settle();
+                slot.skip();
+                if (supervised.stopsAt(refusal)) {
+                    failLater(refusal);
+                    return;
+                }
             }
+            slots.add(slot);
+            bytes += slot.bytes();
+            running().writer().write(slot); // also if it is skipped: a transaction commits its offset
         }
 
-        private void decide(Slot<K, V, P> slot, ClientException refusal) {
-            if (!slots.contains(slot)) {
-                return; // it came after another one that has failed
+        private void decide(Slot<K, V, P> slot) {
+            ClientException refusal = slot.failure();
+            if (refusal == null || slot.isSkipped()) {
+                return;
             }
-            if (supervised.stopsAt(refusal)) {
-                stopBefore(slot, refusal);
-            } else {
-                slots.remove(slot);
+            // Without a writer, no later record would be written either.
+            if (running().writer().hasStopped() || supervised.stopsAt(refusal)) {
+                while (!slot.isSkipped()) {
+                    slots.removeLast().skip();
+                }
+                abandoning = true;
+                failLater(refusal);
             }
-            settle();
+            slot.skip();
         }
 
-        private void stopBefore(Slot<K, V, P> slot, ClientException refusal) {
-            while (slots.peekLast() != slot) {
-                slots.removeLast();
-            }
-            slots.removeLast();
+        private void failLater(Throwable reason) {
             if (failure == null) {
-                failure = refusal;
+                failure = reason;
+                running().writer().streamFailed(reason);
             }
             if (!isClosed(in)) {
-                cancel(in, refusal);
+                cancel(in, reason);
             }
-            if (sender != null) {
-                sender.hurry();
+        }
+
+        private void settle() {
+            if (running == null) {
+                return;
             }
+            // Read first: whatever is done before the writer stops must be emitted before the stream fails.
+            Throwable stopped = running.writer().stopped().getNow(null);
+            for (Slot<K, V, P> slot = refused.poll(); slot != null; slot = refused.poll()) {
+                decide(slot);
+            }
+            boolean waitsForDemand = emit();
+            if (isClosed(in) && slots.isEmpty()) {
+                end();
+            } else if (stopped != null) {
+                failLater(stopped);
+                if (!waitsForDemand) {
+                    end();
+                }
+            } else if (!isClosed(in) && !hasBeenPulled(in) && hasRoom()) {
+                pull(in);
+            }
+        }
+
+        /** Returns true if a result is left that only lacks demand. */
+        private boolean emit() {
+            for (Slot<K, V, P> first = slots.peekFirst(); first != null && first.isDone(); first = slots.peekFirst()) {
+                if (first.failure() != null && !first.isSkipped()) {
+                    decide(first);
+                } else if (first.isSkipped() || isAvailable(out)) {
+                    bytes -= slots.removeFirst().bytes();
+                    if (!first.isSkipped()) {
+                        push(out, first.results());
+                    }
+                } else {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean hasRoom() {
+            ProducerSettings<K, V> limits = running().parts().settings();
+            return slots.size() < limits.parallelism()
+                    && bytes < limits.bufferBytes()
+                    && running().writer().isReady();
         }
 
         private void end() {
@@ -145,23 +271,6 @@ final class ProducerStage<K, V, P> extends GraphStage<FlowShape<Envelope<K, V, P
                 completeStage();
             } else {
                 failStage(failure);
-            }
-        }
-
-        private void settle() {
-            Slot<K, V, P> first = slots.peekFirst();
-            if (first != null && first.isDone() && first.failure() == null && isAvailable(out)) {
-                push(out, slots.removeFirst().results());
-            }
-            if (isClosed(in)) {
-                if (slots.isEmpty()) {
-                    end();
-                }
-            } else if (sender != null
-                    && !hasBeenPulled(in)
-                    && slots.size() < settings.parallelism()
-                    && sender.hasRoom()) {
-                pull(in);
             }
         }
     }

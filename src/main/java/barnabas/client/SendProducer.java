@@ -2,19 +2,16 @@ package barnabas.client;
 
 import akka.Done;
 import akka.actor.ClassicActorSystemProvider;
-import akka.japi.Pair;
-import akka.stream.Attributes;
-import akka.stream.ClosedShape;
-import akka.stream.javadsl.RunnableGraph;
-import akka.stream.stage.AbstractGraphStageWithMaterializedValue;
-import akka.stream.stage.AsyncCallback;
-import akka.stream.stage.GraphStageLogic;
-import akka.stream.stage.TimerGraphStageLogic;
 import barnabas.client.ProducerMessage.Envelope;
 import barnabas.client.ProducerMessage.Result;
 import barnabas.client.ProducerMessage.Results;
+import barnabas.client.net.ClientRuntime;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -26,20 +23,45 @@ import org.jspecify.annotations.Nullable;
  * <p>At most {@code parallelism} envelopes can be in progress, and a single record counts as one. Further ones are
  * refused with {@link ClientException.Advice#RETRY}, because nothing else slows down the callers. Wait for earlier
  * results before you send more.
+ *
+ * <p>The callbacks of the results run in threads of the client, and may block, even for another result.
  */
 public final class SendProducer<K, V> {
-    private final Logic<K, V> logic;
+    private final ClientRuntime runtime;
+    private final ProducerSettings<K, V> settings;
+    private final CompletableFuture<ProducerSettings<K, V>> enriched;
+    /** Serializes records and starts writers, so that {@link #send} never blocks. */
+    private final CallbackQueue sending = CallbackQueue.inOrder();
 
-    private SendProducer(Logic<K, V> logic) {
-        this.logic = logic;
-    }
+    private final CallbackQueue results = CallbackQueue.forResults();
+    /** Envelopes that were accepted and whose result has not been passed on yet. */
+    private final AtomicInteger accepted = new AtomicInteger();
+
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private final CompletableFuture<Done> closed = new CompletableFuture<>();
+    private final Map<Slot<K, V, Object>, Runnable> reports = new ConcurrentHashMap<>();
+
+    // Only used in the queue `sending`.
+    private EnvelopeWriter.@Nullable Parts<K, V> parts;
+    private @Nullable EnvelopeWriter<K, V, Object> writer;
+    private boolean refusing;
 
     /**
-     * Creates a producer, which connects at once. If no broker responds within {@code bootstrap-timeout}, or if the
-     * settings are invalid, the producer ends, and all its sends fail. Then create a new one.
+     * Creates a producer, which connects at once. If no broker responds within {@code bootstrap-timeout}, the sends that
+     * wait fail, and the next one connects anew. If the settings are invalid, all sends fail.
      */
+    public SendProducer(ProducerSettings<K, V> settings, ClassicActorSystemProvider system) {
+        this.runtime = ClientRuntime.of(system);
+        this.settings = settings;
+        this.enriched = settings.enriched().toCompletableFuture();
+        runtime.awaitAtShutdown(sending);
+        // Each send reports a failure of this, when it tries again.
+        CompletableFuture.runAsync(this::writer, sending);
+    }
+
+    /** The same as {@link #SendProducer(ProducerSettings, ClassicActorSystemProvider)}. */
     public static <K, V> SendProducer<K, V> create(ProducerSettings<K, V> settings, ClassicActorSystemProvider system) {
-        return new SendProducer<>(RunnableGraph.fromGraph(new Stage<>(settings)).run(system));
+        return new SendProducer<>(settings, system);
     }
 
     /**
@@ -63,7 +85,68 @@ public final class SendProducer<K, V> {
      * have been written, and sending the envelope again would write them twice.
      */
     public <P> CompletionStage<Results<K, V, P>> sendEnvelope(Envelope<K, V, P> envelope) {
-        return logic.send(envelope);
+        int max = settings.parallelism();
+        if (accepted.getAndUpdate(count -> Math.min(count + 1, max)) >= max) {
+            return CompletableFuture.failedFuture(
+                    ClientException.retry("parallelism=" + max + " envelopes are already in progress"));
+        }
+        CompletableFuture<Results<K, V, P>> result = new CompletableFuture<>();
+        sending.execute(() -> write(envelope, result));
+        return result;
+    }
+
+    @SuppressWarnings("unchecked") // the writer does not look at what an envelope passes through
+    private <P> void write(Envelope<K, V, P> envelope, CompletableFuture<Results<K, V, P>> result) {
+        try {
+            EnvelopeWriter<K, V, Object> to = writer();
+            Slot<K, V, P> slot = parts().encoder().encode(envelope);
+            reports.put((Slot<K, V, Object>) slot, () -> complete(result, slot));
+            to.write((Slot<K, V, Object>) slot);
+        } catch (RuntimeException | Error refusal) {
+            report(() -> result.completeExceptionally(ClientException.unwrapped(refusal)));
+        }
+    }
+
+    private static <K, V, P> void complete(CompletableFuture<Results<K, V, P>> result, Slot<K, V, P> slot) {
+        ClientException failure = slot.failure();
+        if (failure == null) {
+            result.complete(slot.results());
+        } else {
+            result.completeExceptionally(failure);
+        }
+    }
+
+    private void report(Runnable completion) {
+        results.execute(() -> {
+            accepted.decrementAndGet(); // first, because the caller may react to the result with another record
+            completion.run();
+        });
+    }
+
+    private EnvelopeWriter.Parts<K, V> parts() {
+        if (parts == null) {
+            parts = EnvelopeWriter.Parts.open(runtime, enriched.join());
+        }
+        return parts;
+    }
+
+    private EnvelopeWriter<K, V, Object> writer() {
+        if (refusing) {
+            throw ClientException.giveUp("the producer is closed", null);
+        }
+        if (writer == null || writer.hasStopped()) {
+            writer = new PlainWriter<>(parts(), new EnvelopeWriter.Listener<>() {
+                @Override
+                public void onDone(Slot<K, V, Object> slot) {
+                    report(Objects.requireNonNull(reports.remove(slot)));
+                }
+
+                @Override
+                public void onChange() {}
+            });
+            writer.start();
+        }
+        return writer;
     }
 
     /**
@@ -72,138 +155,26 @@ public final class SendProducer<K, V> {
      * they may have been written, otherwise with {@link ClientException.Advice#RETRY}.
      */
     public CompletionStage<Done> close() {
-        return logic.close();
+        if (closing.compareAndSet(false, true)) {
+            sending.execute(this::closeWriter);
+        }
+        return closed;
     }
 
-    private static final class Stage<K, V> extends AbstractGraphStageWithMaterializedValue<ClosedShape, Logic<K, V>> {
-        private final ProducerSettings<K, V> settings;
-
-        Stage(ProducerSettings<K, V> settings) {
-            this.settings = settings;
-        }
-
-        @Override
-        public ClosedShape shape() {
-            return ClosedShape.getInstance();
-        }
-
-        @Override
-        public Pair<GraphStageLogic, Logic<K, V>> createLogicAndMaterializedValuePair(Attributes attributes) {
-            Logic<K, V> logic = new Logic<>(settings);
-            return Pair.create(logic, logic);
+    private void closeWriter() {
+        refusing = true;
+        if (writer == null) {
+            closePlugins();
+        } else {
+            writer.close();
+            writer.stopped().thenRunAsync(this::closePlugins, sending);
         }
     }
 
-    private static final class Logic<K, V> extends TimerGraphStageLogic {
-        private static final String TIMER = "close-timeout";
-
-        private final ProducerSettings<K, V> settings;
-        private final AsyncCallback<Runnable> commands = createAsyncCallback(Runnable::run);
-        /** Envelopes that were accepted and have no result yet, even if the caller no longer waits for it. */
-        private final AtomicInteger accepted = new AtomicInteger();
-
-        private final OpenAnswers open = new OpenAnswers();
-        private final CompletableFuture<Done> ended = new CompletableFuture<>();
-        /** The part of {@link #accepted} that has arrived in the stage. */
-        private int inProgress;
-
-        private boolean closing;
-        private ClientException whyEnded = ClientException.giveUp("the producer is closed", null);
-        private @Nullable SenderParts<K, V> sender;
-
-        Logic(ProducerSettings<K, V> settings) {
-            super(ClosedShape.getInstance());
-            this.settings = settings;
+    private void closePlugins() {
+        if (parts != null) {
+            parts.plugins().close();
         }
-
-        @Override
-        public void preStart() {
-            setKeepGoing(true);
-            try {
-                sender = new SenderParts<>(settings, this, subFusingMaterializer(), this::fail);
-            } catch (ClientException nonsense) {
-                fail(nonsense);
-            }
-        }
-
-        @Override
-        public void postStop() {
-            if (sender != null) {
-                sender.abandon();
-            }
-            open.end(whyEnded);
-            ended.complete(Done.getInstance());
-        }
-
-        private void fail(ClientException failure) {
-            whyEnded = failure;
-            failStage(failure);
-        }
-
-        <P> CompletionStage<Results<K, V, P>> send(Envelope<K, V, P> envelope) {
-            CompletableFuture<Results<K, V, P>> result = open.open();
-            int max = settings.parallelism();
-            if (accepted.getAndUpdate(count -> Math.min(count + 1, max)) < max) {
-                commands.invoke(() -> send(envelope, result));
-            } else {
-                result.completeExceptionally(
-                        ClientException.retry("parallelism=" + max + " envelopes are already in progress"));
-            }
-            return result;
-        }
-
-        private <P> void send(Envelope<K, V, P> envelope, CompletableFuture<Results<K, V, P>> result) {
-            if (closing || sender == null) {
-                accepted.decrementAndGet();
-                result.completeExceptionally(whyEnded);
-                return;
-            }
-            inProgress++;
-            Slot<K, V, P> slot = new Slot<>(envelope, done -> finish(done, result));
-            if (slot.isDone()) {
-                finish(slot, result);
-            } else {
-                sender.send(slot);
-            }
-        }
-
-        private <P> void finish(Slot<K, V, P> slot, CompletableFuture<Results<K, V, P>> result) {
-            inProgress--;
-            accepted.decrementAndGet(); // first, because the caller may react to the result with another record
-            ClientException failure = slot.failure();
-            if (failure == null) {
-                result.complete(slot.results());
-            } else {
-                result.completeExceptionally(failure);
-            }
-            endWhenDone();
-        }
-
-        CompletionStage<Done> close() {
-            commands.invoke(this::beginToClose);
-            return ended;
-        }
-
-        private void beginToClose() {
-            if (!closing) {
-                closing = true;
-                scheduleOnce(TIMER, settings.closeTimeout());
-                if (sender != null) {
-                    sender.hurry();
-                }
-                endWhenDone();
-            }
-        }
-
-        @Override
-        public void onTimer(Object key) {
-            completeStage();
-        }
-
-        private void endWhenDone() {
-            if (closing && inProgress == 0) {
-                completeStage();
-            }
-        }
+        results.execute(() -> closed.complete(Done.getInstance()));
     }
 }

@@ -10,88 +10,157 @@ import barnabas.client.ProducerMessage.Result;
 import barnabas.client.ProducerMessage.Results;
 import barnabas.client.net.Failure;
 import barnabas.client.produce.Delivery;
+import barnabas.client.produce.OutgoingRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** An envelope whose records are being written. It collects their results, and is done when it has all of them. */
+/**
+ * An envelope whose records are being written, and their results. Whoever has serialized the records hands the slot to
+ * an {@link EnvelopeWriter}, and may read the results when it {@link #isDone}.
+ */
 final class Slot<K, V, P> {
     private final Envelope<K, V, P> envelope;
-    private final List<ProducerRecord<K, V>> records;
-    private final @Nullable RecordMetadata[] metadata;
-    private final Consumer<Slot<K, V, P>> done;
-    private int left;
+    private final List<Part> parts = new ArrayList<>(1);
+    private @Nullable Consumer<Slot<K, V, P>> answered;
+    private int unanswered;
     private long bytes;
     private @Nullable ClientException failure;
+    private volatile boolean skipped;
+    private volatile boolean done;
 
-    /** @param done called once, when all results are there; never called for an envelope without records */
-    Slot(Envelope<K, V, P> envelope, Consumer<Slot<K, V, P>> done) {
-        this.envelope = envelope;
-        this.records = records(envelope);
-        this.metadata = new RecordMetadata[records.size()];
-        this.left = records.size();
-        this.done = done;
+    /** One serialized record of the envelope, and its result. */
+    final class Part implements Delivery {
+        private final ProducerRecord<K, V> record;
+        private final int keyBytes;
+        private final int valueBytes;
+        private @Nullable OutgoingRecord outgoing;
+        private @Nullable RecordMetadata metadata;
+
+        private Part(ProducerRecord<K, V> record, byte @Nullable [] key, byte @Nullable [] value) {
+            this.record = record;
+            this.keyBytes = key == null ? -1 : key.length;
+            this.valueBytes = value == null ? -1 : value.length;
+        }
+
+        /** The record as the interceptors have left it. */
+        ProducerRecord<K, V> record() {
+            return record;
+        }
+
+        OutgoingRecord outgoing() {
+            return Objects.requireNonNull(outgoing, "the record is already in a batch");
+        }
+
+        void outgoing(OutgoingRecord serialized) {
+            outgoing = serialized;
+        }
+
+        /** Null unless the record is written. */
+        @Nullable RecordMetadata metadata() {
+            return metadata;
+        }
+
+        @Override
+        public void delivered(TopicPartition partition, long offset, long timestamp) {
+            metadata = new RecordMetadata(partition, offset, 0, timestamp, keyBytes, valueBytes);
+            onAnswer();
+        }
+
+        @Override
+        public void failed(Failure reason) {
+            refuse(ClientException.of(reason));
+            onAnswer();
+        }
     }
 
-    private static <K, V, P> List<ProducerRecord<K, V>> records(Envelope<K, V, P> envelope) {
+    Slot(Envelope<K, V, P> envelope) {
+        this.envelope = envelope;
+    }
+
+    List<ProducerRecord<K, V>> records() {
         if (envelope instanceof Message<K, V, P> message) {
             return List.of(message.record());
         }
         return envelope instanceof MultiMessage<K, V, P> multi ? multi.records() : List.of();
     }
 
-    List<ProducerRecord<K, V>> records() {
-        return records;
+    P passThrough() {
+        return envelope.passThrough();
     }
 
-    Delivery delivery(int index, int keyBytes, int valueBytes) {
-        return new Delivery() {
-            @Override
-            public void delivered(TopicPartition partition, long offset, long timestamp) {
-                metadata[index] = new RecordMetadata(partition, offset, 0, timestamp, keyBytes, valueBytes);
-                heard();
-            }
-
-            @Override
-            public void failed(Failure reason) {
-                refused(ClientException.of(reason));
-            }
-        };
+    Part add(ProducerRecord<K, V> record, byte @Nullable [] key, byte @Nullable [] value, int size) {
+        Part part = new Part(record, key, value);
+        parts.add(part);
+        bytes += size;
+        return part;
     }
 
-    /** One record has failed. */
-    void refused(ClientException reason) {
-        if (failure == null) {
-            failure = reason;
-        }
-        heard();
+    List<Part> parts() {
+        return parts;
     }
 
-    private void heard() {
-        if (--left == 0) {
-            done.accept(this);
-        }
-    }
-
-    void weigh(int more) {
-        bytes += more;
-    }
-
-    /** The size of the serialized keys and values. */
+    /** The approximate size of the serialized records. */
     long bytes() {
         return bytes;
     }
 
-    boolean isDone() {
-        return left == 0;
+    /**
+     * Sends all records, or none if the envelope is already refused.
+     *
+     * @param then called once, when each record has its result
+     */
+    void send(Consumer<OutgoingRecord> sender, Consumer<Slot<K, V, P>> then) {
+        if (parts.isEmpty() || failure != null) {
+            then.accept(this);
+            return;
+        }
+        answered = then;
+        unanswered = parts.size();
+        for (Part part : parts) {
+            sender.accept(part.outgoing());
+            part.outgoing = null; // the batch has a copy
+        }
+    }
+
+    private void onAnswer() {
+        if (--unanswered == 0 && answered != null) {
+            answered.accept(this);
+        }
+    }
+
+    /** The envelope cannot be written whole. The first reason counts. */
+    void refuse(ClientException reason) {
+        if (failure == null) {
+            failure = reason;
+        }
     }
 
     @Nullable ClientException failure() {
         return failure;
+    }
+
+    /** The stream continues without this envelope. */
+    void skip() {
+        skipped = true;
+    }
+
+    boolean isSkipped() {
+        return skipped;
+    }
+
+    /** The results are final: acknowledged, committed if there is a transaction, or failed. */
+    void finish() {
+        done = true;
+    }
+
+    boolean isDone() {
+        return done;
     }
 
     /** The result of an envelope that is done without a failure. */
@@ -100,20 +169,16 @@ final class Slot<K, V, P> {
             return new Result<>(metadata(0), message);
         }
         if (envelope instanceof MultiMessage<K, V, P> multi) {
-            List<MultiResultPart<K, V>> parts = new ArrayList<>();
-            for (int i = 0; i < records.size(); i++) {
-                parts.add(new MultiResultPart<>(metadata(i), records.get(i)));
+            List<MultiResultPart<K, V>> results = new ArrayList<>();
+            for (ProducerRecord<K, V> record : multi.records()) {
+                results.add(new MultiResultPart<>(metadata(results.size()), record));
             }
-            return new MultiResult<>(parts, multi.passThrough());
+            return new MultiResult<>(results, multi.passThrough());
         }
         return new PassThroughResult<>(envelope.passThrough());
     }
 
     private RecordMetadata metadata(int index) {
-        RecordMetadata known = metadata[index];
-        if (known == null) {
-            throw new IllegalStateException("record index=" + index + " has no result yet");
-        }
-        return known;
+        return Objects.requireNonNull(parts.get(index).metadata, "the record has no result yet");
     }
 }

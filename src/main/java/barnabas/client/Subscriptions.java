@@ -67,7 +67,7 @@ public final class Subscriptions {
 
     /**
      * Reads this partition, beginning at the first record with this timestamp, in milliseconds, or a later one. If
-     * there is none, {@code auto.offset.reset} decides: {@code earliest} reads the whole partition.
+     * there is none, only new records are read.
      */
     public static ManualSubscription assignmentOffsetsForTimes(TopicPartition partition, long timestamp) {
         return assignmentOffsetsForTimes(Map.of(partition, timestamp));
@@ -75,7 +75,7 @@ public final class Subscriptions {
 
     /**
      * Reads these partitions. Each begins at the first record with this timestamp, in milliseconds, or a later one. If
-     * there is none, {@code auto.offset.reset} decides.
+     * there is none, only new records are read.
      */
     public static ManualSubscription assignmentOffsetsForTimes(Map<TopicPartition, Long> timestamps) {
         return manual(timestamps.entrySet().stream()

@@ -3,9 +3,13 @@ package barnabas.client;
 import akka.stream.ActorAttributes;
 import akka.stream.Attributes;
 import akka.stream.Supervision;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Asks the stream's supervision strategy whether a record that cannot be read or written ends the stream. */
 final class Supervised {
+    private static final Logger LOG = LoggerFactory.getLogger("barnabas.client");
+
     private final ActorAttributes.SupervisionStrategy strategy;
 
     Supervised(Attributes attributes) {
@@ -16,6 +20,10 @@ final class Supervised {
 
     /** Whether the failure ends the stream. If not, the stream continues without the record. */
     boolean stopsAt(ClientException failure) {
-        return strategy.decider().apply(failure).equals(Supervision.stop());
+        boolean stops = strategy.decider().apply(failure).equals(Supervision.stop());
+        if (!stops) {
+            LOG.warn("the supervision strategy skips a record: {}", failure.getMessage());
+        }
+        return stops;
     }
 }

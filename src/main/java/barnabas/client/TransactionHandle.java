@@ -5,7 +5,6 @@ import barnabas.client.ConsumerMessage.TransactionalOffset;
 import barnabas.client.transaction.TransactionalProducer;
 import java.util.Collection;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Connects a transaction with the source whose records it contains. Only this source knows whether it still owns their
@@ -13,8 +12,6 @@ import org.apache.kafka.common.TopicPartition;
  */
 interface TransactionHandle {
     String groupId();
-
-    PartitionLease lease(TopicPartition partition);
 
     /**
      * Commits offsets as part of a transaction, one for each partition. Fails with a {@link ClientException}, also if a

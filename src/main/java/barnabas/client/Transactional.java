@@ -17,7 +17,6 @@ import barnabas.client.ProducerMessage.Results;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -51,10 +50,7 @@ public final class Transactional {
      */
     public static <K, V> Source<TransactionalMessage<K, V>, Control> source(
             ConsumerSettings<K, V> settings, Subscription subscription) {
-        return Source.fromGraph(new MergedSourceStage<>(
-                settings.withProperty(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed"),
-                subscription,
-                Elements.inTransactions()));
+        return Source.fromGraph(new MergedSourceStage<>(settings, subscription, Elements.inTransactions()));
     }
 
     /** Like {@link #source}, with the offset as the stream's context. */
@@ -101,13 +97,13 @@ public final class Transactional {
     public static <K, V, IN extends Envelope<K, V, TransactionalOffset>>
             Flow<IN, Results<K, V, TransactionalOffset>, NotUsed> flow(
                     ProducerSettings<K, V> settings, String transactionalId) {
-        return Flow.<IN>create().via(new TransactionalStage<K, V, IN>(settings, () -> transactionalId));
+        return Flow.<IN>create().via(Transactional.<K, V, IN>stage(settings, () -> transactionalId));
     }
 
     /** The same with a random transactional id, which begins with {@link ProducerSettings#transactionIdPrefix}. */
     public static <K, V, IN extends Envelope<K, V, TransactionalOffset>>
             Flow<IN, Results<K, V, TransactionalOffset>, NotUsed> flow(ProducerSettings<K, V> settings) {
-        return Flow.<IN>create().via(new TransactionalStage<K, V, IN>(settings, random(settings)));
+        return Flow.<IN>create().via(Transactional.<K, V, IN>stage(settings, random(settings)));
     }
 
     /** Like {@link #flow(ProducerSettings, String)}, with the offset as the stream's context. */
@@ -151,7 +147,17 @@ public final class Transactional {
                     ProducerSettings<K, V> settings, Supplier<String> transactionalId) {
         return Flow.<Pair<IN, TransactionalOffset>>create()
                 .map(pair -> pair.first().withPassThrough(pair.second()))
-                .via(new TransactionalStage<K, V, Envelope<K, V, TransactionalOffset>>(settings, transactionalId));
+                .via(Transactional.<K, V, Envelope<K, V, TransactionalOffset>>stage(settings, transactionalId));
+    }
+
+    /** @param transactionalId called for each running stream */
+    private static <K, V, IN extends Envelope<K, V, TransactionalOffset>>
+            ProducerStage<K, V, TransactionalOffset, IN> stage(
+                    ProducerSettings<K, V> settings, Supplier<String> transactionalId) {
+        return new ProducerStage<>(
+                settings.forTransactions(),
+                (parts, listener, supervised) ->
+                        new TransactionWriter<>(parts, listener, supervised, transactionalId.get()));
     }
 
     /** Each running stream needs its own id. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,14 +49,19 @@ class CommitterTest {
         }
 
         @Override
-        public CompletionStage<Done> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        public CompletionStage<Boolean> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
             committed.add(Map.copyOf(offsets));
-            return answer;
+            return answer.thenApply(done -> true);
         }
 
         @Override
-        public CompletionStage<Boolean> commitIfOwned(Map<TopicPartition, OffsetAndMetadata> offsets) {
-            return commit(offsets).thenApply(done -> true);
+        public CallbackQueue results() {
+            return CallbackQueue.forResults();
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return false;
         }
 
         @Override
@@ -69,12 +75,12 @@ class CommitterTest {
         }
 
         @Override
-        public void onHurry(Runnable hurry) {
+        public void attach(Runnable hurry, TopicPartition partition) {
             hurries.add(hurry);
         }
 
         @Override
-        public void offHurry(Runnable hurry) {
+        public void detach(Runnable hurry, Set<TopicPartition> seen) {
             hurries.remove(hurry);
         }
     }

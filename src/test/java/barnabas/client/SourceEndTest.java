@@ -217,7 +217,8 @@ class SourceEndTest {
     }
 
     @Test
-    void aRevokedPartitionIsReleasedWhenTheRecordsEmittedMeanwhileAreCommitted() {
+    void aPartitionThatIsRevokedWhileItsStageIsBlockedEmitsNothingMore() {
+        var completed = new CompletableFuture<Done>();
         var control = Consumer.committablePartitionedManualOffsetSource(
                         settings(),
                         Subscriptions.topics("orders"),
@@ -225,13 +226,17 @@ class SourceEndTest {
                 .to(Sink.foreach(partition -> partition
                         .second()
                         .map(CommittableMessage::committableOffset)
-                        .runWith(Committer.sink(committer().withMaxBatch(1)), system)))
+                        .runWith(Committer.sink(committer().withMaxBatch(1)), system)
+                        .thenAccept(completed::complete)))
                 .run(system);
         Awaitility.await().until(() -> committed.contains(1L));
         revoked = true;
         Awaitility.await("the source knows of the revocation").until(() -> heartbeatsAfterRevocation.get() > 1);
+
         second.complete(Done.getInstance());
-        Awaitility.await().until(() -> committed.contains(3L));
+
+        assertThat(completed).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(committed).containsExactly(1L);
         assertThat(control.shutdown()).succeedsWithin(Duration.ofMinutes(1));
     }
 }

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -70,11 +71,6 @@ class TransactionalStageTest {
         }
 
         @Override
-        public PartitionLease lease(TopicPartition partition) {
-            return lease;
-        }
-
-        @Override
         public CompletionStage<Done> commit(TransactionalProducer by, Collection<TransactionalOffset> offsets) {
             offsets.forEach(offset -> steps.add("offset " + offset.next().offset()));
             return answer == Errors.NONE
@@ -103,13 +99,18 @@ class TransactionalStageTest {
         }
 
         @Override
-        public CompletionStage<Done> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        public CompletionStage<Boolean> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
             throw new UnsupportedOperationException("outside of a transaction");
         }
 
         @Override
-        public CompletionStage<Boolean> commitIfOwned(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        public CallbackQueue results() {
             throw new UnsupportedOperationException("outside of a transaction");
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return false;
         }
 
         @Override
@@ -118,10 +119,10 @@ class TransactionalStageTest {
         }
 
         @Override
-        public void onHurry(Runnable hurry) {}
+        public void attach(Runnable hurry, TopicPartition partition) {}
 
         @Override
-        public void offHurry(Runnable hurry) {}
+        public void detach(Runnable hurry, Set<TopicPartition> seen) {}
     }
 
     @BeforeAll

@@ -77,8 +77,8 @@ public final class ClusterReader {
     }
 
     /** The offset of each partition at a timestamp, {@link Locator#EARLIEST} or {@link Locator#LATEST}. */
-    public void offsets(Set<TopicPartition> partitions, long timestamp, Reply<Map<TopicPartition, Long>> reply) {
-        new OffsetQuery(loop, brokers, connection, timeout, locator, partitions, timestamp, reply).attempt();
+    public void offsets(Map<TopicPartition, Long> timestamps, Reply<Map<TopicPartition, Locator.Found>> reply) {
+        new OffsetQuery(loop, brokers, connection, timeout, locator, timestamps, reply).attempt();
     }
 
     /** The offsets that the group has committed. Partitions without one are left out. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -21,6 +22,7 @@ final class Commits {
     private final Consumer<Map<TopicPartition, OffsetAndMetadata>> committed;
     private Map<TopicPartition, OffsetAndMetadata> gathered = new HashMap<>();
     private List<Reply<Map<TopicPartition, OffsetAndMetadata>>> waiting = new ArrayList<>();
+    private final Map<TopicPartition, OffsetAndMetadata> latest = new HashMap<>();
     private boolean asking;
 
     /** @param committed called with the committed offsets, before the replies to those who committed them */
@@ -32,14 +34,24 @@ final class Commits {
 
     void commit(Map<TopicPartition, OffsetAndMetadata> more, Reply<Map<TopicPartition, OffsetAndMetadata>> reply) {
         gathered.putAll(more);
+        latest.putAll(more);
         waiting.add(reply);
         if (!asking) {
             ask();
         }
     }
 
-    boolean isIdle() {
-        return !asking;
+    /** Commits the latest offset of each partition again. A failure does not matter, because the next refresh follows. */
+    void refresh() {
+        if (!asking && !latest.isEmpty()) {
+            gathered.putAll(latest);
+            ask();
+        }
+    }
+
+    /** The consumer no longer owns these partitions. */
+    void forget(Set<TopicPartition> partitions) {
+        latest.keySet().removeAll(partitions);
     }
 
     private void ask() {
@@ -51,7 +63,7 @@ final class Commits {
         offsets.commit(asked, timeout, new Reply<>() {
             @Override
             public void done(Map<TopicPartition, OffsetAndMetadata> some) {
-                next(); // first, because the callbacks may ask whether this is idle
+                next();
                 committed.accept(some);
                 replies.forEach(reply -> reply.done(some));
             }

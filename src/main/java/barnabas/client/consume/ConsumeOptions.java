@@ -13,6 +13,7 @@ package barnabas.client.consume;
  * @param rack the client's rack, to read from a replica nearby (KIP-392); empty for none
  * @param checkCrcs whether the checksums of batches are verified
  * @param requestTimeoutMs how long a response may take in addition to the wait
+ * @param waitsForTopics whether a topic that does not exist is waited for; otherwise the consumer fails
  */
 public record ConsumeOptions(
         int minBytes,
@@ -24,7 +25,8 @@ public record ConsumeOptions(
         Reset reset,
         String rack,
         boolean checkCrcs,
-        long requestTimeoutMs) {
+        long requestTimeoutMs,
+        boolean waitsForTopics) {
     private static final int PARTITION_BYTES_MIN = 64 << 10;
 
     /** Where to start in a partition without an offset. {@code NONE} fails the consumer. */

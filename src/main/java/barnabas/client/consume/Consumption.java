@@ -11,7 +11,6 @@ import barnabas.client.net.Loop;
 import barnabas.client.net.Reply;
 import barnabas.client.transaction.TransactionalProducer;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -21,8 +20,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,32 +54,29 @@ public final class Consumption {
         void onFailed(Failure failure);
     }
 
-    /** Finds the offsets at which reading begins. The second argument takes the result, in the loop, once. */
+    /**
+     * Lets the application choose where reading begins. The second argument takes the result, in the loop, once.
+     * Partitions that it leaves out begin at the group's committed offset, or else as the reset policy says.
+     */
     public interface Starts extends BiConsumer<Set<TopicPartition>, Consumer<Map<TopicPartition, Start>>> {}
 
-    private static final long UNKNOWN_TOPIC_MS = 2000;
     private static final Duration UNKNOWN_TOPIC_PAUSE = Duration.ofMillis(200);
 
     private final Loop loop;
-    private final boolean createTopics;
-    private final Map<String, Long> unknownSinceMs = new HashMap<>();
+    private final MissingTopics missingTopics;
     private final Brokers brokers;
     private final Fetcher fetcher;
     private final GroupOptions group;
     private final Listener listener;
     private final Subscribed subscribed;
-    private final Starts starts;
     private final @Nullable GroupOffsets offsets;
     private final @Nullable Commits commits;
     private final @Nullable TransactionOffsets transactionOffsets;
     private final @Nullable GroupSession session;
     private final Set<TopicPartition> owned = new HashSet<>();
+    private final StartingOffsets starting;
     private boolean closed;
 
-    /**
-     * @param chosen finds the starting offsets; null to use the group's committed offsets, if there is a group, or else
-     *     the reset policy
-     */
     public Consumption(
             Loop loop,
             Link.Opener links,
@@ -90,10 +84,11 @@ public final class Consumption {
             ConsumeOptions options,
             GroupOptions group,
             Subscribed subscribed,
-            @Nullable Starts chosen,
+            Starts chosen,
             Listener listener) {
         this.loop = loop;
-        this.createTopics = connection.createTopics();
+        boolean waitsForTopics = options.waitsForTopics() || connection.createTopics();
+        this.missingTopics = new MissingTopics(waitsForTopics);
         this.group = group;
         this.listener = listener;
         this.subscribed = subscribed;
@@ -114,7 +109,7 @@ public final class Consumption {
                 options,
                 connection.stallAfter(),
                 connection.retryBackoff(),
-                connection.createTopics(),
+                waitsForTopics,
                 new Fetcher.Listener() {
                     @Override
                     public void onFetched(TopicPartition partition) {
@@ -153,7 +148,7 @@ public final class Consumption {
             this.commits = null;
             this.transactionOffsets = null;
         }
-        this.starts = chosen == null ? this::committed : chosen;
+        this.starting = new StartingOffsets(chosen, offsets, group.commitTimeout(), this::read, listener::onFailed);
     }
 
     private GroupMember.Wishes wishes(ConsumeOptions options) {
@@ -191,78 +186,29 @@ public final class Consumption {
         }
     }
 
-    /**
-     * Fails if a topic does not exist and reading may not create it. Waits for a moment first, because another broker
-     * may just have created the topic.
-     */
     private void requireTopics() {
-        Set<String> topics = subscribed.topics();
-        if (topics == null || createTopics || closed) {
+        if (closed) {
             return;
         }
-        for (String topic : topics) {
-            if (brokers.metadata().error(topic) != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
-                unknownSinceMs.remove(topic);
-            } else if (loop.nowMs() - unknownSinceMs.computeIfAbsent(topic, any -> loop.nowMs()) > UNKNOWN_TOPIC_MS) {
-                String message = "topic=" + topic + " does not exist";
-                listener.onFailed(Failure.of(Remedy.GIVE_UP, message, new UnknownTopicOrPartitionException(message)));
-                return;
-            } else {
-                loop.after(UNKNOWN_TOPIC_PAUSE, brokers::refreshSoon);
-            }
+        Failure refusal = missingTopics.update(subscribed.topicNames(), brokers.metadata(), loop.nowMs());
+        if (refusal != null) {
+            listener.onFailed(refusal);
+        } else if (missingTopics.areAboutToFail()) {
+            loop.after(UNKNOWN_TOPIC_PAUSE, brokers::refreshSoon);
         }
     }
 
     private void assign(Set<TopicPartition> partitions) {
         owned.addAll(partitions);
-        listener.onAssigned(partitions);
-        Map<TopicPartition, Start> known = new HashMap<>();
-        Set<TopicPartition> unknown = new HashSet<>();
-        for (TopicPartition partition : partitions) {
-            Start start = subscribed.assigned().get(partition);
-            if (start == null || start instanceof Start.ByPolicy) {
-                unknown.add(partition);
-            } else {
-                known.put(partition, start);
-            }
-        }
-        read(known);
-        if (!unknown.isEmpty()) {
-            starts.accept(unknown, this::read);
-        }
+        Runnable find = starting.begin(partitions, subscribed.assigned());
+        listener.onAssigned(partitions); // in between, because it may pause them
+        find.run();
     }
 
     private void read(Map<TopicPartition, Start> from) {
-        Map<TopicPartition, Start> still = new HashMap<>(from);
-        still.keySet().retainAll(owned);
-        if (!closed && !still.isEmpty()) {
-            fetcher.assign(still);
+        if (!closed && !from.isEmpty()) {
+            fetcher.assign(from);
         }
-    }
-
-    private void committed(Set<TopicPartition> partitions, Consumer<Map<TopicPartition, Start>> then) {
-        Map<TopicPartition, Start> from = new HashMap<>();
-        partitions.forEach(partition -> from.put(partition, new Start.ByPolicy()));
-        if (offsets == null) {
-            then.accept(from);
-            return;
-        }
-        offsets.fetch(partitions, group.commitTimeout(), new Reply<>() {
-            @Override
-            public void done(Map<TopicPartition, OffsetAndMetadata> found) {
-                found.forEach((partition, offset) -> from.put(
-                        partition,
-                        new Start.AtOffset(offset.offset(), offset.leaderEpoch().orElse(-1))));
-                then.accept(from);
-            }
-
-            @Override
-            public void failed(Failure failure) {
-                if (owned.containsAll(partitions)) {
-                    listener.onFailed(failure);
-                }
-            }
-        });
     }
 
     /**
@@ -282,15 +228,52 @@ public final class Consumption {
         fetcher.release(chunk);
     }
 
+    /** Whether the partition is owned, and its starting offset is still being looked for. */
+    public boolean isStarting(TopicPartition partition) {
+        return starting.contains(partition);
+    }
+
     /** Continues to read an owned partition at another offset. Fetched chunks that were not taken are dropped. */
     public void seek(TopicPartition partition, long offset) {
-        fetcher.unassign(Set.of(partition));
-        read(Map.of(partition, new Start.AtOffset(offset, -1)));
+        if (starting.contains(partition)) {
+            starting.choose(partition, offset);
+        } else {
+            fetcher.unassign(Set.of(partition));
+            read(Map.of(partition, new Start.AtOffset(offset, -1)));
+        }
+    }
+
+    /**
+     * If the consumer gets this lost partition again and the group has committed nothing, it continues at this offset.
+     * The reset policy could skip records.
+     */
+    public void resumeAt(TopicPartition partition, long offset) {
+        starting.remember(partition, offset);
     }
 
     /** Stops reading these partitions. The consumer still owns them. */
     public void pause(Set<TopicPartition> partitions) {
+        starting.cancel(partitions);
         fetcher.unassign(partitions);
+    }
+
+    public void requestMetadata() {
+        brokers.refresh();
+    }
+
+    /** How often a broker has responded with metadata. */
+    public long metadataResponses() {
+        return brokers.metadata().updates();
+    }
+
+    /** Commits the last offsets of the owned partitions again at this interval, so that they do not expire. */
+    public void refreshCommitsEvery(Duration interval) {
+        loop.after(interval, () -> {
+            if (commits != null && !closed) {
+                commits.refresh();
+                refreshCommitsEvery(interval);
+            }
+        });
     }
 
     /** Whether the consumer owns the partition. Only then may it commit offsets there. */
@@ -334,16 +317,18 @@ public final class Consumption {
         }
     }
 
-    /** Whether no commit is in progress. */
-    public boolean isCommitted() {
-        return commits == null || commits.isIdle();
-    }
-
     /** Releases revoked partitions. The group can assign them to other members now. */
     public void givenUp(Set<TopicPartition> partitions) {
-        owned.removeAll(partitions);
+        disown(partitions);
         if (session != null) {
             session.givenUp(partitions);
+        }
+    }
+
+    private void disown(Set<TopicPartition> partitions) {
+        owned.removeAll(partitions);
+        if (commits != null) {
+            commits.forget(partitions);
         }
     }
 
@@ -378,14 +363,14 @@ public final class Consumption {
 
         @Override
         public void onRevoked(Set<TopicPartition> partitions) {
-            fetcher.unassign(partitions);
+            pause(partitions);
             listener.onRevoked(partitions);
         }
 
         @Override
         public void onLost(Set<TopicPartition> partitions) {
-            fetcher.unassign(partitions);
-            owned.removeAll(partitions);
+            pause(partitions);
+            disown(partitions);
             listener.onLost(partitions);
         }
 

@@ -62,7 +62,7 @@ public final class Fetcher {
     private final ConsumeOptions options;
     private final Duration tick;
     private final long retryMs;
-    private final boolean createTopics;
+    private final boolean waitsForTopics;
     private final Listener listener;
     private final Positions positions;
     private final Map<TopicPartition, PartitionFetch> fetches = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ public final class Fetcher {
     /**
      * @param stallAfter if a response is late by more than this, the client asks other brokers for the current leaders
      * @param retryBackoff how long a partition pauses after a retriable error
-     * @param createTopics whether a request for the metadata of an unknown topic may create it
+     * @param waitsForTopics whether a partition that does not exist is waited for; otherwise it fails
      */
     public Fetcher(
             Loop loop,
@@ -83,14 +83,14 @@ public final class Fetcher {
             ConsumeOptions options,
             Duration stallAfter,
             Duration retryBackoff,
-            boolean createTopics,
+            boolean waitsForTopics,
             Listener listener) {
         this.loop = loop;
         this.brokers = brokers;
         this.options = options;
         this.tick = stallAfter;
         this.retryMs = retryBackoff.toMillis();
-        this.createTopics = createTopics;
+        this.waitsForTopics = waitsForTopics;
         this.listener = listener;
         Locator locator = new Locator(brokers, options.readCommitted(), options.requestTimeoutMs());
         this.positions = new Positions(loop, locator, options.reset(), new Found());
@@ -292,7 +292,8 @@ public final class Fetcher {
                         .toList()
                 : List.of();
         RecordCursor records = new RecordCursor(bytes, part.offset(), aborted, options.checkCrcs());
-        Chunk chunk = new Chunk(fetch.partition(), records, bytes.remaining(), result.highWatermark());
+        Chunk chunk = new Chunk(
+                fetch.partition(), records, bytes.remaining(), result.highWatermark(), last[0].maxTimestamp());
         fetch.fetched(chunk, Math.max(part.offset(), last[0].nextOffset()), last[0].leaderEpoch());
         // A full response contains only the first partitions of the request. So a partition that got records is
         // requested last.
@@ -350,7 +351,7 @@ public final class Fetcher {
         }
         long now = loop.nowMs();
         fetch.restUntil(now + retryMs);
-        if (unknown && !createTopics) {
+        if (unknown && !waitsForTopics) {
             long since = unknownSinceMs.computeIfAbsent(fetch.partition(), any -> now);
             if (now - since > UNKNOWN_TOPIC_MS) {
                 String message = "partition=" + fetch.partition() + " does not exist";

@@ -64,6 +64,7 @@ final class GroupMember {
     private @Nullable Set<Part> told;
 
     private int heartbeatMs = 1000;
+    private boolean announced;
 
     /** @param memberId created by the member, which keeps it for its whole life */
     GroupMember(Wishes wishes, String memberId) {
@@ -79,8 +80,9 @@ final class GroupMember {
         return epoch;
     }
 
-    boolean isJoined() {
-        return epoch > 0;
+    /** Whether the coordinator may know this member. That begins with its first heartbeat, not with the response. */
+    boolean mayBeKnown() {
+        return announced;
     }
 
     /**
@@ -95,6 +97,7 @@ final class GroupMember {
         if (epoch < 0) {
             return request;
         }
+        announced = true;
         boolean all = told == null || epoch == JOIN_EPOCH;
         if (all) {
             request.setRackId(wishes.rackId())

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupSession {
     private static final int VERSION_MAX = 1;
+    private static final int LEAVE_ATTEMPTS_MAX = 4;
 
     /** Reads the partitions that the group assigns. Called in the loop. */
     interface Owner {
@@ -58,6 +59,7 @@ final class GroupSession {
     private boolean asking;
     private boolean askAgain;
     private boolean closed;
+    private int leaveAttempts;
     private Runnable left = () -> {};
 
     GroupSession(Loop loop, Brokers brokers, Coordinator coordinator, GroupMember.Wishes wishes, Owner owner) {
@@ -91,7 +93,7 @@ final class GroupSession {
 
     /** Leaves the group. {@code then} runs when the coordinator has responded or cannot be reached. */
     void leave(Runnable then) {
-        if (closed || !member.isJoined()) {
+        if (closed || !member.mayBeKnown()) {
             close();
             then.run();
             return;
@@ -152,11 +154,11 @@ final class GroupSession {
     }
 
     private void onAnswer(ConsumerGroupHeartbeatResponseData response, boolean leaving) {
+        Errors error = Errors.forCode(response.errorCode());
         if (leaving) {
-            end();
+            endOrLeaveAgain(coordinator.isPassing(error));
             return;
         }
-        Errors error = Errors.forCode(response.errorCode());
         if (coordinator.isPassing(error)) {
             member.unanswered();
             schedule(retries.next());
@@ -180,7 +182,7 @@ final class GroupSession {
 
     private void onFailure(RequestFailure failure, Errors error, boolean leaving) {
         if (leaving) {
-            end();
+            endOrLeaveAgain(true);
             return;
         }
         if (failure.isHopeless()) {
@@ -193,7 +195,12 @@ final class GroupSession {
         }
     }
 
-    private void end() {
+    /** The coordinator may just have moved. A member that it still knows blocks its partitions for a whole session. */
+    private void endOrLeaveAgain(boolean unheard) {
+        if (unheard && ++leaveAttempts < LEAVE_ATTEMPTS_MAX) {
+            schedule(retries.next());
+            return;
+        }
         close();
         Runnable then = left;
         left = () -> {};

@@ -16,16 +16,16 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Asks the leaders for the offset of each partition at a timestamp. A partition that does not exist is reported. */
-final class OffsetQuery extends Query<Map<TopicPartition, Long>> implements Locator.Listener {
+final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implements Locator.Listener {
     /** How long a topic may be missing. Another broker may have created it a moment ago. */
     private static final long UNKNOWN_TOPIC_MS = 2000;
 
     private final Loop loop;
     private final Brokers brokers;
     private final Locator locator;
-    private final Map<TopicPartition, Long> found = new HashMap<>();
+    private final Map<TopicPartition, Locator.Found> found = new HashMap<>();
     private final Set<TopicPartition> missing;
-    private final long timestamp;
+    private final Map<TopicPartition, Long> timestamps;
     private final long updatesBefore;
     private final long missingUntilMs;
     private int awaited;
@@ -37,25 +37,24 @@ final class OffsetQuery extends Query<Map<TopicPartition, Long>> implements Loca
             ConnectionOptions connection,
             Duration timeout,
             Locator locator,
-            Set<TopicPartition> partitions,
-            long timestamp,
-            Reply<Map<TopicPartition, Long>> reply) {
+            Map<TopicPartition, Long> timestamps,
+            Reply<Map<TopicPartition, Locator.Found>> reply) {
         super(loop, brokers, timeout, connection.retries(), reply);
         this.loop = loop;
         this.brokers = brokers;
         this.locator = locator;
         this.updatesBefore = brokers.metadata().updates();
         this.missingUntilMs = loop.nowMs() + Math.min(UNKNOWN_TOPIC_MS, timeout.toMillis() / 2);
-        this.missing = new HashSet<>(partitions);
-        this.timestamp = timestamp;
+        this.missing = new HashSet<>(timestamps.keySet());
+        this.timestamps = timestamps;
     }
 
     @Override
     void attempt() {
         brokers.want(topics());
         awaited = missing.size() + 1;
-        Map<TopicPartition, Long> asked = new HashMap<>();
-        missing.forEach(partition -> asked.put(partition, timestamp));
+        Map<TopicPartition, Long> asked = new HashMap<>(timestamps);
+        asked.keySet().retainAll(missing);
         locator.offsets(asked, this);
         answered();
     }
@@ -68,7 +67,7 @@ final class OffsetQuery extends Query<Map<TopicPartition, Long>> implements Loca
     public void found(TopicPartition partition, Locator.Found place) {
         Errors error = place.error();
         if (error == Errors.NONE) {
-            found.put(partition, place.offset());
+            found.put(partition, place);
             missing.remove(partition);
         } else if (error.exception() instanceof RetriableException) {
             why = "partition=" + partition + " error=" + error;

@@ -142,7 +142,7 @@ final class Positions {
         @Override
         void found(PartitionFetch fetch, Locator.Found found) {
             if (found.offset() < 0) {
-                fetch.locate(new Start.ByPolicy()); // no record is that late
+                fetch.locate(new Start.AtTime(Locator.LATEST)); // no record is that late
             } else {
                 fetch.readFrom(found.offset(), -1);
                 owner.onLocated(fetch);

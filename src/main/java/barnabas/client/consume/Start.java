@@ -11,8 +11,8 @@ public sealed interface Start {
     record AtOffset(long offset, int leaderEpoch) implements Start {}
 
     /**
-     * At the first record with this timestamp, in milliseconds, or a later one. Without such a record, the reset policy
-     * decides.
+     * At the first record with this timestamp, in milliseconds, or a later one. Without such a record, at the
+     * partition's end.
      */
     record AtTime(long timestamp) implements Start {}
 

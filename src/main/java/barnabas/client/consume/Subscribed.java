@@ -2,6 +2,7 @@ package barnabas.client.consume;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,13 @@ public record Subscribed(
         @Nullable Map<TopicPartition, Long> until) {
     public Subscribed until(Map<TopicPartition, Long> ends) {
         return new Subscribed(topics, regex, assigned, Map.copyOf(ends));
+    }
+
+    /** The topics that are named, alone or with their partitions. */
+    Set<String> topicNames() {
+        return topics != null
+                ? topics
+                : assigned.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     public boolean isShared() {

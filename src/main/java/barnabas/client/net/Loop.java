@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * An event loop that runs the tasks of one client one after the other, so that its classes need no locks. In a running
- * stream, this is {@link StageLoop}.
+ * stream, this is {@link ClientActor}.
  */
 public interface Loop {
     /** Runs the task later, in the order of the calls. A loop that has ended drops the task. Thread-safe. */

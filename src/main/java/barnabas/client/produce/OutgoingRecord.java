@@ -33,6 +33,11 @@ public final class OutgoingRecord {
         this.delivery = delivery;
     }
 
+    /** The same record for this partition. */
+    public OutgoingRecord to(int chosen) {
+        return new OutgoingRecord(topic, chosen, timestamp, key, value, headers, delivery);
+    }
+
     String topic() {
         return topic;
     }
@@ -50,11 +55,11 @@ public final class OutgoingRecord {
         return timestamp;
     }
 
-    byte @Nullable [] key() {
+    public byte @Nullable [] key() {
         return key;
     }
 
-    byte @Nullable [] value() {
+    public byte @Nullable [] value() {
         return value;
     }
 

@@ -13,7 +13,6 @@ import barnabas.client.net.Metadata;
 import barnabas.client.net.RequestFailure;
 import barnabas.client.transaction.TransactionalProducer;
 import barnabas.client.transaction.WriteGate;
-import barnabas.records.BatchBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +26,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -36,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends records. It finds their partitions, collects them in batches, sends the batches to the current leaders, and
- * reports the result of each record. It never refuses a record for lack of memory. So the caller must watch
- * {@link #bufferedBytes} and stop in time.
+ * reports the result of each record. It never refuses a record for lack of memory. So the caller must limit
+ * the records in progress.
  */
 public final class RecordSender {
     private static final Duration TICK = Duration.ofMillis(100);
@@ -103,13 +101,8 @@ public final class RecordSender {
                 loop, brokers, options.requestTimeoutMs(), backoffs.get(), this::onIdentity, this::onRefused);
     }
 
-    /** Accepts a record. Its {@link Delivery} receives the result later. */
+    /** Accepts a record, which must fit into a request. Its {@link Delivery} receives the result later. */
     public void send(OutgoingRecord record) {
-        int size = BatchBuilder.sizeAtMost(record.key(), record.value(), record.headers());
-        if (size > options.requestBytesMax()) {
-            loop.execute(() -> record.delivery().failed(tooLarge(record, size)));
-            return;
-        }
         bufferedBytes += record.weight();
         Metadata.Topic topic = brokers.metadata().topic(record.topic());
         if (topic == null || !record.fits(topic.leaders().size())) {
@@ -122,7 +115,7 @@ public final class RecordSender {
     }
 
     /** Total size of the records without a result, in bytes. */
-    public long bufferedBytes() {
+    long bufferedBytes() {
         return bufferedBytes;
     }
 
@@ -186,12 +179,6 @@ public final class RecordSender {
                 fail(batch, why.remedy(), "before the producer ended: " + why.message(), why.cause());
             }
         }
-    }
-
-    private Failure tooLarge(OutgoingRecord record, int size) {
-        String message = "record bytes=" + size + " topic=" + record.topic() + " is larger than max.request.size="
-                + options.requestBytesMax();
-        return Failure.of(Remedy.GIVE_UP, message, new RecordTooLargeException(message));
     }
 
     private void placeWaiting() {

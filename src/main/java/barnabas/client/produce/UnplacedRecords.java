@@ -13,12 +13,13 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records that wait, in order, because they cannot be assigned to a partition yet. Either the topic has no metadata
  * yet, or the metadata does not contain the record's partition, which may be new. No clock, no I/O.
  */
-final class UnplacedRecords {
+public final class UnplacedRecords {
     /** How long a topic may be missing. Another broker may have created it a moment ago. */
     private static final long UNKNOWN_TOPIC_MS = 2000;
 
@@ -28,12 +29,10 @@ final class UnplacedRecords {
     record Refused(OutgoingRecord record, Failure failure) {}
 
     private final Map<String, ArrayDeque<Waiting>> byTopic = new HashMap<>();
-    private final long topicTimeoutMs;
-    private final boolean createTopics;
+    private final ProduceOptions options;
 
     UnplacedRecords(ProduceOptions options) {
-        this.topicTimeoutMs = options.topicTimeoutMs();
-        this.createTopics = options.createTopics();
+        this.options = options;
     }
 
     void add(OutgoingRecord record, long nowMs) {
@@ -81,7 +80,7 @@ final class UnplacedRecords {
         for (String topic : topics()) {
             Errors error = metadata.error(topic);
             ArrayDeque<Waiting> waiting = byTopic.getOrDefault(topic, new ArrayDeque<>());
-            while (!waiting.isEmpty() && nowMs - waiting.getFirst().sinceMs() >= patienceMs(error)) {
+            while (!waiting.isEmpty() && nowMs - waiting.getFirst().sinceMs() >= patienceMs(options, error)) {
                 Waiting first = waiting.removeFirst();
                 long waitedMs = nowMs - first.sinceMs();
                 int partitions = metadata.partitions(topic);
@@ -98,11 +97,18 @@ final class UnplacedRecords {
         return refused;
     }
 
-    private long patienceMs(Errors error) {
+    /** Why a record should not wait any longer for the metadata of its topic, or null if it should. */
+    public static @Nullable Failure refusal(ProduceOptions options, String topic, long waitedMs, Errors error) {
+        return waitedMs < patienceMs(options, error) ? null : failure(topic, waitedMs, error);
+    }
+
+    private static long patienceMs(ProduceOptions options, Errors error) {
         if (error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
             return 0;
         }
-        return error == Errors.UNKNOWN_TOPIC_OR_PARTITION && !createTopics ? UNKNOWN_TOPIC_MS : topicTimeoutMs;
+        return error == Errors.UNKNOWN_TOPIC_OR_PARTITION && !options.createTopics()
+                ? UNKNOWN_TOPIC_MS
+                : options.topicTimeoutMs();
     }
 
     private static Failure noPartition(OutgoingRecord record, long waitedMs, int partitions) {

@@ -16,7 +16,7 @@ class PartitionFetchTest {
     private final PartitionFetch fetch = new PartitionFetch(ORDERS, new Start.AtOffset(10, -1));
 
     private static Chunk chunk(int bytes) {
-        return new Chunk(ORDERS, new RecordCursor(ByteBuffer.allocate(0), 0, List.of(), true), bytes, 100);
+        return new Chunk(ORDERS, new RecordCursor(ByteBuffer.allocate(0), 0, List.of(), true), bytes, 100, 1000);
     }
 
     @Test

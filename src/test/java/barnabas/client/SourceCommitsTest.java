@@ -34,7 +34,7 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 
-class StageCommitsTest {
+class SourceCommitsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final Map<TopicPartition, OffsetAndMetadata> NEXT = Map.of(ORDERS, new OffsetAndMetadata(1));
 
@@ -45,13 +45,30 @@ class StageCommitsTest {
             fake,
             TestOptions.bootstrap(9001),
             new ConsumeOptions(
-                    1, 500, 1 << 20, 100_000, 1 << 20, false, ConsumeOptions.Reset.EARLIEST, "", true, 30_000),
+                    1, 500, 1 << 20, 100_000, 1 << 20, false, ConsumeOptions.Reset.EARLIEST, "", true, 30_000, true),
             new GroupOptions("g", null, null, 300_000, Duration.ofSeconds(15)),
             Subscriptions.subscribed(Subscriptions.assignmentWithOffset(ORDERS, 0)),
-            null,
+            (partitions, then) -> then.accept(Map.of()),
             new Silent());
 
-    private static final class Silent implements Consumption.Listener, StageTransactions.Owner {
+    private final class Silent implements Consumption.Listener, SourceCommits.Owner {
+        @Override
+        public Consumption consumption() {
+            return consumption;
+        }
+
+        @Override
+        public void onCommitEnded() {}
+
+        @Override
+        public void onCommitterSeen(TopicPartition partition) {}
+
+        @Override
+        public void onCommitterEnded(Set<TopicPartition> seen) {}
+
+        @Override
+        public void onTransactionCommitted(Map<TopicPartition, OffsetAndMetadata> offsets) {}
+
         @Override
         public void onTransactionsEnded() {}
 
@@ -97,11 +114,11 @@ class StageCommitsTest {
 
     @Test
     void aRecordOfARevokedPartitionIsNotEmittedAtMostOnce() throws Exception {
-        StageCommits revoked = new StageCommits(new Direct(), "g", consumption, new Silent());
+        SourceCommits revoked = new SourceCommits(new Direct(), "g", new Silent());
         var message = new CommittableMessage<>(
                 new ConsumerRecord<>("orders", 0, 0, "key", "value"),
                 new CommittableOffset(revoked, ORDERS, new OffsetAndMetadata(1)));
-        ActorSystem system = ActorSystem.create("stage-commits");
+        ActorSystem system = ActorSystem.create("source-commits");
         try {
             assertThat(Source.single(message).via(Consumer.committedFirst()).runWith(Sink.seq(), system))
                     .succeedsWithin(Duration.ofMinutes(1))
@@ -121,7 +138,7 @@ class StageCommitsTest {
                     response.coordinators().add(new Coordinator().setKey("g").setNodeId(1));
                     return response;
                 });
-        StageCommits commits = new StageCommits(loop, "g", consumption, new Silent());
+        SourceCommits commits = new SourceCommits(loop, "g", new Silent());
         consumption.start();
         loop.settle();
         var sent = commits.commit(NEXT);

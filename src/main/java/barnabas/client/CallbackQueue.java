@@ -1,0 +1,139 @@
+package barnabas.client;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the application's code that the client calls outside of a stream, one task after the other. The tasks may block,
+ * because a queue has a thread of its own while it is busy. No dispatcher would do: the application can block all its
+ * threads with code that waits for one of these tasks. Thread-safe.
+ */
+final class CallbackQueue implements Executor {
+    private static final Logger LOG = LoggerFactory.getLogger("barnabas.client");
+
+    private static final Executor THREADS =
+            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+                Thread thread = new Thread(task, "barnabas-client-callback");
+                thread.setDaemon(true);
+                return thread;
+            });
+
+    private static final Executor SOON = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS, Runnable::run);
+
+    /** A thread that reads from a socket counts as runnable, like one that only lacks processor time. */
+    private static final int CHECKS_OF_A_RUNNABLE_THREAD = 100;
+
+    private final boolean overtakes;
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private @Nullable Runner runner;
+    private long begun;
+    private boolean watching;
+
+    private CallbackQueue(boolean overtakes) {
+        this.overtakes = overtakes;
+    }
+
+    /** A queue in which each task waits until the one before it has returned. */
+    static CallbackQueue inOrder() {
+        return new CallbackQueue(false);
+    }
+
+    /**
+     * A queue that completes futures. If a task blocks, the later ones continue in another thread, because the task may
+     * be waiting for one of them.
+     */
+    static CallbackQueue forResults() {
+        return new CallbackQueue(true);
+    }
+
+    /** A future with the same result, which is completed in this queue. */
+    <T> CompletableFuture<T> relay(CompletionStage<T> result) {
+        CompletableFuture<T> relayed = new CompletableFuture<>();
+        result.whenComplete((value, failure) -> execute(() -> {
+            if (failure == null) {
+                relayed.complete(value);
+            } else {
+                relayed.completeExceptionally(ClientException.unwrapped(failure));
+            }
+        }));
+        return relayed;
+    }
+
+    @Override
+    public synchronized void execute(Runnable task) {
+        tasks.add(task);
+        if (runner == null) {
+            startRunner();
+        }
+        if (overtakes && !watching) {
+            watch(0);
+        }
+    }
+
+    private void startRunner() {
+        runner = new Runner();
+        THREADS.execute(runner);
+    }
+
+    private void watch(int checks) {
+        watching = true;
+        long before = begun;
+        SOON.execute(() -> check(before, checks));
+    }
+
+    private synchronized void check(long begunBefore, int checks) {
+        watching = false;
+        if (runner == null || tasks.isEmpty()) {
+            return;
+        }
+        Thread thread = runner.thread;
+        if (begun != begunBefore || thread == null) {
+            watch(0);
+        } else if (waits(thread) || checks >= CHECKS_OF_A_RUNNABLE_THREAD) {
+            startRunner();
+            watch(0);
+        } else {
+            watch(checks + 1);
+        }
+    }
+
+    private static boolean waits(Thread thread) {
+        Thread.State state = thread.getState();
+        return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+    }
+
+    private synchronized @Nullable Runnable next(Runner asking) {
+        if (runner != asking) {
+            return null; // overtaken
+        }
+        asking.thread = Thread.currentThread();
+        begun++;
+        if (tasks.isEmpty()) {
+            runner = null;
+        }
+        return tasks.poll();
+    }
+
+    private final class Runner implements Runnable {
+        private @Nullable Thread thread;
+
+        @Override
+        public void run() {
+            for (Runnable task = next(this); task != null; task = next(this)) {
+                try {
+                    task.run();
+                } catch (RuntimeException | Error failure) {
+                    LOG.error("a callback has failed", failure);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package barnabas.client;
+
+import akka.Done;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
+
+/** The control of a source. The application has it before the source's actor exists. Thread-safe. */
+final class SourceControl implements Consumer.Control {
+    private final CallbackQueue results = CallbackQueue.forResults();
+    private final CompletableFuture<SourceActor> source = new CompletableFuture<>();
+    private final CompletableFuture<Done> stopRequested = new CompletableFuture<>();
+    private final CompletableFuture<Done> stopped = new CompletableFuture<>();
+    private final CompletableFuture<Done> ended = new CompletableFuture<>();
+
+    void connect(SourceActor started) {
+        started.stopped().thenAcceptAsync(stopped::complete, results);
+        started.ended().thenAcceptAsync(ended::complete, results);
+        source.complete(started);
+    }
+
+    /** The task runs if the application stops the source before its actor exists. */
+    void onEarlyStop(Runnable task) {
+        stopRequested.thenRun(() -> {
+            if (!source.isDone()) {
+                task.run();
+            }
+        });
+    }
+
+    void neverStarted() {
+        results.execute(() -> source.completeExceptionally(ClientException.giveUp("the source has ended", null)));
+        results.execute(() -> stopped.complete(Done.getInstance()));
+        results.execute(() -> ended.complete(Done.getInstance()));
+    }
+
+    @Override
+    public CompletionStage<Done> stop() {
+        stopRequested.complete(Done.getInstance());
+        source.thenAccept(SourceActor::stop);
+        return stopped;
+    }
+
+    @Override
+    public CompletionStage<Done> shutdown() {
+        stopRequested.complete(Done.getInstance());
+        source.thenAccept(SourceActor::shutdown);
+        return ended;
+    }
+
+    @Override
+    public <T> CompletionStage<T> drainAndShutdown(CompletionStage<T> streamCompletion, Executor executor) {
+        CompletionStage<Done> drained = stop().thenCompose(done -> streamCompletion.handle((value, failure) -> done))
+                .thenCompose(done -> shutdown());
+        CompletableFuture<T> result = new CompletableFuture<>();
+        drained.thenRun(() -> streamCompletion.whenCompleteAsync(
+                (value, failure) -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                },
+                executor));
+        return result;
+    }
+
+    @Override
+    public CompletionStage<Done> isShutdown() {
+        return ended;
+    }
+
+    @Override
+    public CompletionStage<Map<MetricName, Metric>> getMetrics() {
+        return results.relay(source.thenCompose(SourceActor::metrics));
+    }
+}
