@@ -52,6 +52,7 @@ public record CommitterSettings(
      * @throws ConfigException if a setting is invalid
      */
     public static CommitterSettings create(Config section) {
+        // A program that builds its own configuration may have an application.conf that does not load by itself.
         boolean complete =
                 Defaults.reference(configPath()).root().keySet().stream().allMatch(section::hasPath);
         Config config = complete ? section : section.withFallback(Defaults.loaded(configPath()));
