@@ -322,14 +322,6 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
         return new ConsumerPlugins<>(properties, code.keyDeserializer, code.valueDeserializer);
     }
 
-    Deserializer<K> keyDeserializer() {
-        return Objects.requireNonNull(code.keyDeserializer);
-    }
-
-    Deserializer<V> valueDeserializer() {
-        return Objects.requireNonNull(code.valueDeserializer);
-    }
-
     /** The properties whose classes {@link #openPlugins} creates. */
     private Set<String> pluginProperties() {
         Set<String> names = new HashSet<>(PLUGINS);

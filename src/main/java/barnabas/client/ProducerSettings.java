@@ -282,14 +282,6 @@ public final class ProducerSettings<K, V> {
         return new ProducerPlugins<>(properties, code.keySerializer, code.valueSerializer);
     }
 
-    Serializer<K> keySerializer() {
-        return Objects.requireNonNull(code.keySerializer);
-    }
-
-    Serializer<V> valueSerializer() {
-        return Objects.requireNonNull(code.valueSerializer);
-    }
-
     /** The properties whose classes {@link #openPlugins} creates. */
     private Set<String> pluginProperties() {
         Set<String> names = new HashSet<>(PLUGINS);
