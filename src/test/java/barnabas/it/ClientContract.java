@@ -297,6 +297,16 @@ public abstract class ClientContract {
                 .withProperty("auto.offset.reset", "earliest");
     }
 
+    /** Neither creates a missing topic nor waits for it. */
+    final ConsumerSettings<String, String> impatientConsumer() {
+        return ConsumerSettings.create(
+                        ConfigFactory.parseString("wait-for-topics = off"),
+                        new StringDeserializer(),
+                        new StringDeserializer())
+                .withProperties(consumer().getProperties())
+                .withProperty("allow.auto.create.topics", "false");
+    }
+
     static TopicPartition partition(String topic, int partition) {
         return new TopicPartition(topic, partition);
     }
@@ -476,8 +486,8 @@ public abstract class ClientContract {
     }
 
     @Test
-    void anUnknownPartitionIsReportedIfItMayNotBeCreated() {
-        var settings = consumer().withProperty("allow.auto.create.topics", "false");
+    void anUnknownPartitionIsReportedIfTheSourceShouldNotWaitForIt() {
+        var settings = impatientConsumer();
         assertThat(refused(Consumer.plainSource(settings, Subscriptions.assignment(partition("nowhere", 3)))
                         .runWith(Sink.head(), system)))
                 .hasMessageContaining("nowhere-3")

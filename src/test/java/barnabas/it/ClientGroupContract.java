@@ -165,8 +165,8 @@ public abstract class ClientGroupContract extends ClientContract {
     }
 
     @Test
-    void anUnknownTopicOfAGroupIsReportedIfItMayNotBeCreated() {
-        var settings = consumer().withGroupId("nowhere").withProperty("allow.auto.create.topics", "false");
+    void anUnknownTopicOfAGroupIsReportedIfTheSourceShouldNotWaitForIt() {
+        var settings = impatientConsumer().withGroupId("nowhere");
         assertThat(refused(Consumer.plainSource(settings, Subscriptions.topics("no-topic"))
                         .runWith(Sink.head(), system)))
                 .hasMessageContaining("no-topic")

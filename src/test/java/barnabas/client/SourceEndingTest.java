@@ -1,0 +1,77 @@
+package barnabas.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import barnabas.client.SourceEnding.Stream;
+import barnabas.client.SourceEnding.Wait;
+import org.junit.jupiter.api.Test;
+
+class SourceEndingTest {
+    private static final Stream SETTLED = new Stream(true, false, false);
+    private static final Stream COMMITTING = new Stream(true, true, false);
+    private static final Stream UNCOMMITTED = new Stream(false, false, false);
+    private static final Stream WITH_COMMITTER = new Stream(false, false, true);
+
+    private final SourceEnding ending = new SourceEnding();
+
+    private void staysQuiet() {
+        ending.stayedQuietSince(ending.sign());
+    }
+
+    @Test
+    void aSourceStaysUntilItIsAskedToLeaveAndThenLeavesOnce() {
+        assertThat(ending.leaves(SETTLED)).isFalse();
+        ending.limitTo(Wait.FOR_RECORDS);
+        assertThat(ending.leaves(SETTLED)).isTrue();
+        assertThat(ending.leaves(SETTLED)).isFalse();
+    }
+
+    @Test
+    void aCancelledSourceWaitsForItsRecordsHoweverQuietTheStreamIs() {
+        ending.limitTo(Wait.FOR_RECORDS);
+        ending.stageEnded();
+        staysQuiet();
+
+        assertThat(ending.leaves(UNCOMMITTED)).isFalse();
+    }
+
+    @Test
+    void aSourceThatIsShutDownWaitsForItsCommitter() {
+        ending.limitTo(Wait.FOR_COMMITTERS);
+        ending.stageEnded();
+        staysQuiet();
+
+        assertThat(ending.leaves(WITH_COMMITTER)).isFalse();
+        assertThat(ending.leaves(UNCOMMITTED)).isTrue();
+    }
+
+    @Test
+    void aBlockedStageDoesNotCountAsQuiet() {
+        ending.limitTo(Wait.FOR_COMMITTERS);
+        staysQuiet();
+
+        assertThat(ending.leaves(UNCOMMITTED)).isFalse();
+    }
+
+    @Test
+    void eachCommitProlongsTheWait() {
+        ending.limitTo(Wait.FOR_COMMITTERS);
+        ending.stageEnded();
+        long first = ending.sign();
+        long second = ending.sign();
+
+        ending.stayedQuietSince(first);
+        assertThat(ending.leaves(UNCOMMITTED)).isFalse();
+        ending.stayedQuietSince(second);
+        assertThat(ending.leaves(UNCOMMITTED)).isTrue();
+    }
+
+    @Test
+    void afterTheTimeLimitOnlyACommitInProgressKeepsTheSource() {
+        ending.limitTo(Wait.FOR_NOTHING);
+        ending.limitTo(Wait.FOR_RECORDS);
+
+        assertThat(ending.leaves(COMMITTING)).isFalse();
+        assertThat(ending.leaves(WITH_COMMITTER)).isTrue();
+    }
+}
