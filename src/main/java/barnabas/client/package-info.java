@@ -22,19 +22,28 @@
  * </ul>
  *
  * <p>The names are those of Alpakka Kafka's Java DSL. To migrate a program, change its imports first. The client uses
- * neither {@code KafkaConsumer} nor {@code KafkaProducer}, and no thread ever blocks.
+ * neither {@code KafkaConsumer} nor {@code KafkaProducer}. The application's code may block anywhere.
  *
  * <p><b>Errors.</b> All operations fail with a {@link barnabas.client.ClientException}. It says whether to retry, to
  * give up, or that the outcome is unknown. A lost broker is no error: streams wait for it, or continue with the
- * partition's next leader. A stream fails if no broker has ever responded within {@code bootstrap-timeout}, and a
- * record fails after {@code delivery.timeout.ms}.
+ * partition's next leader. A stream fails if no broker has ever responded within {@code bootstrap-timeout}. A record
+ * fails after {@code delivery.timeout.ms}, and a commit after {@code commit-timeout}.
  *
  * <p>The rest of this page describes how the client works.
  *
- * <p><b>One stage, one loop.</b> Each source or sink is one stage. It owns its connections, its view of the cluster,
- * and its buffers. The connections are materialized into the stage's own actor ({@code subFusingMaterializer}).
- * Everything runs in the stage's {@link barnabas.client.net.Loop}: one thread decodes what arrives on a socket,
- * decides, and pushes records downstream. This needs no locks, and no message for each record. Stages share nothing.
+ * <p><b>A stage and an actor.</b> Akka fuses a stage with the application's stages, which may block it. So each source
+ * and sink has a {@link barnabas.client.net.ClientActor} on the client's dispatcher, with its connections, its view of
+ * the cluster and its timers. The stage only serializes or deserializes. The two share a few thread-safe objects, which
+ * the actor can act on without waiting for the stage:
+ *
+ * <ul>
+ * <li>{@code SourceActor} puts fetched chunks into an {@code Inbox}. {@code PartitionFeed} says what was emitted.
+ * <li>{@code OffsetCollector} holds a committer's offsets, which the source's actor or a timer can commit.
+ * <li>{@code EnvelopeWriter} takes serialized envelopes. Each {@code Slot} says when it is done.
+ * </ul>
+ *
+ * <p>The actor outlives its stage for a limited time, to send, commit and leave its group. Whatever else the client calls
+ * of the application runs in a {@code CallbackQueue}.
  *
  * <p><b>Pure classes decide.</b> {@code net.Metadata}, {@code produce.PartitionQueue}, {@code consume.PartitionFetch}
  * and {@code consume.GroupMember} use neither sockets nor clocks. {@code net.Brokers}, {@code produce.RecordSender} and
@@ -44,7 +53,7 @@
  * than five requests in progress ({@code max.in.flight.requests.per.connection}), the client takes batches from the
  * queues and sends them. Under load, batches therefore fill by themselves, and lingering only reduces the number of
  * requests. If a batch must be sent again, the client first waits for everything else that is in flight for this
- * partition. Then it sends all such batches again, in order. The stage pulls only while the unacknowledged records take
+ * partition. Then it sends all such batches again, in order. The stage pulls only while the records in progress take
  * up less than {@code buffer-bytes}. This slows down a stream that produces faster than the brokers write.
  *
  * <p><b>Consuming.</b> The client requests as many bytes of a partition as its buffer has room for, and nothing while
@@ -58,8 +67,8 @@
  * has released the partition.
  *
  * <p><b>Transactions</b> contain the results of records and the records' offsets. {@code transaction.TransactionCycle}
- * decides when a transaction ends. The stage that writes gets the producer's identity, sends the records and ends the
- * transaction. The source commits the offsets, because only its membership in the group proves that it still owns the
+ * decides when a transaction ends. {@code TransactionWriter} gets the producer's identity, sends the records and ends
+ * the transaction. The source commits the offsets, because only its membership in the group proves that it still owns the
  * partitions. If a partition is revoked, the source waits until the transaction with its records is committed.
  *
  * <p><b>TLS and SASL</b> belong to a connection. Its bytes pass Akka's TLS stage, and {@code net.Authentication}
