@@ -39,7 +39,7 @@ final class RecordEncoder<K, V> {
         try {
             key = bytes(plugins.keySerializer(), record, record.key());
             value = bytes(plugins.valueSerializer(), record, record.value());
-        } catch (RuntimeException bad) {
+        } catch (Exception bad) { // Scala and Kotlin throw checked exceptions without declaring them
             String message = "record of topic=" + record.topic() + " cannot be serialized: " + bad;
             slot.add(record, null, null, 0);
             slot.refuse(ClientException.giveUp(message, new SerializationException(message, bad)));

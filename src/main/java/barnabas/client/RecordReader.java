@@ -129,7 +129,7 @@ final class RecordReader<K, V, M> {
                     data(plugins.valueDeserializer(), partition.topic(), headers, value),
                     headers,
                     Optional.of(from.records().leaderEpoch()));
-        } catch (RuntimeException bad) {
+        } catch (Exception bad) { // Scala and Kotlin throw checked exceptions without declaring them
             String message =
                     "record partition=" + partition + " offset=" + record.offset() + " cannot be deserialized: " + bad;
             throw ClientException.giveUp(message, partition, record.offset(), new SerializationException(message, bad));

@@ -168,7 +168,7 @@ final class SourceCommits implements CommitHandle {
         open.end(ended());
     }
 
-    private static ClientException ended() {
+    static ClientException ended() {
         return ClientException.giveUp("the source has ended, so its offsets can no longer be committed", null);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -39,6 +40,9 @@ final class SourceTransactions implements TransactionHandle {
 
     @Override
     public CompletionStage<Done> commit(TransactionalProducer by, Collection<TransactionalOffset> offsets) {
+        if (commits.hasEnded()) {
+            return CompletableFuture.failedFuture(SourceCommits.ended());
+        }
         List<TransactionalOffset> all = List.copyOf(offsets);
         return open.ask(loop, reply -> owner.consumption()
                 .commit(by, next(all), () -> all.stream().allMatch(TransactionalOffset::isOwned), reply));

@@ -88,7 +88,7 @@ public final class Consumption {
             Listener listener) {
         this.loop = loop;
         boolean waitsForTopics = options.waitsForTopics() || connection.createTopics();
-        this.missingTopics = new MissingTopics(waitsForTopics);
+        this.missingTopics = new MissingTopics(subscribed, waitsForTopics);
         this.group = group;
         this.listener = listener;
         this.subscribed = subscribed;
@@ -190,7 +190,7 @@ public final class Consumption {
         if (closed) {
             return;
         }
-        Failure refusal = missingTopics.update(subscribed.topicNames(), brokers.metadata(), loop.nowMs());
+        Failure refusal = missingTopics.update(brokers.metadata(), loop.nowMs());
         if (refusal != null) {
             listener.onFailed(refusal);
         } else if (missingTopics.areAboutToFail()) {

@@ -4,6 +4,7 @@ import barnabas.client.net.Failure;
 import barnabas.client.net.Failure.Remedy;
 import barnabas.client.net.Metadata;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -19,15 +20,21 @@ final class MissingTopics {
     /** How long a topic may be missing in any case. Another broker may have created it a moment ago. */
     private static final long MISSING_MAX_MS = 2000;
 
+    private final Set<String> topics = new HashSet<>();
     private final boolean waits;
     private final Map<String, Long> sinceMs = new HashMap<>();
 
-    MissingTopics(boolean waits) {
+    MissingTopics(Subscribed subscribed, boolean waits) {
+        if (subscribed.topics() != null) {
+            topics.addAll(subscribed.topics());
+        } else if (waits) { // otherwise the fetcher fails, which can name the partition
+            subscribed.assigned().keySet().forEach(partition -> topics.add(partition.topic()));
+        }
         this.waits = waits;
     }
 
     /** Returns the reason why the consumer fails, or null. */
-    @Nullable Failure update(Set<String> topics, Metadata metadata, long nowMs) {
+    @Nullable Failure update(Metadata metadata, long nowMs) {
         for (String topic : topics) {
             if (metadata.error(topic) != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 sinceMs.remove(topic);

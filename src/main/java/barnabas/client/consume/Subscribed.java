@@ -2,7 +2,6 @@ package barnabas.client.consume;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +18,6 @@ public record Subscribed(
         @Nullable Map<TopicPartition, Long> until) {
     public Subscribed until(Map<TopicPartition, Long> ends) {
         return new Subscribed(topics, regex, assigned, Map.copyOf(ends));
-    }
-
-    /** The topics that are named, alone or with their partitions. */
-    Set<String> topicNames() {
-        return topics != null
-                ? topics
-                : assigned.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     public boolean isShared() {
