@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /** Reads the TCP sockets of this machine from {@code /proc}. */
-final class Sockets {
+public final class Sockets {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final String LISTENS = "0A";
+
+    /** The inode of a socket that its process has closed. */
+    private static final String CLOSED = "0";
+
     private static final int HEX = 16;
 
     private record Row(int localPort, int remotePort, String state, String inode) {}
@@ -47,6 +51,15 @@ final class Sockets {
             }
         }
         return ports;
+    }
+
+    /** The number of this process's sockets that are connected to one of these ports, or were and are not closed. */
+    public static long openTo(Set<Integer> ports) {
+        long pid = ProcessHandle.current().pid();
+        return rows().stream()
+                .filter(row -> ports.contains(row.remotePort()) && !row.inode().equals(CLOSED))
+                .filter(row -> has(pid, "socket:[" + row.inode() + "]"))
+                .count();
     }
 
     /** Finds the process that has the end of a connection at {@code port}. Returns -1 if it is none of {@code pids}. */
