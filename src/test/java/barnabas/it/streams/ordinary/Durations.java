@@ -1,0 +1,7 @@
+package barnabas.it.streams.ordinary;
+
+/** Whether a case outlasts the default timeouts, or timeouts that it has shortened. */
+enum Durations {
+    REAL,
+    SHORTENED
+}
