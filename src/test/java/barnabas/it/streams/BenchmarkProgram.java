@@ -45,8 +45,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
 
 /**
- * A contender of {@code ClientBenchmarkIT}. It takes a turn for each line {@code LOAD TOPIC RECORDS BYTES} of its input,
- * and prints {@link #RESULT} and the figure.
+ * A contender of {@code ClientBenchmarkIT}. It takes a turn for each line {@code LOAD TOPIC RECORDS BYTES} of its
+ * input, and prints {@link #RESULT} and the figure.
  */
 public final class BenchmarkProgram {
     /** What a turn does, and what its figure is. */
@@ -200,7 +200,7 @@ public final class BenchmarkProgram {
     }
 
     private DrainingControl<Done> member(Set<String> distinct, AtomicInteger processed) {
-        // Alpakka Kafka recommends this for draining. Otherwise it stays in the group for another 30 s.
+        // Otherwise Alpakka Kafka would stay in the group for 30 s after it has drained.
         ConsumerSettings<byte[], byte[]> settings =
                 Library.isAlpakka() ? consumer.withStopTimeout(Duration.ZERO) : consumer;
         return Consumer.committableSource(settings, Subscriptions.topics(topic))

@@ -37,12 +37,8 @@ final class BlockedThreads extends Programs {
     private void leaveOnlyOneThread() {
         configure("akka.actor.default-dispatcher {"
                 + " executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 2 }");
-        Gate reached = new Gate();
-        system().dispatcher().execute(() -> {
-            reached.passLater(true);
-            gate.pass();
-        });
-        reached.awaitArrivals(1);
+        system().dispatcher().execute(gate::pass);
+        gate.awaitArrivals(1);
     }
 
     @Case

@@ -47,8 +47,4 @@ final class Gate {
         latch.countDown();
         opened.complete(null);
     }
-
-    boolean isOpen() {
-        return opened.isDone();
-    }
 }

@@ -19,6 +19,7 @@ import barnabas.it.streams.Library;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -60,11 +61,13 @@ final class Rebalances extends Programs {
     }
 
     @Case
-    void aHandlerCommitsBeforeAnotherMemberTakesOver() throws Exception {
+    void aSlowHandlerCommitsBeforeAnotherMemberTakesOver() throws Exception {
         input.create(2).write(0, 0, 10).write(1, 10, 20);
         read(consumer(), subscription().withPartitionAssignmentHandler(new Handler() {
             @Override
             public void onRevoke(Set<TopicPartition> revoked, RestrictedConsumer consumer) {
+                // Long enough for the other member to take over, if the source did not wait for its handler.
+                LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
                 commitPositions(revoked, consumer);
             }
         }));
