@@ -40,7 +40,7 @@ class ClientBenchmarkIT {
             new Row("produce-1k", Load.PRODUCE, 150_000, 1024, 2, 1.5),
             new Row("consume-100", Load.CONSUME, 1_500_000, 100, 2, 1.2),
             new Row("consume-1k", Load.CONSUME, 400_000, 1024, 2, 1.2),
-            new Row("latency", Load.LATENCY, 4_000, 1024, 2, 0.25),
+            new Row("latency", Load.LATENCY, 3_500, 1024, 2, 0.25),
             new Row("rebalance", Load.REBALANCE, 1_000, 100, 1, 0.1));
 
     private static final Pattern SELECTED = Pattern.compile(System.getProperty("streams.rows", ""));

@@ -125,7 +125,7 @@ public final class BenchmarkProgram {
 
     private double consume() throws Exception {
         long began = System.nanoTime();
-        got(everyRecord().runWith(Sink.ignore(), system));
+        got(first(records).runWith(Sink.ignore(), system));
         return perSecondSince(began);
     }
 
@@ -134,29 +134,37 @@ public final class BenchmarkProgram {
     }
 
     /** Has an assignment, so that the time to join a group does not count. */
-    private Source<ConsumerRecord<byte[], byte[]>, Control> everyRecord() {
+    private Source<ConsumerRecord<byte[], byte[]>, Control> first(int count) {
         Map<TopicPartition, Long> beginnings = IntStream.range(0, PARTITIONS)
                 .boxed()
                 .collect(Collectors.toMap(index -> new TopicPartition(topic, index), index -> 0L));
         return Consumer.plainSource(consumer, Subscriptions.assignmentWithOffset(beginnings))
-                .take(records);
+                .take(count);
     }
 
     private double latency() throws Exception {
-        CompletionStage<List<Long>> delays = everyRecord()
+        // At the measured rate alone, Java would need a minute to compile the code of a round trip.
+        int leadIn = 3 * records;
+        CompletionStage<List<Long>> delays = first(leadIn + records)
                 .map(record ->
                         System.nanoTime() - ByteBuffer.wrap(record.value()).getLong())
-                // The first records wait for connections.
-                .drop(records / 5)
+                .drop(leadIn + records / 5)
                 .runWith(Sink.seq(), system);
-        BoundedSourceQueue<byte[]> queue = Source.<byte[]>queue(records)
+        BoundedSourceQueue<byte[]> queue = Source.<byte[]>queue(leadIn + records)
                 .map(bytes -> new ProducerRecord<byte[], byte[]>(topic, bytes))
                 .toMat(Producer.plainSink(producer), Keep.left())
                 .run(system);
-        // Akka's scheduler ticks every 10 ms, which is too coarse.
+        offer(queue, leadIn, 10 * PER_SECOND);
+        offer(queue, records, PER_SECOND);
+        List<Long> sorted = got(delays).stream().sorted().toList();
+        return sorted.get(sorted.size() / 2) / 1e6;
+    }
+
+    /** Each value begins with the time when it is due. Akka's scheduler ticks every 10 ms, which is too coarse. */
+    private void offer(BoundedSourceQueue<byte[]> queue, int count, int perSecond) {
         long began = System.nanoTime();
-        for (long number = 0; number < records; number++) {
-            long due = began + TimeUnit.SECONDS.toNanos(number) / PER_SECOND;
+        for (long number = 0; number < count; number++) {
+            long due = began + TimeUnit.SECONDS.toNanos(number) / perSecond;
             byte[] stamped = ByteBuffer.wrap(value.clone()).putLong(due).array();
             while (System.nanoTime() < due) {
                 LockSupport.parkNanos(due - System.nanoTime());
@@ -165,8 +173,6 @@ public final class BenchmarkProgram {
                 throw new IllegalStateException("the producer has ended");
             }
         }
-        List<Long> sorted = got(delays).stream().sorted().toList();
-        return sorted.get(sorted.size() / 2) / 1e6;
     }
 
     /** The first member processes {@code records} alone, and the second one half as many before it leaves. */
