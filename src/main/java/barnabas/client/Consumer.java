@@ -57,7 +57,7 @@ public final class Consumer {
          * result completes when this is done.
          *
          * <p>It waits while a {@link Committer} that has got offsets of this source is running, for {@code stop-timeout}
-         * at most. Without one, it waits until no commit has come for a second. Later commits fail, and their records
+         * at most. Without one, it waits until no commit has come for 5 s. Later commits fail, and their records
          * are read again. {@link #drainAndShutdown} waits for the stream, however long it takes.
          */
         CompletionStage<Done> shutdown();

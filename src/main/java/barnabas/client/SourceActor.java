@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, SourceCommits.Owner {
     private static final Duration LEAVE_MAX = Duration.ofSeconds(2);
 
-    /** How long a stream without a committer may stay silent before the source gives up on its commits. */
-    private static final Duration QUIET_MAX = Duration.ofSeconds(1);
-
     /** A stage such as {@code take} cancels the source before it passes on the last record. */
     private static final Duration WAIT_MIN = Duration.ofMillis(500);
 
@@ -161,8 +158,8 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         actor.execute(() -> stopEmitting(null));
     }
 
-    void shutdown() {
-        actor.execute(() -> end(null, Wait.FOR_COMMITTERS, settings.stopTimeout()));
+    void shutdown(Wait wait) {
+        actor.execute(() -> end(null, wait, settings.stopTimeout()));
     }
 
     CompletionStage<Map<MetricName, Metric>> metrics() {
@@ -299,7 +296,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
     private void onSign() {
         if (ending.hasBegun()) {
             long sign = ending.sign();
-            actor.after(QUIET_MAX, () -> {
+            actor.after(ending.quietMax(), () -> {
                 ending.stayedQuietSince(sign);
                 leaveIfDone();
             });

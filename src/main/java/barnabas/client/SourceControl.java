@@ -1,6 +1,7 @@
 package barnabas.client;
 
 import akka.Done;
+import barnabas.client.SourceEnding.Wait;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,15 +47,19 @@ final class SourceControl implements Consumer.Control {
 
     @Override
     public CompletionStage<Done> shutdown() {
+        return shutdown(Wait.FOR_WORK);
+    }
+
+    private CompletionStage<Done> shutdown(Wait wait) {
         stopRequested.complete(Done.getInstance());
-        source.thenAccept(SourceActor::shutdown);
+        source.thenAccept(started -> started.shutdown(wait));
         return ended;
     }
 
     @Override
     public <T> CompletionStage<T> drainAndShutdown(CompletionStage<T> streamCompletion, Executor executor) {
         CompletionStage<Done> drained = stop().thenCompose(done -> streamCompletion.handle((value, failure) -> done))
-                .thenCompose(done -> shutdown());
+                .thenCompose(done -> shutdown(Wait.FOR_COMMITTERS));
         CompletableFuture<T> result = new CompletableFuture<>();
         drained.thenRun(() -> streamCompletion.whenCompleteAsync(
                 (value, failure) -> {

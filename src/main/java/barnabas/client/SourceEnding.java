@@ -1,5 +1,7 @@
 package barnabas.client;
 
+import java.time.Duration;
+
 /**
  * Decides when a source that emits nothing more leaves its group. Until then, its stream can commit. Leaving too early
  * fails these commits, and leaving too late keeps the partitions from the next member. No clock, no I/O.
@@ -12,6 +14,8 @@ final class SourceEnding {
         /** The stream goes on with what it has, so the commits of all emitted records may come, however late. */
         FOR_RECORDS,
         /** The stream may never commit the rest. The source waits while there is a sign that it will. */
+        FOR_WORK,
+        /** The same for a stream that has completed or failed, so that little work can be left. */
         FOR_COMMITTERS,
         FOR_NOTHING
     }
@@ -57,7 +61,12 @@ final class SourceEnding {
         return ++signs;
     }
 
-    /** Some time has passed since this sign. */
+    /** How long a stream without a committer may stay silent before the source gives up on its commits. */
+    Duration quietMax() {
+        return Duration.ofSeconds(wait == Wait.FOR_WORK ? 5 : 1);
+    }
+
+    /** {@link #quietMax} has passed since this sign. */
     void stayedQuietSince(long sign) {
         quiet |= sign == signs;
     }
@@ -68,7 +77,8 @@ final class SourceEnding {
                 switch (wait) {
                     case FOR_SHUTDOWN -> true;
                     case FOR_RECORDS -> !stream.settled();
-                    case FOR_COMMITTERS -> !stream.settled() && (stream.hasCommitters() || stages > 0 || !quiet);
+                    case FOR_WORK, FOR_COMMITTERS -> !stream.settled()
+                            && (stream.hasCommitters() || stages > 0 || !quiet);
                     case FOR_NOTHING -> false;
                 };
         boolean now = !left && !waits && !stream.committing();

@@ -10,8 +10,10 @@ import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import barnabas.client.net.Failure.Remedy;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,7 @@ public final class ClientActor implements Loop {
     private static final Failure TERMINATED = Failure.of(Remedy.GIVE_UP, "the actor system has terminated", null);
 
     private final ClientRuntime runtime;
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Logic logic = new Logic();
     private final CompletableFuture<Done> stopped = new CompletableFuture<>();
     private volatile @Nullable Client client;
@@ -80,9 +83,16 @@ public final class ClientActor implements Loop {
         logic.completeStage();
     }
 
+    /**
+     * The tasks have a queue of their own, because Akka runs a callback that the actor itself has invoked BEFORE those
+     * in its mailbox. A commit would overtake an older one, which would then overwrite it.
+     */
     @Override
     public void execute(Runnable task) {
-        logic.tasks.invoke(task);
+        if (!stopped.isDone()) {
+            tasks.add(task);
+            logic.next.invoke(Done.getInstance());
+        }
     }
 
     @Override
@@ -129,7 +139,7 @@ public final class ClientActor implements Loop {
     }
 
     private final class Logic extends GraphStageLogic {
-        private final AsyncCallback<Runnable> tasks = createAsyncCallback(this::run);
+        private final AsyncCallback<Done> next = createAsyncCallback(invoked -> run(tasks.remove()));
 
         Logic() {
             super(ClosedShape.getInstance());
