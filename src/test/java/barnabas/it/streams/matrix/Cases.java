@@ -48,22 +48,23 @@ final class Cases {
         return selected(cases);
     }
 
-    /** A sample in which each source meets each way, each end and each kind of work, and so does each of those. */
-    static List<Case> eachPair(Setting setting) {
-        return sample(
-                setting,
-                each -> List.of(
-                        List.of(each.reader(), each.way()),
-                        List.of(each.reader(), each.end()),
-                        List.of(each.reader(), each.work()),
-                        List.of(each.way(), each.end()),
-                        List.of(each.way(), each.work()),
-                        List.of(each.end(), each.work())));
+    /** Half of the matrix: each source with each way and each end, with one of the kinds of work. */
+    static List<Case> alone() {
+        return sample(Setting.ALONE, each -> List.of(List.of(each.reader(), each.way(), each.end())));
     }
 
-    /** A sample that has each source with each kind of work, each way and each end. */
-    static List<Case> eachPart(Setting setting) {
-        return sample(setting, each -> List.of(List.of(each.reader(), each.work()), each.way(), each.end()));
+    /** Each source with each end, and each way with each kind of work. */
+    static List<Case> withASecondMember() {
+        return sample(
+                Setting.SECOND_MEMBER,
+                each -> List.of(List.of(each.reader(), each.end()), List.of(each.way(), each.work())));
+    }
+
+    /** Each source with each way, and each end with each kind of work. */
+    static List<Case> withAKilledBroker() {
+        return sample(
+                Setting.BROKER_KILLED,
+                each -> List.of(List.of(each.reader(), each.way()), List.of(each.end(), each.work())));
     }
 
     /** Takes the cases that add the most features first, until the sample has every feature of the matrix. */

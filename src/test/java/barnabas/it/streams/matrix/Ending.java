@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The stages of a program that are not the client's: they do the work, count the records, and cause the end. */
 final class Ending {
     /** The failure that a program causes itself. */
-    static final class Planned extends RuntimeException {
+    private static final class Planned extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         Planned() {
@@ -48,6 +48,10 @@ final class Ending {
         this.end = end;
         this.delay = delay;
         this.endFromOutside = endFromOutside;
+    }
+
+    static boolean isPlanned(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof Planned || isPlanned(failure.getCause()));
     }
 
     static CompletableFuture<Done> after(int millis) {

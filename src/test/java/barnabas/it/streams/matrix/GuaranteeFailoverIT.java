@@ -3,12 +3,12 @@ package barnabas.it.streams.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.it.cluster.Cluster;
-import barnabas.it.streams.matrix.Case.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("cluster")
 class GuaranteeFailoverIT {
     private static final Predicate<Entry> FIRST_HALF = entry -> entry.offset() < 4;
+    private static final int START_SECONDS_MAX = 15;
 
     private final Cluster cluster = Cluster.barnabas(
             "transactions.partitions = 3",
@@ -40,7 +41,7 @@ class GuaranteeFailoverIT {
 
     @TestFactory
     List<DynamicTest> programsKeepTheGuaranteeWhileALeaderAndCoordinatorIsKilled() throws Exception {
-        matrix = new Matrix(cluster.start().clients(), 3, Cases.eachPart(Setting.BROKER_KILLED));
+        matrix = new Matrix(cluster.start().clients(), 3, Cases.withAKilledBroker());
         matrix.topics.fill(Input.SHORT, FIRST_HALF);
         int early = (int) Input.SHORT.entries().stream().filter(FIRST_HALF).count();
         Map<Trial, CompletableFuture<?>> waiting = new ConcurrentHashMap<>();
@@ -56,10 +57,12 @@ class GuaranteeFailoverIT {
                 waiting.get(trial).complete(null);
                 return goOn;
             });
-            waiting.get(trial).complete(null);
         });
+        // A program that has failed or lost records on a busy machine never gets there.
         CompletableFuture.allOf(waiting.values().toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, START_SECONDS_MAX, TimeUnit.SECONDS)
                 .get();
+        assertThat(waiting.values()).as("the programs that wait for the kill").anyMatch(CompletableFuture::isDone);
         int victim = leaderAndCoordinator();
         goOn.completeAsync(() -> null);
         cluster.node(victim).kill();

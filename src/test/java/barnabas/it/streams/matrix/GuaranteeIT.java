@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The matrix on one broker. */
 class GuaranteeIT {
-    private static final int SIDE_BY_SIDE = Integer.getInteger("streams.side", 32);
+    private static final int SIDE_BY_SIDE = 32;
 
     private final BrokerProcess broker = BrokerProcess.create()
             .with("log.flush = os")
@@ -39,8 +39,7 @@ class GuaranteeIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     Stream<DynamicTest> aSampleOfProgramsKeepsTheGuaranteeAtEveryEnd() throws Exception {
         // The cases with a second member wait the longest, so they begin first.
-        return run(
-                Stream.of(Cases.eachPart(Setting.SECOND_MEMBER), Cases.eachPair(Setting.ALONE), Cases.atEveryRecord()));
+        return run(Stream.of(Cases.withASecondMember(), Cases.alone(), Cases.atEveryRecord()));
     }
 
     @TestFactory

@@ -55,6 +55,7 @@ final class Member {
     private final Materializer materializer;
     private final Ending ending;
     private final Streams streams;
+    private final CompletableFuture<Done> started = new CompletableFuture<>();
     private final Map<String, CompletionStage<?>> calls = new ConcurrentHashMap<>();
 
     /** See {@link Ending} for {@code end} and {@code delay}. */
@@ -69,7 +70,8 @@ final class Member {
         materializer = end == End.MATERIALIZER
                 ? Materializer.createMaterializer(system)
                 : SystemMaterializer.get(system).materializer();
-        ending = new Ending(of, end, delay, this::endFromOutside);
+        // An end that comes while the stream is being materialized would make run() throw.
+        ending = new Ending(of, end, number -> started.thenCompose(any -> delay.apply(number)), this::endFromOutside);
         streams = new Streams(of, end, ending, materializer, entry -> {
             group.onProcessed().accept(entry);
             processed.add(entry);
@@ -83,9 +85,13 @@ final class Member {
             if (failure == null) {
                 result.complete(done);
             } else {
+                if (!Ending.isPlanned(failure) && end != End.MATERIALIZER && end != End.SYSTEM) {
+                    System.out.println("A member of " + of.name() + " has failed: " + failure);
+                }
                 result.completeExceptionally(failure);
             }
         });
+        started.complete(Done.getInstance());
         return this;
     }
 

@@ -90,12 +90,16 @@ record Sinks(
     /** Sends the result of each element ahead of the sink. The producer is closed when the sink has ended. */
     private <T> Sink<T, CompletionStage<Done>> sending(
             Function<T, ConsumerRecord<String, String>> record, Sink<T, CompletionStage<Done>> sink) {
-        SendProducer<String, String> sender = new SendProducer<>(producer, system);
-        return this.<T>calling(Ending.IN_FLIGHT, element -> sender.send(result(record.apply(element))))
-                .toMat(sink, Keep.right())
-                .mapMaterializedValue(done -> done.handle((result, failure) -> sender.close())
-                        .thenCompose(closed -> closed)
-                        .thenCompose(closed -> done));
+        // A stream that is never started must not leave a producer behind.
+        return Sink.<T, CompletionStage<Done>>fromMaterializer((materializer, attributes) -> {
+                    SendProducer<String, String> sender = new SendProducer<>(producer, system);
+                    return this.<T>calling(Ending.IN_FLIGHT, element -> sender.send(result(record.apply(element))))
+                            .toMat(sink, Keep.right())
+                            .mapMaterializedValue(done -> done.handle((result, failure) -> sender.close())
+                                    .thenCompose(closed -> closed)
+                                    .thenCompose(closed -> done));
+                })
+                .mapMaterializedValue(started -> started.thenCompose(done -> done));
     }
 
     /** Passes each element on when its call has completed. */

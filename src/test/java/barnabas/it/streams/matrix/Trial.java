@@ -215,11 +215,16 @@ final class Trial {
 
     private void expect(End.Outcome outcome, Member member) {
         Throwable failure = member.result.handle((done, thrown) -> thrown).join();
-        Throwable cause = failure;
-        while (cause != null && !(cause instanceof Ending.Planned)) {
-            cause = cause.getCause();
-        }
-        if (outcome == End.Outcome.SUCCESS ? failure != null : outcome == End.Outcome.FAILURE && cause == null) {
+
+        // A producer passes a failure on behind its results. Their commit may come too late, and fail the stream first.
+        boolean mayBeMasked = promise == Promise.AT_LEAST_ONCE && of.way().writes();
+        boolean asExpected =
+                switch (outcome) {
+                    case SUCCESS -> failure == null;
+                    case FAILURE -> Ending.isPlanned(failure) || (failure != null && mayBeMasked);
+                    case ANY -> true;
+                };
+        if (!asExpected) {
             problems.add("member " + members.indexOf(member) + " should end with " + outcome + ", but its failure is "
                     + failure);
         }
