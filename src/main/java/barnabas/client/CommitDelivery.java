@@ -1,6 +1,8 @@
 package barnabas.client;
 
-/** When a commit counts as done: the values of {@link CommitterSettings.CommitDelivery}, under Alpakka Kafka's names. */
+/**
+ * When a commit counts as done: the values of {@link CommitterSettings.CommitDelivery}, under Alpakka Kafka's names.
+ */
 public sealed interface CommitDelivery permits CommitterSettings.CommitDelivery {
     /** When the broker has acknowledged the commit. If it fails, the stream fails. */
     static CommitDelivery waitForAck() {

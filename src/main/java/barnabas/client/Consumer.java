@@ -56,9 +56,9 @@ public final class Consumer {
          * Stops emitting records, waits for their commits, leaves the consumer group and closes the connections. The
          * result completes when this is done.
          *
-         * <p>It waits while a {@link Committer} that has got offsets of this source is running, for {@code stop-timeout}
-         * at most. Without one, it waits until no commit has come for 5 s. Later commits fail, and their records
-         * are read again. {@link #drainAndShutdown} waits for the stream, however long it takes.
+         * <p>It waits while a {@link Committer} that has got offsets of this source is running, for
+         * {@code stop-timeout} at most. Without one, it waits until no commit has come for 5 s. Later commits fail, and
+         * their records are read again. {@link #drainAndShutdown} waits for the stream, however long it takes.
          */
         CompletionStage<Done> shutdown();
 
@@ -236,8 +236,8 @@ public final class Consumer {
      * emitted record. Each of these sources runs once: a second run completes at once.
      *
      * <p>Nothing tells this source which records were processed. So if the stream of a partition fails, end the whole
-     * stream, or use {@link #committablePartitionedSource}. If the partition's source itself fails, for example at a record that
-     * cannot be deserialized, the whole source fails with it.
+     * stream, or use {@link #committablePartitionedSource}. If the partition's source itself fails, for example at a
+     * record that cannot be deserialized, the whole source fails with it.
      */
     public static <K, V>
             Source<Pair<TopicPartition, Source<ConsumerRecord<K, V>, NotUsed>>, Control> plainPartitionedSource(

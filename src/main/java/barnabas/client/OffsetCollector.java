@@ -17,9 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets that one {@link Committer} has gathered. They are committed when the batch is full, when its oldest offset
- * has waited for {@code max-interval}, or when a source waits for them. The last two happen in the client's threads, so
- * they also happen while the application blocks the committer's stage. Thread-safe.
+ * The offsets that one {@link Committer} has gathered. They are committed when the batch is full, when its oldest
+ * offset has waited for {@code max-interval}, or when a source waits for them. The last two happen in the client's
+ * threads, so they also happen while the application blocks the committer's stage. Thread-safe.
  */
 final class OffsetCollector {
     /** @param result completes in the actor of a source */

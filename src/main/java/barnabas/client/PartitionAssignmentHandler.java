@@ -11,8 +11,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 public interface PartitionAssignmentHandler {
     /**
-     * The source has stopped emitting the records of these partitions, and has waited for their commits. It releases the
-     * partitions when this method returns.
+     * The source has stopped emitting the records of these partitions, and has waited for their commits. It releases
+     * the partitions when this method returns.
      */
     void onRevoke(Set<TopicPartition> revoked, RestrictedConsumer consumer);
 

@@ -22,8 +22,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  *
  * <p>If a record cannot be written, the stream's supervision strategy decides. {@code Supervision.stop()}, the default,
  * fails the stream with a {@link ClientException}. Any other decision drops the element that contains the record. If a
- * broker has refused the record, the element's other records may have been written. With {@link #committableSink}, later commits cover the dropped element's offset,
- * so it is not processed again.
+ * broker has refused the record, the element's other records may have been written. With {@link #committableSink},
+ * later commits cover the dropped element's offset, so it is not processed again.
  */
 public final class Producer {
     private Producer() {}

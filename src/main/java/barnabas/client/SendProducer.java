@@ -47,8 +47,8 @@ public final class SendProducer<K, V> {
     private boolean refusing;
 
     /**
-     * Creates a producer, which connects at once. If no broker responds within {@code bootstrap-timeout}, the sends that
-     * wait fail, and the next one connects anew. If the settings are invalid, all sends fail.
+     * Creates a producer, which connects at once. If no broker responds within {@code bootstrap-timeout}, the sends
+     * that wait fail, and the next one connects anew. If the settings are invalid, all sends fail.
      */
     public SendProducer(ProducerSettings<K, V> settings, ClassicActorSystemProvider system) {
         this.runtime = ClientRuntime.of(system);

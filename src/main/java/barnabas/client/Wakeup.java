@@ -5,8 +5,8 @@ import akka.stream.stage.GraphStageLogic;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Tells a stage, from any thread, that something it shares with the client's actor has changed. At most one such message
- * waits for the stage, however long the application blocks it.
+ * Tells a stage, from any thread, that something it shares with the client's actor has changed. At most one such
+ * message waits for the stage, however long the application blocks it.
  *
  * <p>The message carries nothing. A busy stream handles up to 1,000 events before it looks at its mailbox, so the stage
  * also reads the shared state at each push and pull.

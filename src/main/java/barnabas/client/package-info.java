@@ -42,8 +42,8 @@
  * <li>{@code EnvelopeWriter} takes serialized envelopes. Each {@code Slot} says when it is done.
  * </ul>
  *
- * <p>The actor outlives its stage for a limited time, to send, commit and leave its group. Whatever else the client calls
- * of the application runs in a {@code CallbackQueue}.
+ * <p>The actor outlives its stage for a limited time, to send, commit and leave its group. Whatever else the client
+ * calls of the application runs in a {@code CallbackQueue}.
  *
  * <p><b>Pure classes decide.</b> {@code net.Metadata}, {@code produce.PartitionQueue}, {@code consume.PartitionFetch}
  * and {@code consume.GroupMember} use neither sockets nor clocks. {@code net.Brokers}, {@code produce.RecordSender} and
@@ -68,8 +68,8 @@
  *
  * <p><b>Transactions</b> contain the results of records and the records' offsets. {@code transaction.TransactionCycle}
  * decides when a transaction ends. {@code TransactionWriter} gets the producer's identity, sends the records and ends
- * the transaction. The source commits the offsets, because only its membership in the group proves that it still owns the
- * partitions. If a partition is revoked, the source waits until the transaction with its records is committed.
+ * the transaction. The source commits the offsets, because only its membership in the group proves that it still owns
+ * the partitions. If a partition is revoked, the source waits until the transaction with its records is committed.
  *
  * <p><b>TLS and SASL</b> belong to a connection. Its bytes pass Akka's TLS stage, and {@code net.Authentication}
  * authenticates the client before any other request. If the broker refuses the client, the stream fails, because

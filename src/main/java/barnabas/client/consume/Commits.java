@@ -41,7 +41,9 @@ final class Commits {
         }
     }
 
-    /** Commits the latest offset of each partition again. A failure does not matter, because the next refresh follows. */
+    /**
+     * Commits the latest offset of each partition again. A failure does not matter, because the next refresh follows.
+     */
     void refresh() {
         if (!asking && !latest.isEmpty()) {
             gathered.putAll(latest);
