@@ -20,9 +20,26 @@ final class AlpakkaFaults {
                             && of.reader().promise.commits()
                             && endsWith(of, End.FAILURE, End.PARTITION_ABORT, End.RESTART)),
             new Fault(
-                    "a cancelled transactional source waits for ever for the commit of dropped records",
+                    "a transactional source waits for ever for the commit of records that were dropped or have failed",
                     of -> of.reader().promise == Promise.EXACTLY_ONCE
-                            && endsWith(of, End.TAKE, End.CANCELLATION_BEHIND, End.SWITCH_SHUTDOWN, End.SWITCH_ABORT)),
+                            && endsWith(
+                                    of,
+                                    End.TAKE,
+                                    End.CANCELLATION_BEHIND,
+                                    End.SWITCH_SHUTDOWN,
+                                    End.SWITCH_ABORT,
+                                    End.FAILURE,
+                                    End.RESTART)),
+            new Fault(
+                    "a cancelled partition is emitted anew at once, and its commits can overtake those of its predecessor",
+                    of -> of.end() == End.PARTITION_TAKE
+                            && of.reader().promise.commits()
+                            && !(of.work() == Work.BLOCKING && of.way() == Way.COMMITTER_SINK)),
+            new Fault(
+                    "stop misses the source of a partition that is just starting, so the stream never completes",
+                    of -> of.reader().layout != Layout.ONE_SOURCE
+                            && of.setting() != Setting.ALONE
+                            && endsWith(of, End.STOP, End.DRAIN)),
             new Fault(
                     "the future of committableSink never completes after an abrupt end",
                     of -> (of.way() == Way.COMMITTABLE_SINK || of.way() == Way.COMMITTABLE_SINK_WITH_CONTEXT)
