@@ -50,6 +50,10 @@ enum End {
         return this == PARTITION_TAKE || this == PARTITION_SHUTDOWN || this == RESTART || this == RESTART_OF_THE_SOURCE;
     }
 
+    boolean failsTheWork() {
+        return this == FAILURE || this == RESTART || this == RESTART_OF_THE_SOURCE;
+    }
+
     boolean fits(Reader reader, Way way) {
         return switch (this) {
             case COMPLETION, TAKE -> reader.layout != Layout.STREAMS;

@@ -105,8 +105,7 @@ final class Ending {
     }
 
     private <T> T finish(Numbered<T> each) {
-        boolean fails = end == End.FAILURE || end == End.RESTART || end == End.RESTART_OF_THE_SOURCE;
-        if (fails && each.number() == of.record()) {
+        if (end != null && end.failsTheWork() && each.number() == of.record()) {
             throw new Planned();
         }
         return each.element();

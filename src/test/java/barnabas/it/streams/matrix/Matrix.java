@@ -100,10 +100,13 @@ final class Matrix implements AutoCloseable {
         Set<Integer> ports = Stream.of(clients.bootstrap().split(","))
                 .map(address -> Integer.valueOf(address.substring(address.indexOf(':') + 1)))
                 .collect(Collectors.toSet());
-        return dynamicTest("no socket stays open", () -> await().dontCatchUncaughtExceptions()
-                .atMost(Duration.ofSeconds(20))
-                .untilAsserted(() ->
-                        assertThat(Sockets.openTo(ports)).as("open sockets").isZero()));
+        return dynamicTest("no socket stays open", () -> {
+            Library.notOnAlpakka("a stream that ends right after its start never closes its producer");
+            await().dontCatchUncaughtExceptions()
+                    .atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() ->
+                            assertThat(Sockets.openTo(ports)).as("open sockets").isZero());
+        });
     }
 
     @Override

@@ -2,6 +2,7 @@ package barnabas.it.streams.matrix;
 
 import akka.Done;
 import akka.NotUsed;
+import akka.japi.Pair;
 import akka.stream.ActorAttributes;
 import akka.stream.Attributes;
 import akka.stream.Materializer;
@@ -90,16 +91,17 @@ final class Streams {
     }
 
     private <T> Source<Source<T, NotUsed>, NotUsed> partitions(Source<Source<T, NotUsed>, ?> source) {
-        int first = of.input().partitions();
-        boolean fails =
-                end != null && (end.outcome == End.Outcome.FAILURE || end.name().startsWith("RESTART"));
-        boolean failsNow = fails && !ending.isReached() && !of.reader().promise.commits();
-        return controlled(source)
-                // A plain source emits a failed partition anew behind the records that it has emitted. As its Javadoc
-                // says, the program must not read on there.
-                .zipWithIndex()
-                .filter(each -> each.second() < first || !(failsNow && ending.isReached()))
-                .map(each -> each.first().via(ending.work()));
+        Source<Source<T, NotUsed>, NotUsed> partitions = controlled(source);
+        boolean willFail = end != null && (end.failsTheWork() || end == End.PARTITION_ABORT) && !ending.isReached();
+        if (willFail && !of.reader().promise.commits()) {
+            // A plain source emits a failed partition anew behind the records that it has emitted. So the program must
+            // not read on there, between the failure and the end of the whole stream.
+            partitions = partitions
+                    .zipWithIndex()
+                    .filter(each -> each.second() < of.input().partitions() || !ending.isReached())
+                    .map(Pair::first);
+        }
+        return partitions.map(partition -> partition.via(ending.work()));
     }
 
     private <T> CompletionStage<Done> merged(

@@ -39,11 +39,27 @@ enum Way {
     }
 
     boolean writes() {
-        return this != IGNORE && !name().startsWith("COMMITTER_") && !name().startsWith("COMMIT_");
+        return switch (this) {
+            case IGNORE,
+                    COMMITTER_SINK,
+                    COMMITTER_FLOW,
+                    COMMITTER_BATCH_FLOW,
+                    COMMIT_EACH,
+                    COMMIT_BATCHES,
+                    COMMITTER_SINK_WITH_CONTEXT,
+                    COMMITTER_FLOW_WITH_CONTEXT -> false;
+            default -> true;
+        };
     }
 
     /** Whether the program has a stage of its own behind the client's last one. */
     boolean endsWithAFlow() {
-        return name().contains("FLOW") && !name().endsWith("AND_COMMITTER");
+        return EnumSet.of(
+                        FLEXI_FLOW,
+                        COMMITTER_FLOW,
+                        COMMITTER_BATCH_FLOW,
+                        COMMITTER_FLOW_WITH_CONTEXT,
+                        TRANSACTIONAL_FLOW)
+                .contains(this);
     }
 }
