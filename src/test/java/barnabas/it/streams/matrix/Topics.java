@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /** Fills the inputs, and reads results and groups, with Kafka's own clients. All cases write to one topic. */
 final class Topics implements AutoCloseable {
@@ -32,13 +34,15 @@ final class Topics implements AutoCloseable {
     private static final String RESULTS = "results";
     private static final int RESULT_PARTITIONS = 3;
     private static final int RECORDS_OF_A_BATCH = 4;
+    private static final int TRIES_MAX = 20;
 
     private final Clients clients;
     private final Admin admin;
 
     Topics(Clients clients) {
         this.clients = clients;
-        this.admin = clients.admin(Map.of("retry.backoff.ms", 50));
+        this.admin = clients.admin(
+                Map.of("retry.backoff.ms", 50, "request.timeout.ms", 3000, "default.api.timeout.ms", 3000));
     }
 
     static Entry entry(ConsumerRecord<String, String> record) {
@@ -79,18 +83,15 @@ final class Topics implements AutoCloseable {
 
     Map<Integer, OffsetAndMetadata> committed(Case of) throws Exception {
         Map<Integer, OffsetAndMetadata> offsets = new HashMap<>();
-        admin.listConsumerGroupOffsets(of.name())
-                .partitionsToOffsetAndMetadata()
-                .get()
+        answer(() -> admin.listConsumerGroupOffsets(of.name()).partitionsToOffsetAndMetadata())
                 .forEach((partition, offset) -> offsets.put(partition.partition(), offset));
         return offsets;
     }
 
     boolean hasMembers(Case of) throws Exception {
         try {
-            return !admin.describeConsumerGroups(List.of(of.name()))
-                    .all()
-                    .get()
+            return !answer(() ->
+                            admin.describeConsumerGroups(List.of(of.name())).all())
                     .get(of.name())
                     .members()
                     .isEmpty();
@@ -112,7 +113,10 @@ final class Topics implements AutoCloseable {
                 .boxed()
                 .collect(
                         Collectors.toMap(number -> new TopicPartition(RESULTS, number), number -> OffsetSpec.latest()));
-        return admin.listOffsets(latest, new ListOffsetsOptions(level)).all().get().entrySet().stream()
+        return answer(() ->
+                        admin.listOffsets(latest, new ListOffsetsOptions(level)).all())
+                .entrySet()
+                .stream()
                 .collect(Collectors.toMap(
                         end -> end.getKey().partition(), end -> end.getValue().offset()));
     }
@@ -132,6 +136,19 @@ final class Topics implements AutoCloseable {
                                         record.offset(),
                                         Entry.parse(new String(record.value(), UTF_8))),
                                 Collectors.toList())));
+    }
+
+    /** A call of the admin client can stay with a broker that is dead. Only a new call looks for another one. */
+    private static <T> T answer(Supplier<Future<T>> call) throws Exception {
+        for (int tries = 1; ; tries++) {
+            try {
+                return call.get().get();
+            } catch (ExecutionException e) {
+                if (tries == TRIES_MAX || !(e.getCause() instanceof TimeoutException)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     @Override
