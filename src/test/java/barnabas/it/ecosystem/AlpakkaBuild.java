@@ -6,6 +6,7 @@ import barnabas.client.Consumer;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
+import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
  * The package {@code barnabas.it.streams} and those below it, compiled against Alpakka Kafka with only the imports
@@ -78,11 +80,7 @@ public final class AlpakkaBuild {
     }
 
     private static Stream<Path> shared() throws Exception {
-        Path barnabas = Path.of(Consumer.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
+        Path barnabas = origin(Consumer.class);
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath())
                 .filter(entry -> !entry.equals(barnabas))
@@ -94,6 +92,15 @@ public final class AlpakkaBuild {
                 .replaceAll(found -> alpakka.getEntry("akka/kafka/javadsl/" + found.group(2) + ".class") == null
                         ? "$1akka.kafka.$2"
                         : "$1akka.kafka.javadsl.$2");
+    }
+
+    /** The same with the release of kafka-clients that our client uses, in place of the one that Alpakka names. */
+    AlpakkaBuild withOurKafkaClients() throws URISyntaxException {
+        return new AlpakkaBuild(origin(KafkaProducer.class) + File.pathSeparator + classPath);
+    }
+
+    private static Path origin(Class<?> type) throws URISyntaxException {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
     /** The command that runs a main class of this build. The caller appends the arguments. */

@@ -46,6 +46,7 @@ class ClientBenchmarkIT {
     private static final Pattern SELECTED = Pattern.compile(System.getProperty("streams.rows", ""));
     private static final int PAIRS = Integer.getInteger("streams.pairs", 5);
     private static final int PERCENT = Integer.getInteger("streams.percent", 100);
+    private static final boolean OLD_KAFKA = Boolean.getBoolean("streams.old-kafka-clients");
     private static final List<String> JAVA_OPTIONS = List.of("-Xms1g", "-Xmx1g", "-XX:+UseParallelGC");
 
     @RegisterExtension
@@ -65,7 +66,8 @@ class ClientBenchmarkIT {
     @BeforeAll
     static void startTheContenders() throws Exception {
         String main = BenchmarkProgram.class.getName();
-        alpakka = start("alpakka", AlpakkaBuild.compile(folder).command(JAVA_OPTIONS, main));
+        AlpakkaBuild build = AlpakkaBuild.compile(folder);
+        alpakka = start("alpakka", (OLD_KAFKA ? build : build.withOurKafkaClients()).command(JAVA_OPTIONS, main));
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JAVA_OPTIONS);
