@@ -71,10 +71,7 @@ record Programs(
 
     private CompletionStage<Done> plainPartitions(
             Supplier<Source<Pair<TopicPartition, Source<ConsumerRecord<String, String>, NotUsed>>, Control>> source) {
-        return streams.ofPartitions(
-                () -> source.get().map(Pair::second),
-                record -> record,
-                in -> in.toMat(sinks.ofRecords(), Keep.right()));
+        return streams.ofPartitions(source::get, record -> record, in -> in.toMat(sinks.ofRecords(), Keep.right()));
     }
 
     private CompletionStage<Done> committable(
@@ -86,7 +83,9 @@ record Programs(
             Supplier<Source<Pair<TopicPartition, Source<CommittableMessage<String, String>, NotUsed>>, Control>>
                     source) {
         return streams.ofPartitions(
-                () -> source.get().map(partition -> partition.second().map(Programs::pair)),
+                () -> source.get()
+                        .map(partition -> Pair.create(
+                                partition.first(), partition.second().map(Programs::pair))),
                 Pair::first,
                 in -> in.toMat(sinks.ofOffsets(), Keep.right()));
     }

@@ -14,13 +14,16 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import barnabas.client.Consumer.Control;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the work between a source and a sink, runs the streams of one member, and keeps their controls and futures. */
@@ -77,7 +80,7 @@ final class Streams {
     }
 
     <T> CompletionStage<Done> ofPartitions(
-            Supplier<Source<Source<T, NotUsed>, ?>> source,
+            Supplier<Source<Pair<TopicPartition, Source<T, NotUsed>>, ?>> source,
             Function<T, ConsumerRecord<String, String>> record,
             Tail<T> tail) {
         if (of.reader().layout == Reader.Layout.MERGED) {
@@ -90,18 +93,17 @@ final class Streams {
                 .runWith(Sink.ignore(), materializer);
     }
 
-    private <T> Source<Source<T, NotUsed>, NotUsed> partitions(Source<Source<T, NotUsed>, ?> source) {
-        Source<Source<T, NotUsed>, NotUsed> partitions = controlled(source);
+    private <T> Source<Source<T, NotUsed>, NotUsed> partitions(
+            Source<Pair<TopicPartition, Source<T, NotUsed>>, ?> source) {
+        var partitions = controlled(source);
         boolean willFail = end != null && (end.failsTheWork() || end == End.PARTITION_ABORT) && !ending.isReached();
         if (willFail && !of.reader().promise.commits()) {
             // A plain source emits a failed partition anew behind the records that it has emitted. So the program must
             // not read on there, between the failure and the end of the whole stream.
-            partitions = partitions
-                    .zipWithIndex()
-                    .filter(each -> each.second() < of.input().partitions() || !ending.isReached())
-                    .map(Pair::first);
+            Set<TopicPartition> seen = new HashSet<>();
+            partitions = partitions.filter(partition -> seen.add(partition.first()) || !ending.isReached());
         }
-        return partitions.map(partition -> partition.via(ending.work()));
+        return partitions.map(partition -> partition.second().via(ending.work()));
     }
 
     private <T> CompletionStage<Done> merged(
