@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 final class FrameBuffer {
     private static final int LENGTH_BYTES = 4;
     private static final int GATHER_BYTES = 64 << 10;
+    private static final int GROWTH = 64;
 
     private final int frameMax;
     private final byte[] length = new byte[LENGTH_BYTES];
@@ -67,10 +68,10 @@ final class FrameBuffer {
     private int gather(byte[] chunk, int at) {
         int bytes = Math.min(frameBytes - gatheredBytes, chunk.length - at);
         if (gathered.length < gatheredBytes + bytes) {
-            // A length alone must not reserve memory. The array has at most 64 KiB, or twice the size of what has
-            // arrived.
-            int wanted = Math.max(GATHER_BYTES, 2 * (gatheredBytes + bytes));
-            gathered = Arrays.copyOf(gathered, Math.min(frameBytes, wanted));
+            // A length alone must not reserve memory. But each step copies the frame, so the steps are large: after
+            // one full read of the socket, an ordinary response to a fetch fits.
+            long wanted = Math.max(GATHER_BYTES, GROWTH * (long) (gatheredBytes + bytes));
+            gathered = Arrays.copyOf(gathered, (int) Math.min(frameBytes, wanted));
         }
         System.arraycopy(chunk, at, gathered, gatheredBytes, bytes);
         gatheredBytes += bytes;

@@ -1,6 +1,7 @@
 package barnabas.client.net;
 
 import akka.io.Inet;
+import akka.io.TcpMessage;
 import akka.io.TcpSO;
 import akka.stream.Materializer;
 import akka.stream.TLSClosing;
@@ -12,7 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
-/** Connects to brokers with Akka Streams TCP, and with TLS if the settings require it. */
+/** Connects to brokers with Akka's TCP, and with TLS if the settings require it. */
 public final class TcpLinks implements Link.Opener {
     private static final List<Inet.SocketOption> SOCKET = List.of(TcpSO.tcpNoDelay(true), TcpSO.keepAlive(true));
 
@@ -40,15 +41,9 @@ public final class TcpLinks implements Link.Opener {
     }
 
     private Flow<ByteString, ByteString, ?> plain(InetSocketAddress address) {
-        boolean halfClose = false;
-        return Tcp.get(materializer.system())
-                .outgoingConnection(
-                        address,
-                        Optional.empty(),
-                        SOCKET,
-                        halfClose,
-                        Optional.of(options.connectTimeout()),
-                        Optional.empty());
+        boolean pullMode = false;
+        return Flow.fromGraph(
+                new SocketStage(TcpMessage.connect(address, null, SOCKET, options.connectTimeout(), pullMode)));
     }
 
     private Flow<ByteString, ByteString, ?> encrypted(InetSocketAddress address, Security.Engines tls) {
