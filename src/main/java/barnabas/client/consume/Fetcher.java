@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the records of its partitions, as far as their buffers have room. A fetch may wait on the broker for new
- * records. Partitions that get room in the meantime are fetched over a second connection, on which no fetch waits.
+ * records. Partitions that get room in the meantime are fetched over a second connection, on which no fetch waits. A
+ * backlog is fetched over both.
  */
 public final class Fetcher {
     /** Uses the fetched chunks. Called in the loop. */
@@ -201,7 +202,12 @@ public final class Fetcher {
     private void fetch(int node, List<PartitionFetch> ready, int buffer, long now) {
         Place patient = new Place(node, Lane.DATA);
         Place quick = new Place(node, Lane.QUICK);
-        if (!fetching.containsKey(patient)) {
+        boolean bothFree = !fetching.containsKey(patient) && !fetching.containsKey(quick);
+        if (bothFree && ready.size() > 1 && ready.stream().allMatch(PartitionFetch::isBehind)) {
+            // The broker reads for one half while the other half's response is on its way.
+            send(patient, options.maxWaitMs(), ready.subList(0, ready.size() / 2), buffer, now);
+            send(quick, 0, ready.subList(ready.size() / 2, ready.size()), buffer, now);
+        } else if (!fetching.containsKey(patient)) {
             send(patient, options.maxWaitMs(), ready, buffer, now);
         } else if (!fetching.containsKey(quick)) {
             send(quick, 0, ready, buffer, now);

@@ -30,6 +30,7 @@ final class PartitionFetch {
     private long heldBytes;
     private int ticket;
     private boolean asked;
+    private boolean behind;
     private int replica = -1;
     private long notBeforeMs = Long.MIN_VALUE;
 
@@ -157,7 +158,13 @@ final class PartitionFetch {
         chunks.add(chunk);
         heldBytes += chunk.bytes();
         offset = nextOffset;
+        behind = nextOffset < chunk.highWatermark();
         lastEpoch = epoch;
+    }
+
+    /** Whether the broker had more records after the last fetched chunk. */
+    boolean isBehind() {
+        return behind;
     }
 
     /** Removes the oldest chunk and returns it, or null if there is none. */

@@ -18,8 +18,8 @@ import scala.Tuple2;
 import scala.runtime.BoxedUnit;
 
 /**
- * A TCP connection that reads whatever arrives, without waiting for demand. That is safe, because brokers only respond to
- * requests, and those limit the sizes. The flow of Akka Streams asks for every 128 KiB, through three threads, which
+ * A TCP connection that reads whatever arrives, without waiting for demand. That is safe, because brokers only respond
+ * to requests, and those limit the sizes. The flow of Akka Streams asks for every 128 KiB, through three threads, which
  * limits how fast a consumer can read.
  *
  * <p>The stage pulls when it is connected, and again when the socket has taken the last data. The end of either side

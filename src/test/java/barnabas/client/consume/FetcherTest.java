@@ -189,6 +189,23 @@ class FetcherTest {
     }
 
     @Test
+    void partitionsWithABacklogAreSplitAmongBothConnections() {
+        fetcher.assign(Map.of(ZERO, at(0), ONE, at(0)));
+        loop.settle();
+        FetchResponseData both = answer(0, Errors.NONE, batch(0, 10));
+        both.responses()
+                .get(0)
+                .partitions()
+                .addAll(answer(1, Errors.NONE, batch(0, 10)).responses().get(0).partitions());
+
+        fake.next().answer(both);
+        loop.settle();
+
+        assertThat(List.of(said(fake.next()), said(fake.next())))
+                .containsExactlyInAnyOrder("9001 {0=1} wait=500", "9001 {1=1} wait=0");
+    }
+
+    @Test
     void fetchingContinuesAtTheNewLeaderWhenTheOldOneDoesNotRespond() {
         fetcher.assign(Map.of(ZERO, at(3)));
         loop.settle();
