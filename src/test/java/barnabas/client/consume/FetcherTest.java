@@ -190,7 +190,8 @@ class FetcherTest {
 
     @Test
     void partitionsWithABacklogAreSplitAmongBothConnections() {
-        fetcher.assign(Map.of(ZERO, at(0), ONE, at(0)));
+        fetcher.assign(Map.of(ZERO, at(0)));
+        fetcher.assign(Map.of(ONE, at(0)));
         loop.settle();
         FetchResponseData both = answer(0, Errors.NONE, batch(0, 10));
         both.responses()
