@@ -162,14 +162,18 @@ class CommitterTest {
 
     @Test
     void gatheredOffsetsAreCommittedAtOnceWhenTheSourceWaitsForCommits() {
-        var source = Source.<Committable>maybe()
-                .prepend(Source.from(List.<Committable>of(offset(ZERO, 4), offset(ZERO, 5))))
-                .toMat(Committer.sink(settings), Keep.left())
-                .run(system);
-        Awaitility.await().until(() -> !handle.hurries.isEmpty());
+        var gathered = new CompletableFuture<Done>();
+        Source.from(List.<Committable>of(offset(ZERO, 4), offset(ZERO, 5)))
+                .concatLazy(Source.lazySource(() -> {
+                    gathered.complete(Done.getInstance());
+                    return Source.<Committable>never();
+                }))
+                .runWith(Committer.sink(settings), system);
+        assertThat(gathered).succeedsWithin(Duration.ofMinutes(1));
+
         handle.hurries.forEach(Runnable::run);
-        Awaitility.await().until(() -> handle.committed.contains(next(ZERO, 6)));
-        source.complete(Optional.empty());
+
+        assertThat(handle.committed).containsExactly(next(ZERO, 6));
     }
 
     @Test

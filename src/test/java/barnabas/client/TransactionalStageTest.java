@@ -60,6 +60,7 @@ class TransactionalStageTest {
     /** The source of the records. It takes note of what the transactions ask of it. */
     private final class Origin implements TransactionHandle, CommitHandle {
         private final PartitionLease lease = new PartitionLease();
+        private final CompletableFuture<Runnable> committer = new CompletableFuture<>();
         private volatile Errors answer = Errors.NONE;
         private volatile boolean hurrying;
         /** Completes when the offsets may be committed. */
@@ -119,7 +120,9 @@ class TransactionalStageTest {
         }
 
         @Override
-        public void attach(Runnable hurry, TopicPartition partition) {}
+        public void attach(Runnable hurry, TopicPartition partition) {
+            committer.complete(hurry);
+        }
 
         @Override
         public void detach(Runnable hurry, Set<TopicPartition> seen) {}
@@ -297,15 +300,25 @@ class TransactionalStageTest {
         var never = new CompletableFuture<Envelope<String, String, TransactionalOffset>>();
         SinkQueueWithCancel<Long> results = Source.range(0, 4)
                 .map(this::record)
-                .concat(Source.completionStage(later))
-                .concat(Source.completionStage(never))
-                .via(Transactional.flow(settings(), "t"))
+                .concatLazy(Source.lazyCompletionStage(() -> {
+                    steps.add("five accepted");
+                    return later;
+                }))
+                .concatLazy(Source.lazyCompletionStage(() -> {
+                    steps.add("six accepted");
+                    return never;
+                }))
+                // This branch gets the failure after the transactional flow, so the commit cannot end before.
+                .alsoTo(Sink.onComplete(failed -> origin.permission.complete(Done.getInstance())))
+                .via(Transactional.flow(settings().withEosCommitInterval(Duration.ofSeconds(9)), "t"))
                 .map(result -> result.passThrough().partitionOffset().offset())
                 .runWith(Sink.<Long>queue().addAttributes(Attributes.inputBuffer(1, 1)), system);
+        await().until(() -> steps.contains("five accepted"));
+        origin.committer.join().run();
         await().until(() -> steps.contains("offset 5"));
         later.complete(record(5));
+        await().until(() -> steps.contains("six accepted"));
         never.completeExceptionally(new IllegalStateException("upstream"));
-        origin.permission.complete(Done.getInstance());
         await().until(() -> steps.contains("committed"));
         await().during(Duration.ofMillis(300)).until(() -> steps.lastIndexOf("produce") < steps.indexOf("commit"));
         for (long offset = 0; offset < 5; offset++) {
