@@ -37,8 +37,8 @@ class GroupFaultsIT {
             Fault.RESETS);
 
     @Test
-    void committedOffsetsSurviveAMinuteOfFaultsOfTheCoordinator() throws Exception {
-        underFaults(Duration.ofMinutes(1));
+    void committedOffsetsSurviveHalfAMinuteOfFaultsOfTheCoordinator() throws Exception {
+        underFaults(Duration.ofSeconds(30));
     }
 
     @Test

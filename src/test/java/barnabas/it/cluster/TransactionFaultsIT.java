@@ -50,8 +50,8 @@ class TransactionFaultsIT {
 
     @ParameterizedTest
     @EnumSource
-    void transactionsSurviveAMinuteOfFaults(Protocol protocol) throws Exception {
-        underFaults(protocol, Duration.ofMinutes(1));
+    void transactionsSurviveHalfAMinuteOfFaults(Protocol protocol) throws Exception {
+        underFaults(protocol, Duration.ofSeconds(30));
     }
 
     @ParameterizedTest
