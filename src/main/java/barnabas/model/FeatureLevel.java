@@ -9,14 +9,17 @@ import java.util.Optional;
  * level brings, and how to add to it.
  */
 public final class FeatureLevel {
-    /** The name of the feature in Kafka's protocol: {@code kafka-features upgrade --feature barnabas.level=2}. */
+    /** The name of the feature in Kafka's protocol: {@code kafka-features upgrade --feature barnabas.level=3}. */
     public static final String NAME = "barnabas.level";
 
     /** What the first release reads and writes. */
     public static final int FIRST = 1;
 
+    /** From this level on, brokers use the flush log, which older versions would ignore after a crash (rule B12). */
+    public static final int FLUSH_LOG = 3;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = 2;
+    public static final int NEWEST = 3;
 
     private FeatureLevel() {}
 

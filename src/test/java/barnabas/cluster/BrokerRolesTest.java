@@ -10,7 +10,7 @@ class BrokerRolesTest {
     @Test
     void aBrokerIsKnownByItsRole() {
         List<String> roles = BrokerRoles.of(new BrokerId(7), 25521);
-        assertThat(roles).containsExactlyInAnyOrder("broker-7", "replication-25521", "features-2");
+        assertThat(roles).containsExactlyInAnyOrder("broker-7", "replication-25521", "features-3");
         assertThat(BrokerRoles.broker(roles)).contains(new BrokerId(7));
     }
 

@@ -309,7 +309,7 @@ class ControllerTest {
         assertThat(answer.reached())
                 .as("the offset that the broker must reach before it accepts the refusal")
                 .isZero();
-        assertThat(answer.answer().toString()).contains("INCONSISTENT_CLUSTER_ID", "feature level 2");
+        assertThat(answer.answer().toString()).contains("INCONSISTENT_CLUSTER_ID", "feature level 3");
     }
 
     @Test
