@@ -289,7 +289,10 @@ class ControllerTest {
     @Test
     void aBrokerOfAnOlderVersionIsRefusedWithoutReadingTheMetadata() throws Exception {
         ControllerApi controller = startRegistered();
-        assertThat(controller.raiseFeatureLevel(2, SOON).toCompletableFuture().get())
+        assertThat(controller
+                        .raiseFeatureLevel(FeatureLevel.NEWEST, SOON)
+                        .toCompletableFuture()
+                        .get())
                 .isEqualTo(Outcome.DONE);
 
         Controller.Answer answer = AskPattern.<Controller.Command, Controller.Answer>ask(
@@ -309,7 +312,8 @@ class ControllerTest {
         assertThat(answer.reached())
                 .as("the offset that the broker must reach before it accepts the refusal")
                 .isZero();
-        assertThat(answer.answer().toString()).contains("INCONSISTENT_CLUSTER_ID", "feature level 3");
+        assertThat(answer.answer().toString())
+                .contains("INCONSISTENT_CLUSTER_ID", "feature level " + FeatureLevel.NEWEST);
     }
 
     @Test
