@@ -3,6 +3,7 @@ package barnabas.bench;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.bench.figures.Contender;
+import barnabas.bench.load.DefaultProducer;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
 import java.io.IOException;
@@ -25,7 +26,6 @@ public final class Bout {
     static final Duration USUAL = Duration.ofSeconds(15);
 
     private static final int ANSWER_SECONDS_MAX = 60;
-    /** Apache Kafka deletes nothing in the first 30 seconds after its start. */
     private static final Duration DELETED_MAX = Duration.ofMinutes(2);
 
     private final Row row;
@@ -105,6 +105,13 @@ public final class Bout {
 
     void createTopic(String name, int partitions) throws Exception {
         cluster().createTopic(name, partitions, Map.of());
+    }
+
+    /** Creates a topic, and writes one record to each partition. So all of them accept writes, and have their files. */
+    String createStartedTopic(int partitions) throws Exception {
+        String topic = createTopic(partitions);
+        DefaultProducer.sendToEach(cluster().bootstrap(), topic);
+        return topic;
     }
 
     /** The name of the topic that all turns share. */

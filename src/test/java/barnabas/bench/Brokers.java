@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Brokers implements AutoCloseable {
     private final Map<Contender, Cluster> running = new ConcurrentHashMap<>();
+    /** The last {@link Exercise#load} with which the brokers of each contender were warmed up. */
+    private final Map<Contender, String> loads = new ConcurrentHashMap<>();
     /** The settings of brokers that the next row may use; null if there are none. */
     private volatile Systems shared;
 
@@ -26,6 +28,14 @@ final class Brokers implements AutoCloseable {
 
     boolean has(Contender contender) {
         return running.containsKey(contender);
+    }
+
+    boolean areWarmFor(Contender contender, Exercise exercise) {
+        return !exercise.load().isEmpty() && exercise.load().equals(loads.get(contender));
+    }
+
+    void warmedUp(Contender contender, Exercise exercise) {
+        loads.put(contender, exercise.load());
     }
 
     Cluster start(Contender contender, Systems settings) throws Exception {
@@ -48,5 +58,6 @@ final class Brokers implements AutoCloseable {
         shared = null;
         running.values().forEach(Cluster::close);
         running.clear();
+        loads.clear();
     }
 }

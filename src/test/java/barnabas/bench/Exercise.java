@@ -18,6 +18,11 @@ public interface Exercise {
         return false;
     }
 
+    /** Exercises with the same name for their load share a warm-up. Empty if this one needs its own. */
+    default String load() {
+        return "";
+    }
+
     /** Runs before a contender's first turn, and writes the data that the turns read. */
     default void prepare(Bout bout) throws Exception {}
 

@@ -38,6 +38,7 @@ record Latency(int perSecond, int commitMs) implements Exercise {
                                 bout.cluster().bootstrap(),
                                 topic,
                                 PARTITIONS,
+                                false,
                                 perSecond,
                                 commitMs,
                                 warmUpSeconds,

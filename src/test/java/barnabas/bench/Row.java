@@ -17,6 +17,11 @@ public record Row(Entry entry, Systems systems, List<Contender> contenders, Exer
                 entry, systems, contenders.stream().filter(some::contains).toList(), exercise);
     }
 
+    /** The same row with Apache Kafka's default settings, also where others are faster. */
+    Row untuned() {
+        return new Row(entry, systems, List.of(Contender.BARNABAS, Contender.KAFKA), exercise);
+    }
+
     public String name() {
         return entry.name();
     }

@@ -1,6 +1,7 @@
 package barnabas.bench;
 
 import static barnabas.bench.figures.Goal.absolute;
+import static barnabas.bench.figures.Goal.medianRatio;
 import static barnabas.bench.figures.Goal.ratio;
 
 import barnabas.bench.figures.Contender;
@@ -24,6 +25,7 @@ public final class Rows {
 
     public static List<Row> all() {
         List<Row> rows = new ArrayList<>();
+        rows.addAll(defaults());
         rows.addAll(oneBroker());
         rows.addAll(threeBrokers());
         rows.addAll(encrypted());
@@ -60,6 +62,37 @@ public final class Rows {
                 .toList();
     }
 
+    /** Barnabas flushes before each acknowledgement, and Apache Kafka does not. */
+    private static List<Row> defaults() {
+        String title = "default settings, every ack flushed against none, one producer with random keys, 1 KiB, ";
+        Systems one = Systems.onlyOursFlushed(1);
+        List<Row> rows = new ArrayList<>();
+        for (int partitions : List.of(6, 100, 1000)) {
+            rows.add(Row.of(
+                    "defaults-" + partitions,
+                    title + "one broker, " + partitions + " partitions; latencies at 5,000 records/s",
+                    one,
+                    new Defaults.WarmClient(partitions, 5000),
+                    medianRatio(Figure.THROUGHPUT, 0.9, 1.2),
+                    medianRatio(Figure.P99, 1.5, 0.8)));
+        }
+        rows.add(Row.of(
+                "defaults-100-cold",
+                title + "one broker, 100 partitions, a client that has just started",
+                one,
+                new Defaults.ColdClient(100),
+                medianRatio(Figure.THROUGHPUT, 0.9, 1.1)));
+        rows.add(Row.of(
+                        "defaults-replicated",
+                        title + "three brokers, 3 replicas, 100 partitions; latencies at 2,000 records/s",
+                        Systems.onlyOursFlushed(3),
+                        new Defaults.WarmClient(100, 2000),
+                        medianRatio(Figure.THROUGHPUT, 1, 1.5),
+                        medianRatio(Figure.P99, 0.8, 0.4))
+                .untuned());
+        return rows;
+    }
+
     /** The clients limit the throughput, except with prepared requests. */
     private static List<Row> oneBroker() {
         Systems one = Systems.unflushed(1);
@@ -71,7 +104,8 @@ public final class Rows {
                         title + "default batches",
                         one,
                         Produce.of(6, KIB, "acks=1"),
-                        ratio(Figure.CPU_PER_GB, 0.75, 0.6)),
+                        ratio(Figure.CPU_PER_GB, 0.75, 0.6),
+                        medianRatio(Figure.P99, 1.2, 0.8)),
                 Row.of(
                         "produce-128KiB-batches",
                         title + "batches of 128 KiB",

@@ -24,6 +24,15 @@ class RowsTest {
     }
 
     @Test
+    void theRowsWithDefaultsCompareOurFlushingWithAnUntunedKafka() {
+        assertThat(Rows.named("defaults-*")).hasSize(5).allSatisfy(row -> {
+            assertThat(row.contenders()).containsExactly(Contender.BARNABAS, Contender.KAFKA);
+            assertThat(row.systems().flush()).isEqualTo(Systems.Flush.ACKED);
+            assertThat(row.systems().kafka()).isEmpty();
+        });
+    }
+
+    @Test
     void rowsAreSelectedByNamesAndPatterns() {
         assertThat(Rows.named("replicated")).extracting(Row::name).containsExactly("replicated");
         assertThat(Rows.named("replicated*")).hasSize(3);

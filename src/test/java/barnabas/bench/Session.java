@@ -92,13 +92,14 @@ final class Session {
         bouts.put(contender, bout);
         long started = System.nanoTime();
         row.exercise().prepare(bout);
-        if (row.exercise().needsWarmBrokers()) {
+        if (row.exercise().needsWarmBrokers() && !brokers.areWarmFor(contender, row.exercise())) {
             long warm = started
                     + options.warm().toNanos()
                             * (wereRunning ? 1 : row.systems().brokers());
             do {
                 row.exercise().turn(bout);
             } while (System.nanoTime() - warm < 0);
+            brokers.warmedUp(contender, row.exercise());
         }
         out.printf(Locale.ROOT, "  %s ready after %.1f s%n", contender.label(), (System.nanoTime() - started) / 1e9);
         if (cluster != null) {

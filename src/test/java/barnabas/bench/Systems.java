@@ -42,8 +42,12 @@ public record Systems(int brokers, String heap, Flush flush, Map<String, String>
             "broker.session.timeout.ms", "3000",
             "broker.heartbeat.interval.ms", "500");
 
-    /** Deletes the files of deleted topics at once, not a minute later during another contender's turn. */
-    private static final Map<String, String> KAFKA_ALWAYS = Map.of("log.segment.delete.delay.ms", "1000");
+    /**
+     * Deletes the files of deleted topics at once, not a minute later during another contender's turn. It also does so in
+     * the first 30 seconds, or the warm-up would spend them waiting.
+     */
+    private static final Map<String, String> KAFKA_ALWAYS =
+            Map.of("log.segment.delete.delay.ms", "1000", "log.initial.task.delay.ms", "1000");
 
     /** Both systems acknowledge batches that are in the page cache. */
     public static Systems unflushed(int brokers) {

@@ -42,8 +42,8 @@ record Tail(Consume catchUp) implements Exercise {
         double seconds = 0;
         String fault = "";
         ProbeOutput tail;
-        Probe.Plan plan =
-                new Probe.Plan(bout.cluster().bootstrap(), topic, 1, PER_SECOND, 0, WARM_UP_SECONDS, SECONDS_MAX);
+        Probe.Plan plan = new Probe.Plan(
+                bout.cluster().bootstrap(), topic, 1, false, PER_SECOND, 0, WARM_UP_SECONDS, SECONDS_MAX);
         try (Child probe = Child.program(Probe.class, plan.arguments());
                 Child one = catchUp.start(bout);
                 Child other = catchUp.start(bout)) {

@@ -52,6 +52,21 @@ class JudgedTest {
     }
 
     @Test
+    void aGoalForTheMedianIgnoresTheInterval() {
+        List<Trial> trials =
+                pairs(Figure.THROUGHPUT, new double[] {11, 11, 15, 22, 22}, new double[] {10, 10, 10, 10, 10});
+        assertThat(Judged.of(Goal.medianRatio(Figure.THROUGHPUT, 1.2, 1.5), trials)
+                        .verdict())
+                .isEqualTo(Verdict.AIM_REACHED);
+        assertThat(Judged.of(Goal.medianRatio(Figure.THROUGHPUT, 1.5, 2), trials)
+                        .verdict())
+                .isEqualTo(Verdict.MUST_REACHED);
+        assertThat(Judged.of(Goal.medianRatio(Figure.THROUGHPUT, 1.6, 2), trials)
+                        .verdict())
+                .isEqualTo(Verdict.MISSED);
+    }
+
+    @Test
     void theResultIsUncertainWhenOnlyTheMedianReachesTheMinimum() {
         assertThat(Judged.of(FASTER, pairs(Figure.THROUGHPUT, new double[] {11, 11, 15, 22, 22}, new double[] {
                             10, 10, 10, 10, 10

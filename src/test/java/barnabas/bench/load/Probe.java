@@ -43,6 +43,8 @@ public final class Probe {
     /**
      * The parameters of the program.
      *
+     * @param hasKeys whether a producer with its default settings sends records with random keys. If not, each record is
+     *     sent at once, to the partitions in turn
      * @param perSecond records per second
      * @param commitMs how often the producer commits a transaction; 0 without transactions
      * @param warmUpSeconds the duration of the warm-up. Its records are checked, but their latencies do not count
@@ -52,6 +54,7 @@ public final class Probe {
             String bootstrap,
             String topic,
             int partitions,
+            boolean hasKeys,
             int perSecond,
             int commitMs,
             int warmUpSeconds,
@@ -61,6 +64,7 @@ public final class Probe {
                     bootstrap,
                     topic,
                     Integer.toString(partitions),
+                    Boolean.toString(hasKeys),
                     Integer.toString(perSecond),
                     Integer.toString(commitMs),
                     Integer.toString(warmUpSeconds),
@@ -72,10 +76,11 @@ public final class Probe {
                     arguments[0],
                     arguments[1],
                     Integer.parseInt(arguments[2]),
-                    Integer.parseInt(arguments[3]),
+                    Boolean.parseBoolean(arguments[3]),
                     Integer.parseInt(arguments[4]),
                     Integer.parseInt(arguments[5]),
-                    Integer.parseInt(arguments[6]));
+                    Integer.parseInt(arguments[6]),
+                    Integer.parseInt(arguments[7]));
         }
 
         private boolean commits() {
@@ -99,18 +104,23 @@ public final class Probe {
 
     private Probe(Plan plan) {
         this.plan = plan;
-        this.sequences = new Sequences(plan.partitions());
+        this.sequences = plan.hasKeys() ? Sequences.byKey(plan.partitions()) : Sequences.inTurn(plan.partitions());
     }
 
     public static void main(String[] args) throws Exception {
-        ProbeOutput output = new Probe(Plan.of(args)).run();
-        System.out.println(new ObjectMapper().writeValueAsString(output));
+        Probe probe = new Probe(Plan.of(args));
+        Thread watcher = new Thread(probe::awaitEndOfInput, "waits for the end of the input");
+        watcher.setDaemon(true);
+        watcher.start();
+        System.out.println(new ObjectMapper().writeValueAsString(probe.run()));
+    }
+
+    /** Sends and reads in this process. */
+    public static ProbeOutput measure(Plan plan) throws Exception {
+        return new Probe(plan).run();
     }
 
     private ProbeOutput run() throws Exception {
-        Thread watcher = new Thread(this::awaitEndOfInput, "waits for the end of the input");
-        watcher.setDaemon(true);
-        watcher.start();
         CompletableFuture<Long> sent = new CompletableFuture<>();
         try (Consumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(consumerSettings(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -118,7 +128,9 @@ public final class Probe {
                     .mapToObj(partition -> new TopicPartition(plan.topic(), partition))
                     .toList();
             consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
+            consumer.seekToEnd(partitions);
+            // The consumer looks up the ends only when it needs them. That must happen BEFORE the first record is sent.
+            partitions.forEach(consumer::position);
             Thread sender = new Thread(() -> send(sent), "sends");
             sender.start();
             read(consumer, sent);
@@ -148,12 +160,13 @@ public final class Probe {
                 plan.commits() ? "read_committed" : "read_uncommitted");
     }
 
-    /** Sends each record at once, without waiting for others to fill the batch. */
     private Map<String, Object> producerSettings() {
         Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", plan.bootstrap()));
-        settings.put("acks", "all");
-        settings.put("linger.ms", 0);
-        settings.put("enable.metrics.push", false);
+        if (!plan.hasKeys()) {
+            settings.put("acks", "all");
+            settings.put("linger.ms", 0);
+            settings.put("enable.metrics.push", false);
+        }
         if (plan.commits()) {
             settings.put("transactional.id", plan.topic());
         }
@@ -202,7 +215,9 @@ public final class Probe {
                 .putLong(sequence)
                 .putLong(intended)
                 .array();
-        return new ProducerRecord<>(plan.topic(), (int) (sequence % plan.partitions()), null, value);
+        return plan.hasKeys()
+                ? new ProducerRecord<>(plan.topic(), DefaultProducer.randomKey(), value)
+                : new ProducerRecord<>(plan.topic(), (int) (sequence % plan.partitions()), null, value);
     }
 
     /** Reads until all records that were sent have arrived, or no more arrive. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 
 /**
- * The output of {@link KeyedProducers} and {@link PreparedRequests}.
+ * The output of a {@link SendersProgram}.
  *
  * @param acked all acknowledged records, including those of the warm-up
  * @param perSecond acknowledged records per second, without the warm-up

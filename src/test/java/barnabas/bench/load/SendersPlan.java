@@ -3,7 +3,7 @@ package barnabas.bench.load;
 import java.util.List;
 
 /**
- * The parameters of {@link KeyedProducers} and {@link PreparedRequests}.
+ * The parameters of a {@link SendersProgram}.
  *
  * @param senders how many producers or connections send at the same time
  * @param warmUpSeconds the duration of the warm-up, which does not count for the speed

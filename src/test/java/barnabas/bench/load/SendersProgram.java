@@ -40,6 +40,10 @@ abstract class SendersProgram {
     }
 
     final void run() throws InterruptedException, JsonProcessingException {
+        System.out.println(new ObjectMapper().writeValueAsString(measure()));
+    }
+
+    final SendersOutput measure() throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < plan.senders(); i++) {
             int number = i;
@@ -56,7 +60,6 @@ abstract class SendersProgram {
         for (Thread thread : threads) {
             thread.join();
         }
-        SendersOutput output = new SendersOutput(acked.get(), failed.get(), perSecond, because.get());
-        System.out.println(new ObjectMapper().writeValueAsString(output));
+        return new SendersOutput(acked.get(), failed.get(), perSecond, because.get());
     }
 }

@@ -1,24 +1,36 @@
 package barnabas.bench.load;
 
-/** Checks that records are read once and in order. They were numbered from 0 on and sent to the partitions in turn. */
+import java.util.stream.LongStream;
+
+/** Checks that records are read once and in order. They were numbered from 0 on. */
 final class Sequences {
     private final long[] next;
+    private final boolean isInTurn;
     private long count;
     private String first = "";
 
-    Sequences(int partitions) {
-        next = new long[partitions];
-        for (int partition = 0; partition < partitions; partition++) {
-            next[partition] = partition;
-        }
+    private Sequences(long[] next, boolean isInTurn) {
+        this.next = next;
+        this.isInTurn = isInTurn;
+    }
+
+    /** For records that were sent to the partitions in turn. */
+    static Sequences inTurn(int partitions) {
+        return new Sequences(LongStream.range(0, partitions).toArray(), true);
+    }
+
+    /** For records whose keys chose the partitions. Their numbers have gaps, so only the count reveals a loss. */
+    static Sequences byKey(int partitions) {
+        return new Sequences(new long[partitions], false);
     }
 
     void read(int partition, long sequence) {
         count++;
-        if (sequence != next[partition] && first.isEmpty()) {
+        boolean isWrong = isInTurn ? sequence != next[partition] : sequence < next[partition];
+        if (isWrong && first.isEmpty()) {
             first = "partition=" + partition + " expected=" + next[partition] + " read=" + sequence;
         }
-        next[partition] = sequence + next.length;
+        next[partition] = sequence + (isInTurn ? next.length : 1);
     }
 
     /** The number of records that were read. */
