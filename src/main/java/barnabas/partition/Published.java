@@ -34,6 +34,15 @@ record Published(
         return lease != null;
     }
 
+    /** Whether readers see the log begin and end where they did in {@code other}. */
+    boolean showsSameOffsets(Published other) {
+        return highWatermark == other.highWatermark
+                && lastStableOffset == other.lastStableOffset
+                && earliestOffset == other.earliestOffset
+                && latestOffset == other.latestOffset
+                && latestStableOffset == other.latestStableOffset;
+    }
+
     Published withoutLead() {
         return new Published(
                 leaderEpoch,

@@ -147,15 +147,15 @@ public interface Replica {
     }
 
     /**
-     * Calls {@code wake} once, soon after the high watermark or the state of the replica has changed since the
-     * beginning of this call. So register first, and then look at the replica. {@code wake} runs on the replica's
-     * thread, and must do no more than send a message.
+     * Calls {@code wake} once, soon after the high watermark, the last stable offset, the log start or the state of the
+     * replica has changed since the beginning of this call. So register first, and then look at the replica.
+     * {@code wake} runs on the replica's thread, and must do no more than send a message.
      */
     Waiting awaitChange(Runnable wake);
 
     /**
-     * Does the same for a reader with this isolation level. With {@code READ_COMMITTED}, the last stable offset counts
-     * instead of the high watermark (rule X27).
+     * Does the same for a reader with this isolation level. With {@code READ_COMMITTED}, the last stable offset is the
+     * only offset that counts (rule X27).
      */
     default Waiting awaitChange(Runnable wake, IsolationLevel isolation) {
         return awaitChange(wake);

@@ -214,7 +214,7 @@ class LocalReplicaTest {
     }
 
     @Test
-    void readersAreWokenOnceAndOnlyWhenTheHighWatermarkMoves() {
+    void readersAreWokenOnceWhenTheHighWatermarkMoves() {
         AtomicInteger woken = new AtomicInteger();
         replica.awaitChange(woken::incrementAndGet);
         replica.publish(at(2));
@@ -223,6 +223,29 @@ class LocalReplicaTest {
         assertThat(woken).hasValue(1);
         replica.publish(at(4));
         assertThat(woken).hasValue(1);
+    }
+
+    /** A fetch session reads an idle partition again when it is woken. */
+    @Test
+    void readersAreWokenWhenOnlyTheLastStableOffsetOrTheLogStartMoves() {
+        AtomicInteger woken = new AtomicInteger();
+        replica.awaitChange(woken::incrementAndGet);
+        replica.publish(at(2, 1));
+        assertThat(woken).hasValue(1);
+        replica.awaitChange(woken::incrementAndGet);
+        replica.publish(new Published(
+                EPOCH,
+                lease,
+                true,
+                2,
+                1,
+                1,
+                1,
+                2,
+                1,
+                settings(Flush.ACKED),
+                host.log().log().view()));
+        assertThat(woken).hasValue(2);
     }
 
     /** Rule X27. */

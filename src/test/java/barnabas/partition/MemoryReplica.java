@@ -38,6 +38,7 @@ public class MemoryReplica implements Replica {
     private final Uuid topicId;
     private final MemoryLog log = new MemoryLog();
     private final List<Runnable> wakes = new ArrayList<>();
+    private final List<Runnable> stableWakes = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
     private Mode mode = Mode.COMMIT;
     private Function<BrokerId, Errors> transfer = to -> Errors.PREFERRED_LEADER_NOT_AVAILABLE;
@@ -46,6 +47,10 @@ public class MemoryReplica implements Replica {
     private boolean leading = true;
     private int appends;
     private int fetches;
+    private int registrations;
+    /** The last stable offset when its readers were last woken. */
+    private long wokenAt;
+
     private long openTransaction = Long.MAX_VALUE;
     private List<AbortedTransaction> aborted = List.of();
     private @Nullable TransactionalSender lastSender;
@@ -78,16 +83,19 @@ public class MemoryReplica implements Replica {
             leading = true;
             epoch = newEpoch;
         }
-        wake();
+        wakeAll();
         return this;
     }
 
     public MemoryReplica follow() {
-        synchronized (this) {
-            leading = false;
-        }
-        wake();
+        loseLease();
+        wakeAll();
         return this;
+    }
+
+    /** Ceases to answer as the leader. As with a real lease, no reader is woken. */
+    public synchronized void loseLease() {
+        leading = false;
     }
 
     /** Sets whether the replica reports that it is in sync with a leader. */
@@ -149,7 +157,12 @@ public class MemoryReplica implements Replica {
 
     /** The number of readers that wait for a change. */
     public synchronized int waiting() {
-        return wakes.size();
+        return wakes.size() + stableWakes.size();
+    }
+
+    /** How often a reader has begun to wait. */
+    public synchronized int registrations() {
+        return registrations;
     }
 
     @Override
@@ -239,21 +252,46 @@ public class MemoryReplica implements Replica {
         return inStep;
     }
 
+    private void wakeAll() {
+        wake(wakes);
+        wake(stableWakes);
+    }
+
     private void wake() {
+        wake(wakes);
+        if (lastStableOffsetHasMoved()) {
+            wake(stableWakes);
+        }
+    }
+
+    private synchronized boolean lastStableOffsetHasMoved() {
+        long before = wokenAt;
+        wokenAt = lastStableOffset();
+        return wokenAt != before;
+    }
+
+    private void wake(List<Runnable> readers) {
         List<Runnable> woken;
         synchronized (this) {
-            woken = List.copyOf(wakes);
-            wakes.clear();
+            woken = List.copyOf(readers);
+            readers.clear();
         }
         woken.forEach(Runnable::run);
     }
 
     @Override
-    public synchronized Waiting awaitChange(Runnable wake) {
-        wakes.add(wake);
+    public Waiting awaitChange(Runnable wake) {
+        return awaitChange(wake, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    @Override
+    public synchronized Waiting awaitChange(Runnable wake, IsolationLevel isolation) {
+        List<Runnable> readers = isolation == IsolationLevel.READ_COMMITTED ? stableWakes : wakes;
+        registrations++;
+        readers.add(wake);
         return () -> {
             synchronized (this) {
-                wakes.remove(wake);
+                readers.remove(wake);
             }
         };
     }
@@ -272,13 +310,19 @@ public class MemoryReplica implements Replica {
     }
 
     @Override
-    public synchronized CompletionStage<DeletedRecords> deleteRecords(long offset) {
+    public CompletionStage<DeletedRecords> deleteRecords(long offset) {
+        DeletedRecords deleted = deleteBelow(offset);
+        wake();
+        return CompletableFuture.completedFuture(deleted);
+    }
+
+    private synchronized DeletedRecords deleteBelow(long offset) {
         long to = offset == -1 ? log.highWatermark() : offset;
         if (to > log.highWatermark() || to < 0) {
-            return CompletableFuture.completedFuture(new DeletedRecords(Errors.OFFSET_OUT_OF_RANGE, -1));
+            return new DeletedRecords(Errors.OFFSET_OUT_OF_RANGE, -1);
         }
         log.deleteBelow(to);
-        return CompletableFuture.completedFuture(new DeletedRecords(Errors.NONE, log.startOffset()));
+        return new DeletedRecords(Errors.NONE, log.startOffset());
     }
 
     @Override

@@ -6,7 +6,6 @@ import barnabas.broker.Leaders.Leader;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
 import barnabas.metadata.BrokerImage;
-import barnabas.partition.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,12 +48,13 @@ final class DelayedFetch {
     private final FetchSessions.Turn turn;
     private final FetchReader reader;
     private final Reply<FetchResponseData> reply;
-    private final List<Replica.Waiting> waitings = new ArrayList<>();
+    private final FetchWatch.Viewer viewer;
+    private final FetchWatch.Waiter waiter;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Executor coldReads;
     private final BiFunction<Duration, Runnable, Cancellable> delay;
     private @Nullable Cancellable timer;
-    /** The fetch is registered with the replicas. */
+    /** Changes of the partitions wake this fetch. */
     private boolean waits;
 
     private boolean timeIsOver;
@@ -86,6 +86,9 @@ final class DelayedFetch {
                 ? IsolationLevel.READ_COMMITTED
                 : IsolationLevel.READ_UNCOMMITTED;
         this.permissions = request.permissions();
+        this.viewer = new FetchWatch.Viewer(
+                permissions.client(), isolation, request.body().rackId());
+        this.waiter = new FetchWatch.Waiter(isolation, this::wake);
         this.turn = turn;
         this.reader = reader;
         this.coldReads = coldReads;
@@ -95,17 +98,8 @@ final class DelayedFetch {
 
     void begin() {
         timeIsOver = request.maxWaitMs() <= 0;
-        reply.onDisconnect(this::stopWaiting);
+        reply.onDisconnect(() -> stopWaiting(true));
         look();
-    }
-
-    private void await() {
-        for (PartitionFetch fetch : turn.fetches()) {
-            Replica replica = reader.replica(fetch);
-            if (replica != null) {
-                waitings.add(replica.awaitChange(this::wake, isolation));
-            }
-        }
     }
 
     private void wake() {
@@ -115,12 +109,7 @@ final class DelayedFetch {
     }
 
     private void again() {
-        if (answered) {
-            return;
-        }
-        cancelWaitings();
         woken.set(false);
-        await();
         look();
     }
 
@@ -138,25 +127,27 @@ final class DelayedFetch {
             lookAgain = looking;
             return;
         }
-        boolean hot = reader.isHot(turn.fetches(), isolation);
+        // A client that names all its partitions may never continue a session, so it registers only to wait.
+        FetchWatch.Look look = reader.look(turn.watch(), viewer, waits || !FetchSessions.beginsAnew(request));
+        boolean hot = reader.isHot(look, isolation);
         int room = reply.room();
         int maxBytes = Math.min(Math.min(Math.max(request.maxBytes(), 0), hot ? MAX_BYTES : COLD_MAX_BYTES), room);
         FetchReader.Allowance allowance =
                 new FetchReader.Allowance(maxBytes, room > 0, isolation, request.rackId(), permissions);
         if (hot) {
-            judge(reader.read(turn.fetches(), allowance), maxBytes);
+            judge(look, reader.read(look, allowance), maxBytes);
         } else {
             looking = true;
-            coldReads.execute(() -> readCold(allowance));
+            coldReads.execute(() -> readCold(look, allowance));
         }
     }
 
-    private void readCold(FetchReader.Allowance allowance) {
+    private void readCold(FetchWatch.Look look, FetchReader.Allowance allowance) {
         try {
-            FetchReader.Found found = reader.read(turn.fetches(), allowance);
+            FetchReader.Found found = reader.read(look, allowance);
             reply.later(() -> {
                 looking = false;
-                judge(found, allowance.maxBytes());
+                judge(look, found, allowance.maxBytes());
             });
         } catch (RuntimeException bug) {
             reply.fail(bug);
@@ -164,19 +155,20 @@ final class DelayedFetch {
     }
 
     /** Answers if {@code found} is enough or the time is over, and waits otherwise. */
-    private void judge(FetchReader.Found found, int maxBytes) {
+    private void judge(FetchWatch.Look look, FetchReader.Found found, int maxBytes) {
         if (answered) {
             return;
         }
+        turn.watch().settle(look, found.results(), isolation);
         // Do not wait for more bytes than the response may have.
         boolean enough = found.bytes() > 0 && found.bytes() >= Math.min(request.minBytes(), maxBytes);
         if (enough || timeIsOver || found.answerNow() || request.minBytes() <= 0) {
-            stopWaiting();
-            reply.send(response(found.results()));
+            stopWaiting(false);
+            reply.send(response(look, found.results()));
         } else if (!waits) {
             waits = true;
-            await();
-            // Read once more, because batches that arrived before the registration did not wake this fetch.
+            turn.watch().await(waiter);
+            // Read once more, because batches that arrived before this moment did not wake this fetch.
             look();
             if (!answered) {
                 timer = delay.apply(
@@ -189,23 +181,19 @@ final class DelayedFetch {
         }
     }
 
-    private void stopWaiting() {
+    private void stopWaiting(boolean disconnected) {
         answered = true;
-        cancelWaitings();
+        turn.watch().leave(waiter, disconnected);
         if (timer != null) {
             timer.cancel();
         }
     }
 
-    private void cancelWaitings() {
-        waitings.forEach(Replica.Waiting::cancel);
-        waitings.clear();
-    }
-
-    private FetchResponseData response(List<PartitionResult> results) {
+    private FetchResponseData response(FetchWatch.Look look, List<PartitionResult> results) {
         reader.count(results, clientId);
-        FetchSession session = turn.session();
-        List<PartitionResult> told = session == null ? results : session.tell(results, turn.full());
+        List<PartitionResult> told = turn.sessionId() == FetchSessions.NO_SESSION
+                ? results
+                : turn.watch().news(look, results);
         List<FetchableTopicResponse> topics = new ArrayList<>();
         PartitionFetch.Key last = null;
         for (PartitionResult result : told) {
@@ -217,9 +205,8 @@ final class DelayedFetch {
             last = result.key();
             topics.get(topics.size() - 1).partitions().add(result.data());
         }
-        FetchResponseData response = new FetchResponseData()
-                .setSessionId(session == null ? 0 : session.id())
-                .setResponses(topics);
+        FetchResponseData response =
+                new FetchResponseData().setSessionId(turn.sessionId()).setResponses(topics);
         if (version >= NODE_ENDPOINTS_SINCE) {
             nameLeaders(told, response);
         }

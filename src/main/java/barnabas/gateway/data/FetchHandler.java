@@ -69,7 +69,7 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
             return;
         }
         boolean byTopicId = request.version() >= TOPIC_ID_SINCE;
-        FetchSessions.Turn turn = sessions.begin(request.body(), byTopicId, System.nanoTime());
+        FetchSessions.Turn turn = sessions.begin(request.body(), byTopicId);
         if (turn.error() != Errors.NONE) {
             reply.send(new FetchResponseData().setErrorCode(turn.error().code()));
             return;

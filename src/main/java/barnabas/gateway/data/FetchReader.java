@@ -24,7 +24,6 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads batches from this broker's replicas for Fetch requests: partition by partition, until there are enough bytes.
@@ -62,31 +61,37 @@ final class FetchReader {
         this.refusals = new Refusals(events);
     }
 
+    /** See {@link FetchWatch#look}. */
+    FetchWatch.Look look(FetchWatch watch, FetchWatch.Viewer viewer, boolean register) {
+        return watch.look(partitions, viewer, register);
+    }
+
     /** Whether this read probably needs no disk access. */
-    boolean isHot(List<PartitionFetch> fetches, IsolationLevel isolation) {
-        MetadataImage image = partitions.image();
-        for (PartitionFetch fetch : fetches) {
-            Replica replica = find(image, fetch.key()).replica();
-            if (replica != null && !replica.isHot(fetch.offset(), isolation)) {
+    boolean isHot(FetchWatch.Look look, IsolationLevel isolation) {
+        for (FetchWatch.Due due : look.due()) {
+            Replica replica = due.found().replica();
+            if (replica != null && !replica.isHot(due.fetch().offset(), isolation)) {
                 return false;
             }
         }
         return true;
     }
 
-    Found read(List<PartitionFetch> fetches, Allowance allowance) {
-        MetadataImage image = partitions.image();
-        List<PartitionResult> results = new ArrayList<>(fetches.size());
+    /** Finds one result for each partition that is due, in the same order. */
+    Found read(FetchWatch.Look look, Allowance allowance) {
+        MetadataImage image = look.image();
+        List<PartitionResult> results = new ArrayList<>(look.due().size());
         long bytes = 0;
-        int here = 0;
+        int here = look.idle();
         boolean answerNow = false;
-        for (PartitionFetch fetch : fetches) {
+        for (FetchWatch.Due due : look.due()) {
+            PartitionFetch fetch = due.fetch();
             if (!mayRead(allowance.may(), image, fetch.key())) {
                 results.add(refused(fetch, Errors.TOPIC_AUTHORIZATION_FAILED));
                 answerNow = true;
                 continue;
             }
-            PartitionLookup.Found found = find(image, fetch.key());
+            PartitionLookup.Found found = due.found();
             if (found.replica() == null) {
                 results.add(refused(fetch, found.error()));
                 // The client should look for the leader now, even if it also fetches other partitions from this broker.
@@ -151,19 +156,9 @@ final class FetchReader {
         }
     }
 
-    @Nullable Replica replica(PartitionFetch fetch) {
-        return find(partitions.image(), fetch.key()).replica();
-    }
-
     /** The leaders to name in a response that is about to be sent. */
     LeaderHints wayOn() {
         return new LeaderHints(partitions);
-    }
-
-    private PartitionLookup.Found find(MetadataImage image, PartitionFetch.Key key) {
-        return key.topicId().equals(Uuid.ZERO_UUID)
-                ? partitions.find(image, key.topic(), key.partition())
-                : partitions.find(image, key.topicId(), key.partition());
     }
 
     private static PartitionResult read(

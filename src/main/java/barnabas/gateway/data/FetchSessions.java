@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.protocol.Errors;
@@ -18,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class FetchSessions {
     /** Kafka's {@code max.incremental.fetch.session.cache.slots}. */
     private static final int SESSIONS_MAX = 1_000;
-    /** Limit for all sessions together. One partition takes about 150 bytes. */
+    /** Limit for all sessions together. One partition takes about 300 bytes. */
     private static final int PARTITIONS_MAX = 200_000;
     /** Kafka's {@code MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS}. */
     private static final long IDLE_NANOS = 120_000_000_000L;
 
-    private static final int NO_SESSION = 0;
+    static final int NO_SESSION = 0;
+
     private static final int INITIAL_EPOCH = 0;
     private static final int FINAL_EPOCH = -1;
 
@@ -31,14 +33,10 @@ public final class FetchSessions {
      * What to do for one request.
      *
      * @param error applies to the whole request
-     * @param session null if there is none, or none any more
-     * @param full whether the response must contain every partition
+     * @param sessionId 0 if there is no session, or none any more
+     * @param watch the partitions to fetch
      */
-    record Turn(Errors error, @Nullable FetchSession session, boolean full, List<PartitionFetch> fetches) {
-        static Turn refused(Errors error) {
-            return new Turn(error, null, true, List.of());
-        }
-    }
+    record Turn(Errors error, int sessionId, FetchWatch watch) {}
 
     private static final class Slot {
         private final FetchSession session;
@@ -55,22 +53,37 @@ public final class FetchSessions {
     /** The least recently used one comes first. Guarded by this. */
     private final Map<Integer, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final LongSupplier nanos;
     private int partitions;
 
+    public FetchSessions() {
+        this(System::nanoTime);
+    }
+
+    FetchSessions(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
     /** Finds, creates, changes or closes the session of a request, as the request says. */
-    Turn begin(FetchRequestData request, boolean byTopicId, long nowNanos) {
+    Turn begin(FetchRequestData request, boolean byTopicId) {
+        long nowNanos = nanos.getAsLong();
         List<PartitionFetch> named = new ArrayList<>();
         request.topics().forEach(topic -> topic.partitions()
                 .forEach(partition -> named.add(PartitionFetch.of(topic, partition))));
-        boolean full = beginsAnew(request);
-        if (!full) {
+        if (!beginsAnew(request)) {
             return next(request, byTopicId, named, nowNanos);
         }
         if (request.sessionId() != NO_SESSION) {
             close(request.sessionId());
         }
         FetchSession session = request.sessionEpoch() == INITIAL_EPOCH ? open(byTopicId, named, nowNanos) : null;
-        return new Turn(Errors.NONE, session, true, named);
+        return session == null
+                ? withoutSession(Errors.NONE, named)
+                : new Turn(Errors.NONE, session.id(), session.watch());
+    }
+
+    private Turn withoutSession(Errors error, List<PartitionFetch> named) {
+        return new Turn(error, NO_SESSION, FetchWatch.once(named, nanos));
     }
 
     /** Whether the request names all its partitions, because it continues no session. */
@@ -85,13 +98,13 @@ public final class FetchSessions {
     private Turn next(FetchRequestData request, boolean byTopicId, List<PartitionFetch> changed, long nowNanos) {
         FetchSession session = use(request.sessionId(), nowNanos);
         if (session == null) {
-            return Turn.refused(Errors.FETCH_SESSION_ID_NOT_FOUND);
+            return withoutSession(Errors.FETCH_SESSION_ID_NOT_FOUND, List.of());
         }
         Errors error = session.advance(request.sessionEpoch(), byTopicId, changed, forgotten(request));
         if (error == Errors.NONE && !resize(session)) {
             error = Errors.FETCH_SESSION_ID_NOT_FOUND; // it grew too large; the client continues without a session
         }
-        return error == Errors.NONE ? new Turn(Errors.NONE, session, false, session.fetches()) : Turn.refused(error);
+        return error == Errors.NONE ? new Turn(error, session.id(), session.watch()) : withoutSession(error, List.of());
     }
 
     private static List<PartitionFetch.Key> forgotten(FetchRequestData request) {
@@ -121,7 +134,7 @@ public final class FetchSessions {
         do {
             id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
         } while (slots.containsKey(id));
-        Slot slot = new Slot(new FetchSession(id, byTopicId, named), nowNanos);
+        Slot slot = new Slot(new FetchSession(id, byTopicId, named, new FetchWatch(nanos)), nowNanos);
         slots.put(id, slot);
         partitions += slot.partitions;
         return slot.session;
@@ -158,6 +171,7 @@ public final class FetchSessions {
         Slot slot = slots.remove(id);
         if (slot != null) {
             partitions -= slot.partitions;
+            slot.session.watch().close();
         }
     }
 }

@@ -45,6 +45,12 @@ public final class PartitionLookup {
         return known == null ? Found.UNKNOWN_ID : find(known, partition);
     }
 
+    Found find(MetadataImage image, PartitionFetch.Key key) {
+        return key.topicId().equals(Uuid.ZERO_UUID)
+                ? find(image, key.topic(), key.partition())
+                : find(image, key.topicId(), key.partition());
+    }
+
     private Found find(TopicImage topic, int partition) {
         if (topic.partition(partition) == null) {
             return Found.UNKNOWN;
