@@ -1,6 +1,7 @@
 package barnabas.log;
 
 import barnabas.records.BatchHeader;
+import barnabas.records.WireBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,12 @@ final class BatchReader {
 
     /** Returns null if the segment has no batch that ends above the offset. */
     @Nullable ByteBuffer read(long offset, int maxBytes, boolean minOneBatch, int slack) throws IOException {
-        int from = segment.floorPosition(offset, limit);
+        return read(segment.floorPosition(offset, limit), offset, maxBytes, minOneBatch, slack);
+    }
+
+    private @Nullable ByteBuffer read(int floor, long offset, int maxBytes, boolean minOneBatch, int slack)
+            throws IOException {
+        int from = floor;
         int want = (int) Math.min((long) Math.max(maxBytes, BatchHeader.SIZE) + slack, limit);
         while (from < limit) {
             ByteBuffer chunk = ByteBuffer.allocate(Math.min(limit - from, want));
@@ -69,21 +75,38 @@ final class BatchReader {
 
     /**
      * Finds whole batches without reading them. Returns null if they are too small, if some of them must be skipped or
-     * verified, or if the index does not know where a batch ends.
+     * verified, or if the index does not know where a batch ends. A short, recently written end of the segment is
+     * returned in memory: a consumer that keeps up asks for it, and searching it costs as much as reading it.
      *
      * @param hot whether the batches were written recently, so that they need not be verified
      */
-    @Nullable FileBytes locate(long offset, int maxBytes, boolean hot) throws IOException {
+    @Nullable WireBytes locate(long offset, int maxBytes, boolean hot) throws IOException {
         if (maxBytes < IN_FILE_MIN) {
             return null;
         }
-        int from = segment.positionOf(offset, limit);
+        int floor = segment.floorPosition(offset, limit);
+        if (limit - floor < IN_FILE_MIN) {
+            ByteBuffer end = hot ? read(floor, offset, maxBytes, false, 0) : null;
+            return end == null ? null : new WireBytes.InMemory(end);
+        }
+        int from = positionOf(offset, floor);
         int to = limit - from <= maxBytes ? limit : segment.floorOfPosition(from + maxBytes, limit);
         if (to - from < IN_FILE_MIN) {
             return null;
         }
         boolean good = hot ? !hasSkipped(from, to) : segment.verified().contains(from, to, System.nanoTime());
         return good ? segment.inFile(from, to) : null;
+    }
+
+    /** {@link Segment#positionOf}, without a second search in the index. */
+    private int positionOf(long offset, int floor) throws IOException {
+        BatchCursor batches = segment.cursor(floor, limit);
+        while (batches.next()) {
+            if (batches.header().lastOffset() >= offset) {
+                return batches.position();
+            }
+        }
+        return segment.requireEnd(batches, limit);
     }
 
     private boolean hasSkipped(int from, int to) throws IOException {

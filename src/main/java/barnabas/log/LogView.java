@@ -220,6 +220,10 @@ public final class LogView {
      * @return {@link ReadResult.InFile} if the batches have at least {@link BatchReader#IN_FILE_MIN} bytes
      */
     public ReadResult readToSend(long offset, int maxBytes, long maxOffset, boolean minOneBatch) throws IOException {
+        if (maxBytes < BatchHeader.SIZE && !minOneBatch) {
+            // No batch fits. A fetch whose response is full asks like this for each further partition.
+            return read(offset, maxBytes, offset, false, true);
+        }
         long bound = Math.min(maxOffset, end.endOffset());
         int index = segmentOf(offset);
         boolean hot = isHot(offset);
@@ -242,15 +246,15 @@ public final class LogView {
     }
 
     /** Finds batches that were written or verified recently, so they can be sent without being read. */
-    private @Nullable FileBytes locate(int index, long offset, int maxBytes, long bound, boolean hot)
+    private @Nullable WireBytes locate(int index, long offset, int maxBytes, long bound, boolean hot)
             throws IOException {
         if (endOf(index) > bound) {
             return null; // the batches would have to be compared with the bound one by one
         }
         BatchReader batches = new BatchReader(segments[index], bytes(index), bound, true);
-        FileBytes found = batches.locate(offset, maxBytes, hot);
-        if (found != null && !hot) {
-            found.load();
+        WireBytes found = batches.locate(offset, maxBytes, hot);
+        if (found instanceof FileBytes inFile && !hot) {
+            inFile.load();
         }
         return found;
     }

@@ -32,15 +32,30 @@ class ReadToSendTest {
     Path folder;
 
     private PartitionLog log;
+    private int reads;
 
     @BeforeEach
     void fill() throws IOException {
         LogOptions options = LogOptions.DEFAULT.withSegmentBytes(100_000);
         log = PartitionLog.open(
-                folder.resolve("p"), options, LogStart.NEW, new SegmentFiles(4), InstantSource.system());
+                folder.resolve("p"),
+                options,
+                LogStart.NEW,
+                new SegmentFiles(4, this::counting),
+                InstantSource.system());
         while (log.endOffset() < END) {
             log.append(Batches.one(log.endOffset(), 0, 3, 330), log.endOffset());
         }
+    }
+
+    private LogFile counting(Path path, boolean writable) throws IOException {
+        return new ForwardingFile(ChannelFile.open(path, writable)) {
+            @Override
+            public void read(ByteBuffer into, long position) throws IOException {
+                reads++;
+                super.read(into, position);
+            }
+        };
     }
 
     @AfterEach
@@ -72,6 +87,23 @@ class ReadToSendTest {
             assertThat(before.activeSegment().floorPosition(before.endOffset(), end))
                     .isGreaterThan(end - 8_192);
         }
+    }
+
+    @Test
+    void aConsumerThatKeepsUpCostsOneReadForTheIndexRowAndOneForItsBatches() throws IOException {
+        reads = 0;
+        assertThat(Batches.headers(bytes(log.view().readToSend(END - 3, MAX, END, true))))
+                .extracting(BatchHeader::baseOffset)
+                .containsExactly(END - 3);
+        assertThat(reads).isEqualTo(2);
+    }
+
+    @Test
+    void aFullResponseCostsNoRead() throws IOException {
+        reads = 0;
+        assertThat(log.view().readToSend(END - 3, 0, END, false)).isEqualTo(ReadResult.NOTHING);
+        assertThat(log.view().readToSend(END + 1, 0, END, false)).isInstanceOf(ReadResult.OutOfRange.class);
+        assertThat(reads).isZero();
     }
 
     @Test
