@@ -71,9 +71,9 @@ final class LocalReplica implements Replica {
     }
 
     /**
-     * Publishes {@code newer} to readers. This wakes waiting readers if an offset that they see has moved, or if another
-     * replica may be the right one to ask now. A new lease wakes them, too: it begins only when the followers have
-     * answered the new leader. Called by the replica's actor only.
+     * Publishes {@code newer} to readers. This wakes waiting readers if an offset that they see has moved, or if
+     * another replica may be the right one to ask now. A new lease wakes them, too: it begins only when the followers
+     * have answered the new leader. Called by the replica's actor only.
      */
     void publish(Published newer) {
         Published older = published;

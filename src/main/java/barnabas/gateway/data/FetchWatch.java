@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows which partitions of a session a fetch must read, so that a fetch costs in proportion to what has changed. A
- * partition is <i>idle</i> once a read has found the client at its end, with no news. All others are <i>due</i>. An idle
- * partition becomes due when its replica reports a change, or when a request names it. All become due when the metadata
- * (with topics and ACLs) or the {@link Viewer} changes, and after {@link #IDLE_MAX_NANOS}.
+ * partition is <i>idle</i> once a read has found the client at its end, with no news. All others are <i>due</i>. An
+ * idle partition becomes due when its replica reports a change, or when a request names it. All become due when the
+ * metadata (with topics and ACLs) or the {@link Viewer} changes, and after {@link #IDLE_MAX_NANOS}.
  *
  * <p>A fetch without a session has a watch of its own, in which all partitions stay due. Thread-safe. Replicas never
  * wait for its lock.
  */
 final class FetchWatch {
     /**
-     * No replica reports the end of its lease, or which followers are in sync (rules T2, C4). Both follow from the links
-     * between brokers, so idle partitions are read as often as the links send pings.
+     * No replica reports the end of its lease, or which followers are in sync (rules T2, C4). Both follow from the
+     * links between brokers, so idle partitions are read as often as the links send pings.
      */
     static final long IDLE_MAX_NANOS = 200_000_000;
 

@@ -36,22 +36,21 @@ public final class PartitionLookup {
     }
 
     Found find(MetadataImage image, String topic, int partition) {
-        TopicImage known = image.topic(topic);
-        return known == null ? Found.UNKNOWN : find(known, partition);
-    }
-
-    Found find(MetadataImage image, Uuid topicId, int partition) {
-        TopicImage known = image.topic(topicId);
-        return known == null ? Found.UNKNOWN_ID : find(known, partition);
+        return find(image.topic(topic), false, partition);
     }
 
     Found find(MetadataImage image, PartitionFetch.Key key) {
-        return key.topicId().equals(Uuid.ZERO_UUID)
-                ? find(image, key.topic(), key.partition())
-                : find(image, key.topicId(), key.partition());
+        return find(topic(image, key), !key.topicId().equals(Uuid.ZERO_UUID), key.partition());
     }
 
-    private Found find(TopicImage topic, int partition) {
+    /**
+     * @param topic null if it is unknown
+     * @param byId whether the client has named the topic by its id
+     */
+    Found find(@Nullable TopicImage topic, boolean byId, int partition) {
+        if (topic == null) {
+            return byId ? Found.UNKNOWN_ID : Found.UNKNOWN;
+        }
         if (topic.partition(partition) == null) {
             return Found.UNKNOWN;
         }

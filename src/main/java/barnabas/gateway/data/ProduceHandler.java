@@ -90,14 +90,15 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         ResponseCollector gathering = new ResponseCollector(() -> answer(request, topics, reply));
         for (TopicProduceData topic : body.topicData()) {
             boolean byId = request.version() >= TOPIC_ID_SINCE;
-            TopicImage known = byId ? image.topic(topic.topicId()) : null;
+            TopicImage known = byId ? image.topic(topic.topicId()) : image.topic(topic.name());
             String name = !byId ? topic.name() : known == null ? "" : known.name();
+            boolean ofCoordinators = isOfCoordinators(name, request.clientId());
             List<PartitionProduceResponse> results =
                     new ArrayList<>(topic.partitionData().size());
             for (PartitionProduceData partition : topic.partitionData()) {
                 PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
                 results.add(result);
-                if (isOfCoordinators(name, request.clientId())) {
+                if (ofCoordinators) {
                     ProduceResult refused = ProduceResult.refused(Errors.INVALID_TOPIC_EXCEPTION, FOR_COORDINATORS);
                     fill(result, refused, request, name);
                 } else {
@@ -105,9 +106,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                             request,
                             name,
                             partition,
-                            byId
-                                    ? partitions.find(image, topic.topicId(), partition.index())
-                                    : partitions.find(image, name, partition.index()),
+                            partitions.find(known, byId, partition.index()),
                             result,
                             gathering);
                 }
@@ -195,10 +194,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 .setBaseOffset(produced.baseOffset())
                 .setLogAppendTimeMs(produced.logAppendTimeMs())
                 .setLogStartOffset(produced.logStartOffset())
-                .setErrorMessage(produced.message())
-                .setRecordErrors(produced.badRecords().stream()
-                        .map(index -> new BatchIndexAndErrorMessage().setBatchIndex(index))
-                        .toList());
+                .setErrorMessage(produced.message());
+        for (int index : produced.badRecords()) {
+            result.recordErrors().add(new BatchIndexAndErrorMessage().setBatchIndex(index));
+        }
         refusals.tell("Produce", request.clientId(), topic, result.index(), error, produced.message());
     }
 
