@@ -57,6 +57,12 @@ public enum EventKind {
     LOG_DAMAGED,
     /** The leader's log contradicts committed records of this replica (rule A1). */
     LOG_CONTRADICTED,
+    /** The ends of logs were written back from the flush log (rule B6). The duration is how long that took. */
+    FLUSH_LOG_REPLAYED,
+    /** Replicas on this broker may have lost acknowledged records (rule B8). */
+    FLUSH_LOG_DAMAGED,
+    /** The flush log cannot be written, so each partition flushes its own files (rule B9). */
+    FLUSH_LOG_FAILED(true),
 
     TOPIC_CREATED,
     TOPIC_DELETED,
@@ -121,7 +127,7 @@ public enum EventKind {
         return label;
     }
 
-    /** Whether clients can cause such events at will. If so, repetitions are counted instead of kept. */
+    /** Whether clients or a failing disk can cause any number of such events. If so, repetitions are counted instead of kept. */
     boolean isGathered() {
         return gathered;
     }

@@ -6,7 +6,6 @@ import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.log.Checkpoint;
 import barnabas.log.Checkpoints;
 import barnabas.log.PartitionLog;
-import barnabas.log.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -33,7 +32,6 @@ final class JournaledPartition {
     private final PartitionPersistenceId id;
     private final Path folder;
     private final Checkpoints checkpoints;
-    private final SegmentFiles files;
     private final OpenLogs openLogs;
     private final ActorRef journal;
     /** The last writer before the partition was shut. */
@@ -43,12 +41,10 @@ final class JournaledPartition {
     /** Null while the partition is shut. */
     private volatile @Nullable OpenLog open;
 
-    JournaledPartition(
-            PartitionPersistenceId id, Path partitions, SegmentFiles files, OpenLogs openLogs, ActorRef journal) {
+    JournaledPartition(PartitionPersistenceId id, Path partitions, OpenLogs openLogs, ActorRef journal) {
         this.id = id;
         this.folder = partitions.resolve(id.folder().name());
         this.checkpoints = new Checkpoints(folder);
-        this.files = files;
         this.openLogs = openLogs;
         this.journal = journal;
     }
@@ -101,8 +97,13 @@ final class JournaledPartition {
         OpenLogs.Opening opening = openLogs.opening(id)
                 .orElseThrow(() -> new IllegalStateException(
                         "persistenceId=" + id.value() + " cannot recover, because its log was not prepared"));
-        PartitionLog opened =
-                PartitionLog.open(folder, opening.options(), opening.recorded(), files, InstantSource.system());
+        PartitionLog opened = PartitionLog.open(
+                folder,
+                opening.options(),
+                opening.recorded(),
+                opening.files(),
+                InstantSource.system(),
+                opening.flushLog());
         log = opened;
         return opened;
     }

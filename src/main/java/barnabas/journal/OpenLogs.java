@@ -5,8 +5,10 @@ import akka.actor.ActorSystem;
 import akka.actor.ClassicActorSystemProvider;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
+import barnabas.log.FlushLog;
 import barnabas.log.LogOptions;
 import barnabas.log.LogStart;
+import barnabas.log.SegmentFiles;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +33,9 @@ public final class OpenLogs implements Extension {
      * How a log is to be opened.
      *
      * @param recorded what {@code state.log} has recorded. Below the flushed offset, a wrong CRC means damage (rule L8)
+     * @param files shared by all logs of the broker, as is the flush log
      */
-    public record Opening(LogOptions options, LogStart recorded) {}
+    public record Opening(LogOptions options, LogStart recorded, SegmentFiles files, FlushLog flushLog) {}
 
     private final Map<PartitionPersistenceId, Opening> openings = new ConcurrentHashMap<>();
     private final Map<PartitionPersistenceId, OpenLog> logs = new ConcurrentHashMap<>();

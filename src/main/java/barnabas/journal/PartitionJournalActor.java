@@ -17,8 +17,6 @@ import akka.persistence.JournalProtocol.WriteMessagesFailed;
 import akka.persistence.JournalProtocol.WriteMessagesSuccessful$;
 import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
-import barnabas.log.SegmentFiles;
-import barnabas.log.SpareRoom;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
@@ -44,7 +42,6 @@ import scala.jdk.javaapi.CollectionConverters;
  */
 public final class PartitionJournalActor extends AbstractActor {
     private final Path folder;
-    private final SegmentFiles files;
     private final OpenLogs openLogs;
     private final OrderedWork work;
     private final OrderedWork checkpoints;
@@ -55,7 +52,6 @@ public final class PartitionJournalActor extends AbstractActor {
         Path dir = Path.of(config.getString("dir"));
         Executor blocking = context().system().dispatchers().lookup(config.getString("blocking-dispatcher"));
         this.folder = dir.resolve("partitions");
-        this.files = new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareRoom(dir, "partitions.spare"));
         this.openLogs = OpenLogs.get(context().system());
         this.work = new OrderedWork(blocking);
         this.checkpoints = new OrderedWork(blocking);
@@ -159,7 +155,7 @@ public final class PartitionJournalActor extends AbstractActor {
             return;
         }
         JournaledPartition partition = partitions.computeIfAbsent(
-                persistenceId, unknown -> new JournaledPartition(id.get(), folder, files, openLogs, self()));
+                persistenceId, unknown -> new JournaledPartition(id.get(), folder, openLogs, self()));
         partition.shut();
         EventRange range = new EventRange(request.fromSequenceNr(), request.toSequenceNr(), request.max());
         work.then(

@@ -23,6 +23,7 @@ import org.apache.kafka.common.Uuid;
  *   data-dir/meta         who owns this directory: see {@link DirectoryMeta}
  *   data-dir/peers        the last known addresses of the other brokers: see {@link KnownPeers}
  *   data-dir/state.log    epochs, votes, log starts: see {@link StateLog}
+ *   data-dir/flush-0.log  with flush-1.log, copies of the unflushed ends of the logs: see {@link FlushLog}
  *   data-dir/events/      what happened on this broker, as lines of JSON; nothing depends on it
  *   data-dir/partitions/  one folder for each replica: see {@link PartitionFolder}
  *   data-dir/barnabas.jsa classes for the next start, and barnabas.jsa.for: see {@code bin/archive-classes}
@@ -31,7 +32,7 @@ import org.apache.kafka.common.Uuid;
  * {@link #open} and {@link #close} block on the disk. All other methods are thread-safe.
  */
 public final class DataDirectory implements AutoCloseable {
-    private static final String PARTITIONS = "partitions";
+    static final String PARTITIONS = "partitions";
     private static final String DELETED = ".deleted";
 
     private final Path root;

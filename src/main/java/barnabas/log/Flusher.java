@@ -1,45 +1,95 @@
 package barnabas.log;
 
+import barnabas.log.FlushCounters.OwnFlush;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Flushes logs on its own threads, so that actors do not wait for the disk. Only one thread flushes a log at a time,
  * and all callers that ask meanwhile share the next flush. Each log has at most one place in the queue, which bounds
- * it. {@link #flush} may be called from any thread and never blocks.
+ * it. {@link #flush} and {@link #secure} may be called from any thread and never block.
  */
 public final class Flusher implements AutoCloseable {
     private static final Duration IDLE_THREAD = Duration.ofSeconds(30);
-    private static final Duration CLOSING_MAX = Duration.ofSeconds(10);
 
-    private final ThreadPoolExecutor pool;
+    private final ExecutorService pool;
     /** The logs that are being flushed or wait for it. The value is the flush that has not begun yet, or null. */
     private final Map<PartitionLog, @Nullable CompletableFuture<Long>> waiting = new HashMap<>();
 
     /** Starts threads on demand, named {@code barnabas-flusher-1} and so on. */
     public Flusher(int threads) {
-        AtomicInteger number = new AtomicInteger();
-        pool = new ThreadPoolExecutor(
-                threads, threads, IDLE_THREAD.toSeconds(), TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread thread = new Thread(work, "barnabas-flusher-" + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        this(pool(threads));
+    }
+
+    Flusher(ExecutorService pool) {
+        this.pool = pool;
+    }
+
+    private static ExecutorService pool(int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                IDLE_THREAD.toSeconds(),
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                FlushThreads.named("barnabas-flusher"));
         pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /**
-     * Flushes what has been appended to a log.
+     * Makes what has been appended to a log safe (rule B1): through its flush log if possible, and otherwise like
+     * {@link #flush}.
+     *
+     * @return the offset up to which the log is safe, at least {@code upTo}
+     */
+    public CompletionStage<Long> secure(PartitionLog log, long upTo) {
+        FlushLog flushLog = log.flushLog();
+        if (flushLog == null) {
+            return flush(log, upTo);
+        }
+        long safe = log.safeOffset();
+        if (safe >= upTo) {
+            return CompletableFuture.completedFuture(safe);
+        }
+        Securing request = new Securing(this, log, upTo, flushLog.counters(), new CompletableFuture<>());
+        flushLog.secure(request);
+        return request.done();
+    }
+
+    private record Securing(
+            Flusher flusher, PartitionLog log, long upTo, FlushCounters counters, CompletableFuture<Long> done)
+            implements FlushLog.Request {
+        @Override
+        public void safeUpTo(long offset) {
+            done.complete(offset);
+        }
+
+        @Override
+        public void flushOwnFiles(OwnFlush reason) {
+            counters.ownFlush(reason);
+            flusher.flush(log, upTo).whenComplete((offset, failure) -> {
+                if (failure == null) {
+                    done.complete(offset);
+                } else {
+                    done.completeExceptionally(failure);
+                }
+            });
+        }
+    }
+
+    /**
+     * Flushes what has been appended to a log, in its own files.
      *
      * @param upTo an end offset that an append has returned
      * @return the offset up to which the log is flushed, at least {@code upTo}. Fails with {@link LogFailedException},
@@ -88,7 +138,7 @@ public final class Flusher implements AutoCloseable {
         }
         if (current != null) {
             try {
-                log.flush();
+                log.flushAndJoin();
                 current.complete(log.flushedOffset());
             } catch (IOException | RuntimeException e) {
                 current.completeExceptionally(e);
@@ -110,14 +160,6 @@ public final class Flusher implements AutoCloseable {
     /** Completes the flushes that were requested. Later requests fail. Blocks for ten seconds at most. */
     @Override
     public void close() {
-        pool.shutdown();
-        try {
-            if (!pool.awaitTermination(CLOSING_MAX.toSeconds(), TimeUnit.SECONDS)) {
-                pool.shutdownNow();
-            }
-        } catch (InterruptedException e) {
-            pool.shutdownNow();
-            Thread.currentThread().interrupt();
-        }
+        FlushThreads.stop(pool);
     }
 }

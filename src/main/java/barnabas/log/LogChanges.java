@@ -41,6 +41,7 @@ final class LogChanges {
     private final AtomicInteger cuts = new AtomicInteger();
     private volatile @Nullable LogView newest;
     private volatile Hot hot;
+    private volatile boolean distrusted;
     private long bytesOfHot;
 
     LogChanges(CleanerState cleaner, Position end) {
@@ -88,6 +89,15 @@ final class LogChanges {
     /** Whether the batch at an offset was written recently, and by this process. */
     boolean isHot(long offset) {
         Hot now = hot;
-        return offset >= now.fromOffset() && !now.isCold(System.nanoTime());
+        return offset >= now.fromOffset() && !distrusted && !now.isCold(System.nanoTime());
+    }
+
+    /** The kernel may drop pages whose flush has failed, so every read compares CRCs from now on (rule B10). */
+    void distrustPages() {
+        distrusted = true;
+    }
+
+    boolean trustsPages() {
+        return !distrusted;
     }
 }

@@ -30,6 +30,14 @@ interface LogFile extends Closeable {
      */
     long write(ByteBuffer[] from, int first, int count, long position) throws IOException;
 
+    /** Writes until the buffer is empty. */
+    default void writeFully(ByteBuffer from, long position) throws IOException {
+        ByteBuffer[] buffers = {from};
+        for (long next = position; from.hasRemaining(); ) {
+            next += write(buffers, 0, 1, next);
+        }
+    }
+
     /** Reads until the buffer is full or the file ends. */
     void read(ByteBuffer into, long position) throws IOException;
 

@@ -227,7 +227,7 @@ public final class LogView {
         long bound = Math.min(maxOffset, end.endOffset());
         int index = segmentOf(offset);
         boolean hot = isHot(offset);
-        if (offset >= startOffset && offset < bound) {
+        if (offset >= startOffset && offset < bound && changes.trustsPages()) {
             try {
                 WireBytes found = locate(index, offset, maxBytes, bound, hot);
                 if (found == null && !hot) {

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,17 +55,24 @@ public final class PartitionLog implements AutoCloseable {
     private final AppendBatches appending = new AppendBatches();
     private final CleanerState cleaner;
     private final TransactionIndex transactions;
+    /** Null if the log always flushes its own files. */
+    private final @Nullable FlushLog flushLog;
+
+    private final LogToken token;
 
     private PartitionLog(
             Path directory,
             LogOptions options,
             SegmentFiles files,
             InstantSource clock,
+            @Nullable FlushLog flushLog,
             LogRecovery.Recovered recovered) {
         this.directory = directory;
         this.options = options;
         this.files = files;
         this.clock = clock;
+        this.flushLog = flushLog;
+        this.token = new LogToken(directory);
         this.flushedOffset = Math.max(
                 recovered.startOffset(),
                 Math.min(recovered.flushedOffset(), recovered.end().endOffset()));
@@ -91,6 +99,13 @@ public final class PartitionLog implements AutoCloseable {
                 InstantSource.system());
     }
 
+    /** Opens a log that always flushes its own files. */
+    public static PartitionLog open(
+            Path directory, LogOptions options, LogStart recorded, SegmentFiles files, InstantSource clock)
+            throws IOException {
+        return open(directory, options, recorded, files, clock, null);
+    }
+
     /**
      * Opens a log. If the folder is empty or missing, the log begins at {@code recorded.startOffset()}. Only what lies
      * above {@code recorded.flushedOffset()} is read. A tail that a crash has torn is cut off, and the rest is flushed
@@ -98,18 +113,32 @@ public final class PartitionLog implements AutoCloseable {
      * L7).
      *
      * @param files shared by all logs of the broker
+     * @param flushLog that of the data directory. Its entries are written back first (rule B6)
      * @throws DamagedLogException if flushed bytes are missing or have changed (rule L8)
      */
     public static PartitionLog open(
-            Path directory, LogOptions options, LogStart recorded, SegmentFiles files, InstantSource clock)
+            Path directory,
+            LogOptions options,
+            LogStart recorded,
+            SegmentFiles files,
+            InstantSource clock,
+            @Nullable FlushLog flushLog)
             throws IOException {
+        if (flushLog != null) {
+            flushLog.beforeOpening(directory);
+        }
         if (DamageFile.carryOut(directory)) {
             files.failedLogs().remove(directory); // the flushed offset of the old files does not apply any more
         }
         OptionalLong failedAt = files.failedLogs().flushedOffset(directory);
         LogStart known = recorded.flushedTo(failedAt.orElse(0));
         PartitionLog log = new PartitionLog(
-                directory, options, files, clock, new LogRecovery(directory, files, options, known).recover());
+                directory,
+                options,
+                files,
+                clock,
+                flushLog,
+                new LogRecovery(directory, files, options, known).recover());
         try {
             log.flushRecovered(failedAt.isPresent());
             return log;
@@ -141,9 +170,15 @@ public final class PartitionLog implements AutoCloseable {
         return view.endOffset();
     }
 
-    /** Everything below this offset is on disk. Thread-safe. */
+    /** Everything below this offset is on disk, in its segment. Thread-safe. */
     public long flushedOffset() {
         return flushedOffset;
+    }
+
+    /** Everything below this offset is on disk, in its segment or in the flush log (rule B1). Thread-safe. */
+    public long safeOffset() {
+        LogToken.End safe = token.safe();
+        return safe == null ? flushedOffset : safe.offset();
     }
 
     /** Epoch of the last batch and end offset (rule L1). Thread-safe. */
@@ -313,6 +348,9 @@ public final class PartitionLog implements AutoCloseable {
     private LogFailedException failed(String what, IOException cause) {
         LogFailedException failed = new LogFailedException("log=" + directory + " " + what + ": " + cause, cause);
         failure = failed;
+        if (token.forget()) {
+            changes.distrustPages();
+        }
         files.failedLogs().add(directory, flushedOffset);
         return failed;
     }
@@ -341,17 +379,52 @@ public final class PartitionLog implements AutoCloseable {
      */
     public void flush() throws IOException {
         synchronized (flushLock) {
+            flush(view);
+        }
+    }
+
+    private void flush(LogView now) throws IOException {
+        requireUsable();
+        if (now.endOffset() <= flushedOffset && !folderUnflushed) {
+            return;
+        }
+        try {
+            force(now);
+        } catch (IOException e) {
+            throw failed("cannot be flushed", e);
+        }
+        flushedOffset = now.endOffset();
+        token.flushed(now);
+    }
+
+    /** Like {@link #flush}, and joins the flush log if that was requested (rule B4). */
+    void flushAndJoin() throws IOException {
+        synchronized (flushLock) {
             requireUsable();
+            boolean joins = flushLog != null && token.createFile(flushLog::drawToken);
+            if (joins) {
+                folderUnflushed = true;
+            }
             LogView now = view;
-            if (now.endOffset() <= flushedOffset && !folderUnflushed) {
-                return;
+            flush(now);
+            if (joins) {
+                token.joined(now);
             }
+        }
+    }
+
+    /**
+     * Rule B5: voids the log's entries in the flush log. Call this BEFORE any change of a segment but an append, and hold the
+     * flush lock until the change is done.
+     */
+    private void leaveFlushLog() throws IOException {
+        if (token.forget()) {
+            flush();
             try {
-                force(now);
+                token.deleteFile();
             } catch (IOException e) {
-                throw failed("cannot be flushed", e);
+                throw failed("cannot delete its token file", e);
             }
-            flushedOffset = now.endOffset();
         }
     }
 
@@ -416,6 +489,7 @@ public final class PartitionLog implements AutoCloseable {
             if (cut.end().endOffset() < now.startOffset()) {
                 throw new IllegalArgumentException("truncation to=" + offset + " below start=" + now.startOffset());
             }
+            leaveFlushLog();
             try {
                 cut(now, cut);
             } catch (IOException e) {
@@ -443,6 +517,7 @@ public final class PartitionLog implements AutoCloseable {
         transactions.cut(active, cut.end().endOffset());
         try (OpenFile lease = active.writing().lease()) {
             lease.file().truncate(cut.bytes());
+            lease.file().force(); // otherwise a replay could put new batches in front of the ones that were cut
         }
         long maxTimestamp = active.indexUpTo(cut.end().endOffset(), cut.bytes());
         publish(shorter, now.startOffset(), cut.end(), new LogView.Active(cut.bytes(), maxTimestamp), sealedBytes);
@@ -532,6 +607,9 @@ public final class PartitionLog implements AutoCloseable {
             now = view;
         }
         if (drop == 0 && endAtLastRetention == now.endOffset()) {
+            synchronized (flushLock) {
+                leaveFlushLog();
+            }
             rest();
         }
         endAtLastRetention = now.endOffset();
@@ -572,6 +650,14 @@ public final class PartitionLog implements AutoCloseable {
         return directory;
     }
 
+    LogToken token() {
+        return token;
+    }
+
+    @Nullable FlushLog flushLog() {
+        return flushLog;
+    }
+
     CleanerState cleaner() {
         return cleaner;
     }
@@ -595,6 +681,7 @@ public final class PartitionLog implements AutoCloseable {
                     || replacement.pass().isCancelled()) {
                 return false;
             }
+            leaveFlushLog();
             try {
                 for (SegmentSwap.Step step : SegmentSwap.steps(directory, old, replacement.cleaned())) {
                     step.run();
@@ -630,6 +717,7 @@ public final class PartitionLog implements AutoCloseable {
         cleaner.cancel();
         synchronized (flushLock) {
             requireUsable();
+            leaveFlushLog();
             LogView now = view;
             try {
                 changes.cut(start.endOffset());
@@ -655,6 +743,9 @@ public final class PartitionLog implements AutoCloseable {
     private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion)
             throws IOException {
         synchronized (flushLock) {
+            if (drop > 0) {
+                leaveFlushLog();
+            }
             try {
                 // BEFORE segments are deleted, the remaining one must be safe from a power failure, and the new start
                 // must be recorded.
@@ -688,11 +779,15 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Closes the files, also of a log that has failed. Flushes nothing. The log must not be used afterwards. */
+    /**
+     * Closes the files, also of a log that has failed. Flushes only to leave the flush log. The log must not be used
+     * afterwards.
+     */
     @Override
     public void close() {
         cleaner.cancel();
         synchronized (flushLock) {
+            leaveToClose();
             if (failure == null) {
                 rest();
                 failure = new LogFailedException("log=" + directory + " is closed", null);
@@ -700,6 +795,16 @@ public final class PartitionLog implements AutoCloseable {
                 view.closeFiles(); // the index rows in memory may name batches that are not on disk
             }
             cleaner.rest();
+        }
+    }
+
+    /** Rule B10: a log that has failed keeps its token file, because the flush log may have the only copy of its end. */
+    private void leaveToClose() {
+        try {
+            leaveFlushLog();
+        } catch (IOException e) {
+            LOG.info("log={} is replayed from the flush log when it is opened again: {}", directory, e.toString());
+            Objects.requireNonNull(flushLog).closedWithToken(directory);
         }
     }
 }

@@ -133,6 +133,14 @@ public record ReplicaRecord(
         return inDoubt ? this : marked(clean, damaged, contradicted, from, bootId);
     }
 
+    /**
+     * Records that acknowledged batches may be lost, although they were on disk (rule B8). That looks like a log that relied
+     * on the page cache of another boot (rule M5).
+     */
+    ReplicaRecord inDoubt() {
+        return marked(false, damaged, contradicted, AckedFrom.PAGE_CACHE, Uuid.ZERO_UUID);
+    }
+
     /** Records that the log is committed up to an offset. The high watermark never goes down (rule A3). */
     public ReplicaRecord committed(long offset) {
         return with(logStartOffset, flushedOffset, Math.max(highWatermark, offset));

@@ -26,7 +26,6 @@ final class TailRewrite {
 
     private static void rewrite(Segment segment, int from, int to) throws IOException {
         ByteBuffer chunk = ByteBuffer.allocate(Math.min(CHUNK_BYTES, to - from));
-        ByteBuffer[] chunks = {chunk};
         try (OpenFile lease = segment.writing().lease()) {
             int position = from;
             while (position < to) {
@@ -35,9 +34,8 @@ final class TailRewrite {
                 if (!chunk.hasRemaining()) {
                     throw new EOFException("segment=" + segment.path() + " ends before position=" + to);
                 }
-                while (chunk.hasRemaining()) {
-                    position += (int) lease.file().write(chunks, 0, 1, position);
-                }
+                lease.file().writeFully(chunk, position);
+                position += chunk.limit();
             }
         }
     }

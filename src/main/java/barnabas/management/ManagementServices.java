@@ -9,6 +9,7 @@ import barnabas.broker.Transfers;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.Coordinators;
 import barnabas.coordinator.TransactionCoordinators;
+import barnabas.log.FlushCounters;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters the brokers that are to vote on the metadata (rule M2)
  * @param controller sends requests to the controller; null until this broker has registered
  * @param meters counts this broker's traffic
+ * @param flushes counts how this broker flushes its logs
  * @param events the events of all brokers
  * @param minInSync the {@code min.insync.replicas} of a topic on this broker
  * @param transactionTimeoutMax the largest transaction timeout that a producer may have
@@ -62,6 +64,7 @@ public record ManagementServices(
         Supplier<List<BrokerId>> voters,
         Supplier<@Nullable ControllerApi> controller,
         Meters meters,
+        FlushCounters flushes,
         ClusterEvents events,
         ToIntFunction<TopicImage> minInSync,
         Duration transactionTimeoutMax,

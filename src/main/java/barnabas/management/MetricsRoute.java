@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
 final class MetricsRoute extends AllDirectives {
     private final ClusterMetrics cluster;
     private final TrafficMetrics traffic;
+    private final DiskMetrics disk;
     private final TransactionMetrics transactions;
     private final TransactionCoordinators coordinators;
     private final GroupsReader groups;
@@ -32,6 +33,7 @@ final class MetricsRoute extends AllDirectives {
     MetricsRoute(ManagementServices services, GroupsReader groups, Executor rendering) {
         this.cluster = new ClusterMetrics(services);
         this.traffic = new TrafficMetrics(services.meters());
+        this.disk = new DiskMetrics(services.flushes());
         this.transactions = new TransactionMetrics(services, System::nanoTime);
         this.coordinators = services.transactionCoordinators();
         this.groups = groups;
@@ -67,6 +69,7 @@ final class MetricsRoute extends AllDirectives {
         Families families = new Families();
         cluster.add(families);
         traffic.add(families);
+        disk.add(families);
         GroupMetrics.add(families, all);
         transactions.add(families, openTransactions);
         families.add(Loaded.JVM.scrape());

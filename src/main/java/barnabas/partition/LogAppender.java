@@ -230,12 +230,15 @@ final class LogAppender {
         }
         if (!flushing && !isSuspended() && flushedEnd < writtenEnd) {
             flushing = true;
-            work.pipe(shared.flusher().flush(open.log(), writtenEnd), ReplicaEvent.Flushed::new);
+            work.pipe(shared.flusher().secure(open.log(), writtenEnd), ReplicaEvent.Flushed::new);
         }
         return List.of();
     }
 
     List<Input> flushed(long endOffset) {
+        if (isSuspended()) {
+            return List.of(); // this end belongs to the log before the truncation
+        }
         flushing = false;
         flushedEnd = Math.max(flushedEnd, Math.min(endOffset, writtenEnd));
         List<Input> inputs = safe(flushedEnd);

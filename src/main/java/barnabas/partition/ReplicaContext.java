@@ -5,9 +5,11 @@ import barnabas.consensus.Membership;
 import barnabas.consensus.ReplicaId;
 import barnabas.events.Events;
 import barnabas.log.DataDirectory;
+import barnabas.log.FlushLog;
 import barnabas.log.Flusher;
 import barnabas.log.LogCleaner;
 import barnabas.log.ProducerLimits;
+import barnabas.log.SegmentFiles;
 import barnabas.log.StateLog;
 import barnabas.log.WallClock;
 import barnabas.model.BrokerId;
@@ -33,7 +35,9 @@ public record ReplicaContext(
         String journalPluginId,
         DataDirectory directory,
         StateLog stateLog,
+        SegmentFiles files,
         Flusher flusher,
+        FlushLog flushLog,
         LogCleaner cleaner,
         Executor blocking,
         ReplicaRegistry registry,

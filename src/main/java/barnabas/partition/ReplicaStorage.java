@@ -40,7 +40,10 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
                 .prepare(
                         persistenceId(),
                         new OpenLogs.Opening(
-                                logOptions(settings), new LogStart(state.logStartOffset(), state.flushedOffset())));
+                                logOptions(settings),
+                                new LogStart(state.logStartOffset(), state.flushedOffset()),
+                                shared.files(),
+                                shared.flushLog()));
         return LogWriter.create(
                 PersistenceId.ofUniqueId(persistenceId().value()),
                 shared.journalPluginId(),

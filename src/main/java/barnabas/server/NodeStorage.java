@@ -7,10 +7,13 @@ import barnabas.events.EventLog;
 import barnabas.log.DataDirectory;
 import barnabas.log.DataDirectoryException;
 import barnabas.log.DirectoryMeta;
+import barnabas.log.FlushLog;
 import barnabas.log.Flusher;
 import barnabas.log.KnownPeers;
 import barnabas.log.LogCleaner;
 import barnabas.log.PartitionFolder;
+import barnabas.log.SegmentFiles;
+import barnabas.log.SpareRoom;
 import barnabas.log.StateLog;
 import barnabas.log.StorageException;
 import barnabas.model.PartitionId;
@@ -39,26 +42,28 @@ final class NodeStorage {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
 
     private final DataDirectory directory;
-    private final StateLog stateLog;
-    private final Flusher flusher;
+    private volatile StateLog stateLog;
+    private final SegmentFiles segmentFiles;
+    private final Flusher flusher = new Flusher(FLUSH_THREADS);
+    private final FlushLog flushLog;
     private final LogCleaner cleaner;
     private final EventLog events;
     private final ExecutorService stateThread;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private NodeStorage(
-            DataDirectory directory,
-            StateLog stateLog,
-            Flusher flusher,
-            LogCleaner cleaner,
-            EventLog events,
-            ExecutorService stateThread) {
+    private NodeStorage(DataDirectory directory, StateLog stateLog, ExecutorService stateThread, NodeConfig config) {
         this.directory = directory;
         this.stateLog = stateLog;
-        this.flusher = flusher;
-        this.cleaner = cleaner;
-        this.events = events;
         this.stateThread = stateThread;
+        this.cleaner = new LogCleaner(config.log().cleaner().settings());
+        this.events = EventLog.open(
+                directory.root().resolve(EVENTS),
+                config.brokerId().value(),
+                config.eventsBytes(),
+                InstantSource.system());
+        this.segmentFiles =
+                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareRoom(directory.root(), "partitions.spare"));
+        this.flushLog = FlushLog.of(directory, stateLog, new FlushLogEvents(events, InstantSource.system()));
     }
 
     /** Opens the data directory. Throws a {@link ConfigException} if this broker cannot use it. */
@@ -73,48 +78,28 @@ final class NodeStorage {
 
     /**
      * Opens the data directory for a forced recovery (rule M9). A damaged {@code state.log} stays as it is until
-     * {@link #asStranger}.
+     * {@link #becomeStranger}.
      */
     static NodeStorage openToRecover(NodeConfig config) {
         try {
             DataDirectory directory = DataDirectory.open(config.dataDir(), config.brokerId(), Optional.empty());
             ExecutorService stateThread = Executors.newSingleThreadExecutor(named("barnabas-state-log"));
-            return new NodeStorage(
-                    directory,
-                    StateLog.open(directory, stateThread),
-                    new Flusher(FLUSH_THREADS),
-                    cleaner(config),
-                    events(directory, config),
-                    stateThread);
+            return new NodeStorage(directory, StateLog.open(directory, stateThread), stateThread, config);
         } catch (DataDirectoryException | StorageException | UncheckedIOException refused) {
             throw new ConfigException(String.valueOf(refused.getMessage()), refused);
         }
     }
 
-    /**
-     * The same storage with a new {@code state.log} and another directory id, see {@link DataDirectory#becomeStranger}.
-     */
-    NodeStorage asStranger() {
+    /** Begins a new {@code state.log} with another directory id, see {@link DataDirectory#becomeStranger}. */
+    void becomeStranger() {
         stateLog.close();
         directory.becomeStranger(System.currentTimeMillis());
-        return with(StateLog.open(directory, stateThread));
+        use(StateLog.open(directory, stateThread));
     }
 
-    /** The same storage with another {@code state.log}. The caller has closed the former one. */
-    NodeStorage with(StateLog other) {
-        return new NodeStorage(directory, other, flusher, cleaner, events, stateThread);
-    }
-
-    private static EventLog events(DataDirectory directory, NodeConfig config) {
-        return EventLog.open(
-                directory.root().resolve(EVENTS),
-                config.brokerId().value(),
-                config.eventsBytes(),
-                InstantSource.system());
-    }
-
-    private static LogCleaner cleaner(NodeConfig config) {
-        return new LogCleaner(config.log().cleaner().settings());
+    /** Replaces {@code state.log}. The caller has closed the former one. */
+    void use(StateLog other) {
+        stateLog = other;
     }
 
     private static NodeStorage open(DataDirectory directory, NodeConfig config, boolean foundsAlone) {
@@ -123,14 +108,7 @@ final class NodeStorage {
             if (foundsAlone) {
                 name(directory);
             }
-            StateLog stateLog = open(directory, stateThread);
-            return new NodeStorage(
-                    directory,
-                    stateLog,
-                    new Flusher(FLUSH_THREADS),
-                    cleaner(config),
-                    events(directory, config),
-                    stateThread);
+            return new NodeStorage(directory, open(directory, stateThread), stateThread, config);
         } catch (RuntimeException refused) {
             stateThread.shutdown();
             directory.close();
@@ -249,6 +227,14 @@ final class NodeStorage {
         return stateLog;
     }
 
+    SegmentFiles segmentFiles() {
+        return segmentFiles;
+    }
+
+    FlushLog flushLog() {
+        return flushLog;
+    }
+
     Flusher flusher() {
         return flusher;
     }
@@ -266,8 +252,9 @@ final class NodeStorage {
         if (closed.getAndSet(true)) {
             return;
         }
-        events.close();
         cleaner.close();
+        flushLog.close();
+        events.close();
         flusher.close();
         stateLog.close();
         stateThread.shutdown();

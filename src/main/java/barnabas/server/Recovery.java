@@ -98,7 +98,7 @@ public final class Recovery implements AutoCloseable {
     private final Set<BrokerId> lost;
     private final SegmentFiles files = new SegmentFiles(64);
     private final List<Group> groups = new ArrayList<>();
-    private NodeStorage storage;
+    private final NodeStorage storage;
     /**
      * If {@code state.log} is damaged, this is an id that no partition knows, because the votes of this directory are
      * lost.
@@ -114,7 +114,7 @@ public final class Recovery implements AutoCloseable {
     }
 
     /**
-     * Examines all partitions in the directory. It changes nothing, except that it cuts off the torn end of a log, as a
+     * Examines all partitions in the directory. It changes nothing, except that it replays the flush log and cuts off the torn end of a log, as a
      * broker does when it starts.
      *
      * @param lost brokers that never come back with their data
@@ -233,7 +233,8 @@ public final class Recovery implements AutoCloseable {
                 OPTIONS,
                 new LogStart(state.logStartOffset(), state.flushedOffset()),
                 files,
-                InstantSource.system());
+                InstantSource.system(),
+                storage.flushLog());
     }
 
     /**
@@ -303,7 +304,7 @@ public final class Recovery implements AutoCloseable {
         try {
             keepEvent(wanted);
             if (storage.stateLog().damage().isPresent()) {
-                storage = storage.asStranger();
+                storage.becomeStranger();
                 self = storage.self();
             }
             for (Group group : wanted) {

@@ -16,10 +16,12 @@ import barnabas.journal.PartitionEvent.BatchesReplayed;
 import barnabas.journal.PartitionEvent.Restored;
 import barnabas.log.AbortedTransaction;
 import barnabas.log.Checkpoint;
+import barnabas.log.FlushLogs;
 import barnabas.log.LogOptions;
 import barnabas.log.LogStart;
 import barnabas.log.PartitionLog;
 import barnabas.log.ProducerStates;
+import barnabas.log.SegmentFiles;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
 import barnabas.records.BatchFields;
@@ -53,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PartitionJournalActorTest {
+    private final SegmentFiles files = new SegmentFiles(SegmentFiles.OPEN_MAX);
     private Path dir;
     private JournalDriver journal;
     private PartitionPersistenceId id;
@@ -86,8 +89,12 @@ class PartitionJournalActorTest {
 
     /** Prepares and recovers a log, as a replica does for its writer. */
     private Replayed recover(PartitionPersistenceId id) {
-        logs().prepare(id, new OpenLogs.Opening(LogOptions.DEFAULT, LogStart.NEW));
+        logs().prepare(id, opening(LogStart.NEW, files));
         return journal.replay(id.value());
+    }
+
+    private OpenLogs.Opening opening(LogStart recorded, SegmentFiles on) {
+        return new OpenLogs.Opening(LogOptions.DEFAULT, recorded, on, FlushLogs.unused(dir));
     }
 
     @Test
@@ -199,7 +206,7 @@ class PartitionJournalActorTest {
         journal.close();
         cutSegmentTo(30);
         journal = JournalDriver.ofPartitions(dir);
-        logs().prepare(id, new OpenLogs.Opening(LogOptions.DEFAULT, new LogStart(0, 2)));
+        logs().prepare(id, opening(new LogStart(0, 2), files));
         assertThat(journal.replayFailure(pid)).hasMessageContaining("flushed");
         assertThat(logs().find(id)).isEmpty();
         assertThat(JournalDriver.expectFailed(journal.write(writes(1, batch(0, 0, 1)))))

@@ -21,6 +21,7 @@ import barnabas.coordinator.Coordinators;
 import barnabas.coordinator.LivingCoordinators;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.events.Event;
+import barnabas.log.FlushCounters;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -138,6 +139,7 @@ final class TestNode implements AutoCloseable {
                 List::of,
                 () -> controller,
                 meters,
+                new FlushCounters(),
                 new ClusterEvents(
                         () -> List.of(new BrokerId(1), new BrokerId(2)),
                         broker -> door.apply(broker),

@@ -21,10 +21,13 @@ import barnabas.journal.PartitionPersistenceId;
 import barnabas.log.CleanerSettings;
 import barnabas.log.DataDirectory;
 import barnabas.log.FlakyStateLog;
+import barnabas.log.FlushLogs;
 import barnabas.log.Flusher;
 import barnabas.log.LogCleaner;
 import barnabas.log.PartitionFolder;
 import barnabas.log.Producers;
+import barnabas.log.SegmentFiles;
+import barnabas.log.SpareRoom;
 import barnabas.log.WallClock;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
@@ -99,7 +102,9 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 JOURNAL,
                 directory,
                 stateLog.log(),
+                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareRoom(dir, "partitions.spare")),
                 new Flusher(2),
+                FlushLogs.of(directory, stateLog.log()),
                 new LogCleaner(CleanerSettings.DEFAULT),
                 blocking,
                 this,
@@ -325,6 +330,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
     @Override
     public void close() {
         kit.shutdownTestKit();
+        shared.flushLog().close();
         shared.flusher().close();
         shared.cleaner().close();
         shared.stateLog().close();

@@ -25,7 +25,8 @@ final class SingleRun implements AutoCloseable {
         NodeStorage opened = NodeStorage.open(config);
         opened.stateLog().close();
         stateLog = new FlakyStateLog(opened.directory());
-        storage = opened.with(stateLog.log());
+        opened.use(stateLog.log());
+        storage = opened;
         system = ActorSystem.create(
                 NodeGuardian.create(config, storage, started, out::complete),
                 AkkaSettings.SYSTEM,

@@ -34,6 +34,8 @@ final class EventSummaries {
             "log-replaced",
             "log-damaged",
             "log-contradicted",
+            "flush-log-damaged",
+            "flush-log-failed",
             "data-at-risk",
             "events-lost");
 
@@ -48,6 +50,8 @@ final class EventSummaries {
             "election-lost",
             "log-damaged",
             "log-contradicted",
+            "flush-log-damaged",
+            "flush-log-failed",
             "data-at-risk",
             "events-lost");
     private static final Set<String> WARNING = Set.of(

@@ -1,0 +1,209 @@
+package barnabas.log;
+
+import barnabas.log.FlushCounters.OwnFlush;
+import barnabas.model.FeatureLevel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the appends to all logs of a broker safe with one flush (rules B1 to B13). One thread copies the unflushed ends of
+ * the waiting logs into a file, and flushes that. The segments are flushed much later. After a crash, the copies are written
+ * back before the logs open. It knows bytes of segments, but no batches, and no reader uses it. Thread-safe.
+ */
+public final class FlushLog implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FlushLog.class);
+
+    /** Learns what an operator should know. It must not block. */
+    public interface Listener {
+        void replayed(Replayed replayed);
+
+        /** Acknowledged records may be lost (rule B8). */
+        void damaged(Path file, String how);
+
+        /** The logs flush their own files for now (rule B9). */
+        void failed(IOException cause);
+    }
+
+    /**
+     * What a replay has written back (rule B6).
+     *
+     * @param restoredBytes by how much the segments have grown
+     */
+    public record Replayed(int logs, long entries, long bytes, long restoredBytes, Duration took) {}
+
+    /** Records that logs may have lost acknowledged records, because the flush log is damaged (rule B8). */
+    @FunctionalInterface
+    interface Doubts {
+        /**
+         * Returns when that is on disk.
+         *
+         * @param logs for the folder of each log, whether it has failed
+         */
+        void record(Map<Path, Boolean> logs) throws IOException;
+    }
+
+    /** A log that waits to become safe. It gets one of the two answers, on any thread. */
+    interface Request {
+        PartitionLog log();
+
+        void safeUpTo(long offset);
+
+        void flushOwnFiles(OwnFlush reason);
+    }
+
+    /**
+     * Sizes.
+     *
+     * @param fileBytes of each file (rule B7); a multiple of a block
+     * @param copyBytes of the largest unsafe end that is copied (rule B3)
+     */
+    record Limits(long fileBytes, int copyBytes) {
+        static final Limits DEFAULT = new Limits(128 << 20, 128 << 10);
+    }
+
+    /**
+     * What the flush log runs on. Tests replace it.
+     *
+     * @param frames one thread that writes the frames
+     * @param lateFlushes runs a task after a pause, on one other thread
+     * @param random draws tokens and salts, which clients must not be able to guess
+     * @param stop ends both threads, and waits for them
+     */
+    record Machine(
+            LogFile.Disk disk,
+            Executor frames,
+            BiConsumer<Duration, Runnable> lateFlushes,
+            RandomGenerator random,
+            Runnable stop) {}
+
+    private final Path partitions;
+    private final BooleanSupplier allowed;
+    private final Machine machine;
+    private final FlushCounters counters = new FlushCounters();
+    private final FlushLogReplay replay;
+    private final FlushLogFiles files;
+    private final FlushLogWriter writer;
+
+    private boolean started;
+    /** Whether the files may still have frames of an earlier process. */
+    private boolean oldFrames;
+
+    /** @param allowed whether the feature level has a flush log. Once true, it stays true, also after a restart */
+    FlushLog(Path root, BooleanSupplier allowed, Limits limits, Machine machine, Doubts doubts, Listener listener) {
+        this.partitions = root.resolve(DataDirectory.PARTITIONS);
+        this.allowed = allowed;
+        this.machine = machine;
+        List<FlushLogFile> both = List.of(
+                new FlushLogFile(root, 0, machine.disk(), limits.fileBytes()),
+                new FlushLogFile(root, 1, machine.disk(), limits.fileBytes()));
+        this.replay = new FlushLogReplay(both, machine.disk(), doubts, listener);
+        this.files = new FlushLogFiles(both, replay, machine, listener);
+        this.writer =
+                new FlushLogWriter(files, this::usableFile, limits.copyBytes(), machine.frames(), counters, listener);
+    }
+
+    /** The flush log of a data directory. It touches no file before a log is opened with it. */
+    public static FlushLog of(DataDirectory directory, StateLog stateLog, Listener listener) {
+        FlushLogThreads threads = new FlushLogThreads();
+        return new FlushLog(
+                directory.root(),
+                () -> directory.meta().formatVersion() >= FeatureLevel.FLUSH_LOG,
+                Limits.DEFAULT,
+                new Machine(ChannelFile::open, threads.frames(), threads::later, new SecureRandom(), threads::stop),
+                new RecordedDoubts(stateLog, BootId.current()),
+                listener);
+    }
+
+    public FlushCounters counters() {
+        return counters;
+    }
+
+    /** Rule B6: replays all closed logs if this one needs it, or if it is the first one. Blocks. */
+    synchronized void beforeOpening(Path folder) throws IOException {
+        Map<Path, IOException> failures = Map.of();
+        if (!started && allowed.getAsBoolean()) {
+            replay.expectIn(partitions);
+            failures = replay.run();
+            oldFrames = !files.emptyRetired();
+        } else if (replay.isDue(folder)) {
+            failures = replay.run();
+        }
+        started = true;
+        IOException failure = failures.get(folder);
+        if (failure != null) {
+            throw failure;
+        }
+        if (oldFrames && DurableFiles.exists(folder)) {
+            // The earlier process may have ended between the deletion of a token file and the flush of its folder.
+            DurableFiles.syncFolder(folder);
+        }
+    }
+
+    /** Rule B10: a log has failed, and was closed with its token file. */
+    void closedWithToken(Path folder) {
+        replay.expect(folder);
+        try {
+            machine.frames().execute(files::retireBoth);
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("log={} is replayed at the next start", folder, closed);
+        }
+    }
+
+    /** Makes what was appended to a log safe, or tells it to flush its own files (rule B3). Never blocks. */
+    void secure(Request request) {
+        OwnFlush reason = whyNotCopied(request.log());
+        if (reason == null) {
+            writer.add(request);
+        } else {
+            request.flushOwnFiles(reason);
+        }
+    }
+
+    private @Nullable OwnFlush whyNotCopied(PartitionLog log) {
+        LogToken.End safe = log.token().safe();
+        if (safe != null) {
+            return writer.whyNotCopied(safe, log.view());
+        }
+        if (!allowed.getAsBoolean()) {
+            return OwnFlush.FEATURE_LEVEL;
+        }
+        if (usableFile() == null) {
+            return OwnFlush.UNAVAILABLE;
+        }
+        log.token().request();
+        return OwnFlush.NO_TOKEN;
+    }
+
+    /** Null if no frame can be written now. */
+    private @Nullable FlushLogFile usableFile() {
+        FlushLogFile current = files.current();
+        return replay.isDue() || !files.haveHeaders() ? null : current;
+    }
+
+    long drawToken() {
+        return machine.random().nextLong();
+    }
+
+    /** Answers the waiting logs, and empties the files unless a log needs them. Close the logs BEFORE. Blocks. */
+    @Override
+    public void close() {
+        machine.stop().run();
+        try {
+            files.close();
+        } catch (IOException e) {
+            LOG.warn("the flush log could not be emptied; nothing is lost: {}", e.toString());
+        }
+    }
+}

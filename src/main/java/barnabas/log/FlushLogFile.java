@@ -1,0 +1,136 @@
+package barnabas.log;
+
+import barnabas.log.FlushLogFormat.Entry;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One of the two files of the {@link FlushLog}, and the logs that have entries in it. It grows when it is first used, and
+ * is then overwritten, which changes no metadata (rule B7). Thread-safe. All methods may block on the disk.
+ */
+final class FlushLogFile {
+    private static final Logger LOG = LoggerFactory.getLogger(FlushLogFile.class);
+
+    private final Path folder;
+    private final Path path;
+    private final LogFile.Disk disk;
+    private final long bytesMax;
+    private final Set<PartitionLog> logs = new LinkedHashSet<>();
+    /** Null until this process has emptied the file. */
+    private @Nullable LogFile writing;
+
+    private long salt;
+    private long end;
+
+    FlushLogFile(Path folder, int number, LogFile.Disk disk, long bytesMax) {
+        this.folder = folder;
+        this.path = folder.resolve("flush-" + number + ".log");
+        this.disk = disk;
+        this.bytesMax = bytesMax;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    synchronized long room() {
+        return bytesMax - end;
+    }
+
+    /**
+     * Writes a frame and flushes it. After a failure, the file must be emptied before it gets another one.
+     *
+     * @param frame its entries end at the buffer's position
+     * @return the number of bytes written
+     */
+    synchronized int append(ByteBuffer frame, Collection<PartitionLog> copied) throws IOException {
+        logs.addAll(copied);
+        int bytes = write(FlushLogFormat.seal(frame, salt), end);
+        end += bytes;
+        return bytes;
+    }
+
+    private int write(ByteBuffer blocks, long position) throws IOException {
+        LogFile file = Objects.requireNonNull(writing);
+        int bytes = blocks.remaining();
+        file.writeFully(blocks, position);
+        file.force();
+        return bytes;
+    }
+
+    /** The late flush (rule B7): flushes the segments that have entries here, one after the other. */
+    void flushLogs() {
+        for (PartitionLog log : logs()) {
+            try {
+                log.flush();
+                forget(log);
+            } catch (IOException closedOrFailed) {
+                LOG.debug("log={} gets no late flush", log.directory(), closedOrFailed);
+            }
+        }
+    }
+
+    /** Whether the file may have the only copy on disk of acknowledged records (rule B10). */
+    boolean isNeeded() throws IOException {
+        for (PartitionLog log : logs()) {
+            if (log.token().hasFile()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private synchronized List<PartitionLog> logs() {
+        return new ArrayList<>(logs);
+    }
+
+    private synchronized void forget(PartitionLog log) {
+        logs.remove(log);
+    }
+
+    /** Voids all frames with a new salt. Creates the file if it is missing. */
+    synchronized void empty(RandomGenerator salts) throws IOException {
+        close(); // opening it again also replaces a file that somebody has deleted
+        writing = disk.open(path, true);
+        salt = salts.nextLong();
+        end = write(FlushLogFormat.header(salt), 0);
+        DurableFiles.syncFolder(folder);
+        logs.clear();
+    }
+
+    /** Whether this process has written frames since it emptied the file. */
+    synchronized boolean hasFrames() {
+        return end > FlushLogFormat.BLOCK_BYTES;
+    }
+
+    /** See {@link FlushLogReader#read}. */
+    synchronized Optional<String> read(Consumer<Entry> entries) throws IOException {
+        try (LogFile file = disk.open(path, false)) {
+            return new FlushLogReader(file).read(entries);
+        } catch (NoSuchFileException missing) {
+            return Optional.of("it is missing");
+        }
+    }
+
+    synchronized void close() throws IOException {
+        LogFile open = writing;
+        writing = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package barnabas.log;
+
+import static barnabas.log.FlushLogFormat.ENTRY_HEAD_BYTES;
+import static barnabas.log.FlushLogFormat.FRAME_BYTES_MAX;
+import static barnabas.log.FlushLogFormat.FRAME_HEAD_BYTES;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** Builds one frame of the {@link FlushLog} after the other, in a buffer that grows on demand. For one thread. */
+final class FlushLogFrame {
+    /** Outside the heap, so that neither the reads nor the write need another copy. */
+    private ByteBuffer buffer = ByteBuffer.allocateDirect(FlushLogFormat.BLOCK_BYTES);
+
+    private int bytesMax;
+
+    /** Begins a frame for a file with this much room. */
+    void begin(long room) {
+        bytesMax = (int) Math.min(room, FRAME_BYTES_MAX);
+        buffer.clear().position(FRAME_HEAD_BYTES);
+    }
+
+    /** The room that a frame with one entry of this length needs. */
+    static int roomFor(int length) {
+        return FlushLogFormat.padded(FRAME_HEAD_BYTES + ENTRY_HEAD_BYTES + length);
+    }
+
+    boolean fits(int length) {
+        return buffer.position() + ENTRY_HEAD_BYTES + length <= bytesMax;
+    }
+
+    /**
+     * Adds a copy of a segment's bytes from a position up to an end.
+     *
+     * @return false if the token has changed while they were read. Then nothing was added (rule B5)
+     */
+    boolean add(LogToken token, int from, LogToken.End to) throws IOException {
+        int length = to.position() - from;
+        int bytesAt = buffer.position() + ENTRY_HEAD_BYTES;
+        growTo(bytesAt + length);
+        ByteBuffer bytes = buffer.slice(bytesAt, length);
+        to.segment().read(bytes, from);
+        if (!token.stillHas(to)) {
+            return false;
+        }
+        if (bytes.remaining() < length) {
+            throw new EOFException("segment=" + to.segment().path() + " ends before position=" + to.position());
+        }
+        FlushLogFormat.putEntryHead(buffer, to.token(), to.segment().baseOffset(), from, length);
+        buffer.position(bytesAt + length);
+        return true;
+    }
+
+    private void growTo(int bytes) {
+        if (bytes > buffer.capacity()) {
+            buffer = ByteBuffer.allocateDirect(Integer.highestOneBit(bytes - 1) * 2)
+                    .put(buffer.flip());
+        }
+    }
+
+    /** The entries end at its position. */
+    ByteBuffer buffer() {
+        return buffer;
+    }
+}

@@ -1,0 +1,184 @@
+package barnabas.log;
+
+import barnabas.log.FlushLogFormat.Entry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows the closed logs that have a token file, and writes their entries in the {@link FlushLog} back into their segments
+ * (rules B6, B8, B10). Such a log was open at a crash, or has failed. Thread-safe.
+ */
+final class FlushLogReplay {
+    private static final Logger LOG = LoggerFactory.getLogger(FlushLogReplay.class);
+
+    private final List<FlushLogFile> files;
+    private final LogFile.Disk disk;
+    private final FlushLog.Doubts doubts;
+    private final FlushLog.Listener listener;
+    private final Set<Path> closedLogs = new ConcurrentSkipListSet<>();
+    /** The closed logs that have failed in this process. */
+    private final Set<Path> failedLogs = new ConcurrentSkipListSet<>();
+    /** A replay is repeated while one of its logs fails, but reports each damage once. */
+    private final Set<String> reported = new HashSet<>();
+
+    FlushLogReplay(List<FlushLogFile> files, LogFile.Disk disk, FlushLog.Doubts doubts, FlushLog.Listener listener) {
+        this.files = files;
+        this.disk = disk;
+        this.doubts = doubts;
+        this.listener = listener;
+    }
+
+    /** The folders in this one may have token files of an earlier process. No log may be open. */
+    void expectIn(Path partitions) throws IOException {
+        for (String name : LogFolder.names(partitions)) {
+            if (PartitionFolder.parse(name).isPresent()) {
+                closedLogs.add(partitions.resolve(name));
+            }
+        }
+    }
+
+    /** A log has failed, and was closed with its token file. Never blocks. */
+    void expect(Path folder) {
+        failedLogs.add(folder);
+        closedLogs.add(folder);
+    }
+
+    /** Whether a closed log may have a token file. Never blocks. */
+    boolean isDue() {
+        return !closedLogs.isEmpty();
+    }
+
+    boolean isDue(Path folder) {
+        return closedLogs.contains(folder);
+    }
+
+    /** Like {@link #isDue()}, but looks at the disk, because a log may have been deleted or set aside since. */
+    synchronized boolean findsClosedLogs() throws IOException {
+        for (Path folder : closedLogs) {
+            if (tokenFiles(folder).isEmpty()) {
+                done(folder);
+            }
+        }
+        return isDue();
+    }
+
+    /** None if the log is damaged, because then all its files are void. */
+    private static List<TokenFile> tokenFiles(Path folder) throws IOException {
+        List<TokenFile> found = TokenFile.in(folder);
+        return found.isEmpty() || DurableFiles.exists(folder.resolve(DamageFile.NAME)) ? List.of() : found;
+    }
+
+    private void done(Path folder) {
+        failedLogs.remove(folder);
+        closedLogs.remove(folder);
+    }
+
+    /**
+     * Replays all closed logs.
+     *
+     * @return the failures, by the folder of their log. These logs keep their token files
+     */
+    synchronized Map<Path, IOException> run() {
+        long began = System.nanoTime();
+        Map<Path, IOException> failures = new HashMap<>();
+        List<ReplayedLog> logs = list(failures);
+        if (logs.isEmpty()) {
+            return failures;
+        }
+        try {
+            if (writeBack(logs)) {
+                recordDoubts(logs);
+            }
+        } catch (IOException e) {
+            logs.forEach(log -> log.fail(e));
+        }
+        for (ReplayedLog log : logs) {
+            log.finish().ifPresentOrElse(failure -> failures.put(log.folder(), failure), () -> done(log.folder()));
+        }
+        report(logs.stream().filter(log -> !failures.containsKey(log.folder())).toList(), began);
+        return failures;
+    }
+
+    private List<ReplayedLog> list(Map<Path, IOException> failures) {
+        SegmentFiles segments = new SegmentFiles(SegmentFiles.OPEN_MAX, disk);
+        List<ReplayedLog> logs = new ArrayList<>();
+        for (Path folder : closedLogs) {
+            try {
+                List<TokenFile> tokens = tokenFiles(folder);
+                if (tokens.isEmpty()) {
+                    done(folder);
+                } else {
+                    logs.add(new ReplayedLog(folder, tokens, segments));
+                }
+            } catch (IOException e) {
+                failures.put(folder, e);
+            }
+        }
+        return logs;
+    }
+
+    /** Returns whether a file is damaged. */
+    private boolean writeBack(List<ReplayedLog> logs) throws IOException {
+        Map<Long, ReplayedLog> byToken = new HashMap<>();
+        logs.forEach(log -> log.tokens().forEach(file -> byToken.put(file.token(), log)));
+        boolean damaged = false;
+        for (FlushLogFile file : files) {
+            Optional<String> damage = file.read(entry -> writeBack(entry, byToken));
+            damage.ifPresent(how -> keep(file.path(), how));
+            damaged |= damage.isPresent();
+        }
+        return damaged;
+    }
+
+    private static void writeBack(Entry entry, Map<Long, ReplayedLog> byToken) {
+        ReplayedLog log = byToken.get(entry.token());
+        if (log != null) {
+            log.write(entry);
+        }
+    }
+
+    private void keep(Path file, String damage) {
+        if (!reported.add(file + damage)) {
+            return;
+        }
+        // A copy, because open logs may still rely on the file.
+        try {
+            Files.copy(file, file.resolveSibling(file.getFileName() + ".damaged-" + System.currentTimeMillis()));
+        } catch (IOException e) {
+            LOG.warn("file={} cannot be kept for inspection: {}", file, e.toString());
+        }
+        listener.damaged(file, damage);
+    }
+
+    private void recordDoubts(List<ReplayedLog> logs) throws IOException {
+        Map<Path, Boolean> failed = new HashMap<>();
+        for (ReplayedLog log : logs) {
+            Path folder = log.folder();
+            failed.put(folder, failedLogs.contains(folder) || DurableFiles.exists(folder.resolve(FailedLogs.MARK)));
+        }
+        doubts.record(failed);
+    }
+
+    private void report(List<ReplayedLog> logs, long beganNanos) {
+        if (!logs.isEmpty()) {
+            listener.replayed(new FlushLog.Replayed(
+                    logs.size(),
+                    logs.stream().mapToLong(ReplayedLog::entries).sum(),
+                    logs.stream().mapToLong(ReplayedLog::bytes).sum(),
+                    logs.stream().mapToLong(ReplayedLog::restoredBytes).sum(),
+                    Duration.ofNanos(System.nanoTime() - beganNanos)));
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package barnabas.log;
+
+import barnabas.log.FlushCounters.OwnFlush;
+import barnabas.log.LogToken.End;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies the unsafe ends of all waiting logs into a frame, flushes it, and answers (rule B2). It never takes a log's flush
+ * lock, so a late flush holds up nobody. A replica waits for one answer at a time, which bounds the queue. {@link #add} may
+ * be called from any thread and never blocks.
+ */
+final class FlushLogWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(FlushLogWriter.class);
+
+    private record Copy(FlushLog.Request request, End end) {}
+
+    private final FlushLogFiles files;
+    private final Supplier<@Nullable FlushLogFile> usableFile;
+    private final int copyBytesMax;
+    private final Executor thread;
+    private final FlushCounters counters;
+    private final FlushLog.Listener listener;
+
+    private List<FlushLog.Request> waiting = new ArrayList<>();
+    private boolean scheduled;
+
+    private final FlushLogFrame frame = new FlushLogFrame();
+    private final List<Copy> copies = new ArrayList<>();
+    /** The file of the frame that is being built. Null between two frames. */
+    private @Nullable FlushLogFile target;
+
+    FlushLogWriter(
+            FlushLogFiles files,
+            Supplier<@Nullable FlushLogFile> usableFile,
+            int copyBytesMax,
+            Executor thread,
+            FlushCounters counters,
+            FlushLog.Listener listener) {
+        this.files = files;
+        this.usableFile = usableFile;
+        this.copyBytesMax = copyBytesMax;
+        this.thread = thread;
+        this.counters = counters;
+        this.listener = listener;
+    }
+
+    /** Why the end of this view cannot be copied (rule B3); null if it can. */
+    @Nullable OwnFlush whyNotCopied(End safe, LogView view) {
+        if (safe.segment() != view.activeSegment() || safe.position() == 0) {
+            return OwnFlush.NEW_SEGMENT;
+        }
+        return view.active().bytes() - safe.position() > copyBytesMax ? OwnFlush.LARGE : null;
+    }
+
+    void add(FlushLog.Request request) {
+        synchronized (this) {
+            waiting.add(request);
+            if (scheduled) {
+                return;
+            }
+            scheduled = true;
+        }
+        try {
+            thread.execute(this::writeWaiting);
+        } catch (RejectedExecutionException closed) {
+            for (List<FlushLog.Request> left = take(); !left.isEmpty(); left = take()) {
+                left.forEach(refused -> refused.flushOwnFiles(OwnFlush.UNAVAILABLE));
+            }
+        }
+    }
+
+    /** If nobody waits, the next request schedules the thread again. */
+    private synchronized List<FlushLog.Request> take() {
+        List<FlushLog.Request> taken = waiting;
+        waiting = new ArrayList<>();
+        scheduled = !taken.isEmpty();
+        return taken;
+    }
+
+    private void writeWaiting() {
+        for (List<FlushLog.Request> taken = take(); !taken.isEmpty(); taken = take()) {
+            for (FlushLog.Request request : taken) {
+                OwnFlush reason = copy(request);
+                if (reason != null) {
+                    request.flushOwnFiles(reason);
+                }
+            }
+            writeFrame();
+        }
+    }
+
+    /** Returns why the log has to flush its own files; null if it need not. */
+    private @Nullable OwnFlush copy(FlushLog.Request request) {
+        LogToken token = request.log().token();
+        End safe = token.safe();
+        if (safe == null) {
+            return OwnFlush.NO_TOKEN;
+        }
+        LogView view = request.log().view();
+        OwnFlush reason = whyNotCopied(safe, view);
+        if (reason != null) {
+            return reason;
+        }
+        End end = End.of(safe.token(), view);
+        if (end.position() == safe.position()) {
+            request.safeUpTo(safe.offset());
+            return null;
+        }
+        if (!makeRoom(end.position() - safe.position())) {
+            return OwnFlush.UNAVAILABLE;
+        }
+        try {
+            if (!frame.add(token, safe.position(), end)) {
+                return OwnFlush.NO_TOKEN;
+            }
+        } catch (IOException e) {
+            LOG.debug("log={} cannot be copied", request.log().directory(), e);
+            return OwnFlush.UNAVAILABLE;
+        }
+        copies.add(new Copy(request, end));
+        return null;
+    }
+
+    private boolean makeRoom(int length) {
+        if (target != null && frame.fits(length)) {
+            return true;
+        }
+        writeFrame();
+        FlushLogFile next = usableFile.get();
+        if (next != null) {
+            frame.begin(next.room());
+        }
+        target = next;
+        return next != null;
+    }
+
+    private void writeFrame() {
+        FlushLogFile file = target;
+        target = null;
+        if (file == null || copies.isEmpty()) {
+            return;
+        }
+        boolean written = append(file);
+        for (Copy copy : copies) {
+            FlushLog.Request request = copy.request();
+            if (written && request.log().token().secured(copy.end())) {
+                request.safeUpTo(copy.end().offset());
+            } else {
+                request.flushOwnFiles(written ? OwnFlush.NO_TOKEN : OwnFlush.UNAVAILABLE);
+            }
+        }
+        copies.clear();
+    }
+
+    /** Rule B9: a failed write or flush is not repeated. The pages of the segments are still dirty, so no log need fail. */
+    private boolean append(FlushLogFile file) {
+        List<PartitionLog> logs = new ArrayList<>(copies.size());
+        copies.forEach(copy -> logs.add(copy.request().log()));
+        try {
+            counters.frame(file.append(frame.buffer(), logs));
+            files.written(file, file.room() < FlushLogFrame.roomFor(copyBytesMax));
+            return true;
+        } catch (IOException e) {
+            files.retireBoth();
+            listener.failed(e);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package barnabas.log;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Flush logs for tests that are about something else. */
+public final class FlushLogs {
+    private static final FlushLog.Listener NOBODY = new FlushLog.Listener() {
+        @Override
+        public void replayed(FlushLog.Replayed replayed) {}
+
+        @Override
+        public void damaged(Path file, String how) {}
+
+        @Override
+        public void failed(IOException cause) {}
+    };
+
+    private FlushLogs() {}
+
+    public static FlushLog of(DataDirectory directory, StateLog stateLog) {
+        return FlushLog.of(directory, stateLog, NOBODY);
+    }
+
+    /** One below its feature level, which touches no file. */
+    public static FlushLog unused(Path root) {
+        FlushLog.Machine machine =
+                new FlushLog.Machine(ChannelFile::open, Runnable::run, (pause, task) -> {}, () -> 0, () -> {});
+        return new FlushLog(root, () -> false, FlushLog.Limits.DEFAULT, machine, logs -> {}, NOBODY);
+    }
+}
