@@ -120,7 +120,7 @@ final class JournaledPartition {
                     ? batch.header().sizeInBytes()
                     : 0;
         }
-        return to == null || !to.log().beginsFile(bytes);
+        return to == null || !(to.log().beginsFile(bytes) || to.log().isFlushing());
     }
 
     /**

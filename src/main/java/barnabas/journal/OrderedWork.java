@@ -27,6 +27,11 @@ final class OrderedWork {
 
     /** @param done completed with the result. The callbacks that it has by then run BEFORE the next work for this id */
     <T> void then(String persistenceId, Callable<T> work, CompletableFuture<T> done) {
+        then(persistenceId, work, done, pool);
+    }
+
+    /** The same, but on other threads if the work need not wait for earlier work. */
+    <T> void then(String persistenceId, Callable<T> work, CompletableFuture<T> done, Executor ifFirst) {
         CompletableFuture<?> end = new CompletableFuture<>();
         Runnable step = () -> {
             try {
@@ -38,7 +43,7 @@ final class OrderedWork {
         };
         CompletableFuture<?> before = last.put(persistenceId, end);
         if (before == null) {
-            pool.execute(step);
+            ifFirst.execute(step);
         } else {
             before.thenRunAsync(step, pool);
         }

@@ -36,9 +36,9 @@ import scala.jdk.javaapi.CollectionConverters;
  * soon as its write is done. A plugin that extends Akka's {@code AsyncWriteJournal} answers all writers in the order of
  * their requests, so one slow write delays the answers to all.
  *
- * <p>A write goes to the log at once, on this actor's thread and into the page cache. Flushing is a separate step of
- * the replica. Everything else, including a write that begins a file, runs on the blocking pool, in order for each
- * partition. A write that arrives meanwhile runs after it on the pool.
+ * <p>This actor only keeps the order of each partition's work, so that different partitions are written side by side. A
+ * write into the page cache is a task of its own on the actors' threads. Flushing is a separate step of the replica.
+ * Everything else runs on the blocking pool, including a write that begins a file or may have to wait for a flush.
  */
 public final class PartitionJournalActor extends AbstractActor {
     private final Path folder;
@@ -99,7 +99,7 @@ public final class PartitionJournalActor extends AbstractActor {
         written.whenComplete((bytes, failure) -> answer(request, failure));
         Callable<Integer> write = () -> append(partition, events);
         if (work.isIdle(persistenceId) && (partition == null || partition.appendsAtOnce(events))) {
-            Blocking.complete(written, write);
+            work.then(persistenceId, write, written, context().dispatcher());
         } else {
             work.then(persistenceId, write, written);
         }

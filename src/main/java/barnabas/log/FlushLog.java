@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes the appends to all logs of a broker safe with one flush (rules B1 to B13). One thread copies the unflushed ends of
  * the waiting logs into a file, and flushes that. The segments are flushed much later. After a crash, the copies are written
- * back before the logs open. It knows bytes of segments, but no batches, and no reader uses it. Thread-safe.
+ * back before the logs open. It knows bytes of segments, but no batches, and no reader uses it (rule B13). Thread-safe.
  */
 public final class FlushLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLog.class);
@@ -54,7 +54,7 @@ public final class FlushLog implements AutoCloseable {
         void record(Map<Path, Boolean> logs) throws IOException;
     }
 
-    /** A log that waits to become safe. It gets one of the two answers, on any thread. */
+    /** A log that waits to become safe. The first answer counts, and may come on any thread. */
     interface Request {
         PartitionLog log();
 

@@ -87,14 +87,25 @@ final class FlushLogWriter {
 
     private void writeWaiting() {
         for (List<FlushLog.Request> taken = take(); !taken.isEmpty(); taken = take()) {
-            for (FlushLog.Request request : taken) {
-                OwnFlush reason = copy(request);
-                if (reason != null) {
-                    request.flushOwnFiles(reason);
-                }
+            try {
+                write(taken);
+            } catch (RuntimeException | OutOfMemoryError e) { // the memory outside the heap has a limit of its own
+                target = null;
+                copies.clear();
+                taken.forEach(request -> request.flushOwnFiles(OwnFlush.UNAVAILABLE));
+                failed(new IOException(e));
             }
-            writeFrame();
         }
+    }
+
+    private void write(List<FlushLog.Request> requests) {
+        for (FlushLog.Request request : requests) {
+            OwnFlush reason = copy(request);
+            if (reason != null) {
+                request.flushOwnFiles(reason);
+            }
+        }
+        writeFrame();
     }
 
     /** Returns why the log has to flush its own files; null if it need not. */
@@ -169,9 +180,13 @@ final class FlushLogWriter {
             files.written(file, file.room() < FlushLogFrame.roomFor(copyBytesMax));
             return true;
         } catch (IOException e) {
-            files.retireBoth();
-            listener.failed(e);
+            failed(e);
             return false;
         }
+    }
+
+    private void failed(IOException cause) {
+        files.retireBoth();
+        listener.failed(cause);
     }
 }

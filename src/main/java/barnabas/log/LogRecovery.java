@@ -266,6 +266,7 @@ final class LogRecovery {
         dropFrom(number + 1);
         try (OpenFile lease = segment.writing().lease()) {
             lease.file().truncate(position);
+            lease.file().force();
         }
         LOG.info(
                 "segment={} ends with an incomplete write, truncated from={} to={} bytes",

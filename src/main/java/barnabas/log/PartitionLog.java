@@ -47,6 +47,7 @@ public final class PartitionLog implements AutoCloseable {
     /** Whether the folder has entries that a power failure can take (rule L10). */
     private volatile boolean folderUnflushed;
 
+    private volatile boolean flushing;
     private volatile @Nullable LogFailedException failure;
     /** When the active segment was begun. -1 if another process began it and {@link #rollIfOld} has not looked yet. */
     private long activeSinceMs = -1;
@@ -237,7 +238,11 @@ public final class PartitionLog implements AutoCloseable {
         appending.prepare(batches, now.position(), cleaner.checkpoint().gapsBelow(), now.sizeBytes() == 0);
         try {
             LogView before = rolledIfDue(now, appending);
+            long beganNanos = System.nanoTime();
             write(before, batches);
+            if (flushLog != null) {
+                flushLog.counters().appended(System.nanoTime() - beganNanos);
+            }
             changes.appended(expectedEndOffset, appending.bytes());
             LogView.Active reach = appending.index(before, options.indexIntervalBytes());
             appending.index(before, transactions);
@@ -264,6 +269,11 @@ public final class PartitionLog implements AutoCloseable {
     public boolean beginsFile(long appended) {
         int bytes = view.active().bytes();
         return bytes == 0 || bytes + appended > options.segmentBytes() || isActiveOld(clock.millis());
+    }
+
+    /** Whether the segments are being flushed. The file system may let an append wait for that. Thread-safe. */
+    public boolean isFlushing() {
+        return flushing;
     }
 
     /** False while the segment's age is unknown, because an append must not wait for the disk to find out. */
@@ -388,10 +398,13 @@ public final class PartitionLog implements AutoCloseable {
         if (now.endOffset() <= flushedOffset && !folderUnflushed) {
             return;
         }
+        flushing = true;
         try {
             force(now);
         } catch (IOException e) {
             throw failed("cannot be flushed", e);
+        } finally {
+            flushing = false;
         }
         flushedOffset = now.endOffset();
         token.flushed(now);

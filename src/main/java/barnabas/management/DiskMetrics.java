@@ -21,7 +21,7 @@ record DiskMetrics(FlushCounters flushes) {
         }
         families.gauge(
                 "barnabas_append_seconds_max",
-                "Longest time that an append has waited for the disk since the start, except to begin a segment.",
+                "Longest write into a segment since the start. It is long if it had to wait for the disk.",
                 flushes.longestAppend().toNanos() / 1e9);
     }
 }

@@ -35,6 +35,12 @@ final class LogAppender {
     /** Or after this many batches. A restart reads the header of each, which takes a fresh JVM some tenths of a second. */
     static final long CHECKPOINT_BATCHES = 50_000;
 
+    /**
+     * The segments are flushed in the background after this much was written. An append may have to wait for a flush, which
+     * is long if it writes all that lies between two checkpoints.
+     */
+    static final long BACKGROUND_FLUSH_BYTES = 8L * 1024 * 1024;
+
     /** Turns the result of asynchronous work into an event of the current {@link LogWriter}. */
     interface Work {
         <T> void pipe(CompletionStage<T> work, Function<T, ReplicaEvent> done);
@@ -63,6 +69,7 @@ final class LogAppender {
     private long sequenceNr;
     private boolean writing;
     private boolean flushing;
+    private long bytesSinceBackgroundFlush;
     private long bytesSinceCheckpoint;
     private long batchesSinceCheckpoint;
     private @Nullable Checkpoint dueCheckpoint;
@@ -194,6 +201,7 @@ final class LogAppender {
     }
 
     private void count(long bytes, int batches) {
+        bytesSinceBackgroundFlush += bytes;
         bytesSinceCheckpoint += bytes;
         batchesSinceCheckpoint += batches;
         boolean due = bytesSinceCheckpoint >= CHECKPOINT_BYTES || batchesSinceCheckpoint >= CHECKPOINT_BATCHES;
@@ -211,6 +219,7 @@ final class LogAppender {
         sequenceNr = written.sequenceNr();
         writtenEnd = written.endOffset();
         releaseUpTo(writtenEnd);
+        flushInBackground();
         write();
         List<Input> flushed = flush();
         return flushed.isEmpty() ? List.of(new Input.Written(generation, writtenEnd)) : flushed;
@@ -226,13 +235,21 @@ final class LogAppender {
 
     private List<Input> flush() {
         if (flush == Flush.OS) {
-            return safe(writtenEnd);
+            return safe(writtenEnd); // rule B11
         }
         if (!flushing && !isSuspended() && flushedEnd < writtenEnd) {
             flushing = true;
             work.pipe(shared.flusher().secure(open.log(), writtenEnd), ReplicaEvent.Flushed::new);
         }
         return List.of();
+    }
+
+    /** Nobody waits for this. If it fails, so does the next write. */
+    private void flushInBackground() {
+        if (bytesSinceBackgroundFlush >= BACKGROUND_FLUSH_BYTES) {
+            bytesSinceBackgroundFlush = 0;
+            shared.flusher().flush(open.log(), writtenEnd);
+        }
     }
 
     List<Input> flushed(long endOffset) {

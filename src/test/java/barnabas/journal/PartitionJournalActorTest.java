@@ -17,6 +17,8 @@ import barnabas.journal.PartitionEvent.Restored;
 import barnabas.log.AbortedTransaction;
 import barnabas.log.Checkpoint;
 import barnabas.log.FlushLogs;
+import barnabas.log.Flusher;
+import barnabas.log.HangingDisk;
 import barnabas.log.LogOptions;
 import barnabas.log.LogStart;
 import barnabas.log.PartitionLog;
@@ -46,6 +48,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -313,6 +316,54 @@ class PartitionJournalActorTest {
         JournalDriver.expectWritten(journal.answers(waits), 1);
         assertThat(await(start)).isEqualTo(1);
         assertThat(open(id).log().endOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void aWriteThatHangsInTheFileSystemDelaysNoOtherPartition() {
+        append(1, batch(0, 0, 2));
+        HangingDisk disk = new HangingDisk();
+        PartitionPersistenceId slow = recoveredOn(disk);
+        disk.hangWrites();
+        List<AtomicWrite> hangs = writes(slow, 2, batch(1, 0, 1));
+        journal.send(hangs);
+        disk.awaitHanging();
+        List<AtomicWrite> other = writes(2, batch(2, 0, 1));
+        journal.send(other);
+        expectAnswered(other);
+        disk.release();
+        expectAnswered(hangs);
+    }
+
+    @Test
+    void aWriteDuringAFlushWaitsOnTheBlockingPool() {
+        HangingDisk disk = new HangingDisk();
+        PartitionPersistenceId flushed = recoveredOn(disk);
+        // A write that arrives before the one in front has quite ended follows it to the pool.
+        Awaitility.await().pollInSameThread().until(() -> writtenOn(disk, flushed)
+                .contains("default-dispatcher"));
+        disk.hangFlushes();
+        try (Flusher flusher = new Flusher(1)) {
+            flusher.flush(open(flushed).log(), open(flushed).log().endOffset());
+            disk.awaitHanging();
+            assertThat(writtenOn(disk, flushed)).contains("journal-blocking-dispatcher");
+            disk.release();
+        }
+    }
+
+    /** A partition with one record. */
+    private PartitionPersistenceId recoveredOn(HangingDisk disk) {
+        PartitionPersistenceId created = partition("slow");
+        logs().prepare(created, opening(LogStart.NEW, disk.files()));
+        journal.replay(created.value());
+        JournalDriver.expectWritten(journal.write(writes(created, 1, batch(0, 0, 1))), 1);
+        return created;
+    }
+
+    /** Appends a record, and returns the name of the thread that has written it. */
+    private String writtenOn(HangingDisk disk, PartitionPersistenceId partition) {
+        long end = open(partition).log().endOffset();
+        JournalDriver.expectWritten(journal.write(writes(partition, end + 1, batch(end, 0, 1))), 1);
+        return disk.lastWriter();
     }
 
     /** Beginning a file flushes its folder, which can take long on a busy disk. */

@@ -14,6 +14,7 @@ import barnabas.config.TopicSettings.Flush;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.journal.OpenLogs;
+import barnabas.model.FeatureLevel;
 import barnabas.records.BatchHeader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -110,6 +111,33 @@ class PartitionReplicaTest {
         produce(replica, -1, Batches.of("a"));
         assertThat(replica.snapshot().highWatermark()).isEqualTo(1);
         assertThat(host.log().log().flushedOffset()).isZero();
+    }
+
+    /** Rules B1 and B4: the second flush joins the flush log. */
+    @Test
+    void fromFeatureLevel3OnAnAcknowledgedBatchIsSafeBeforeItsSegmentIsFlushed() {
+        host.shared.directory().raiseFormat(FeatureLevel.FLUSH_LOG);
+        Replica replica = host.open(Flush.ACKED);
+        for (String value : List.of("a", "b", "c")) {
+            produce(replica, 1, Batches.of(value));
+        }
+        assertThat(host.log().log().safeOffset()).isEqualTo(3);
+        assertThat(host.log().log().flushedOffset()).isEqualTo(2);
+    }
+
+    /** Rule B11. */
+    @Test
+    void withFlushOsALogIsFlushedInTheBackgroundLongBeforeItsCheckpoint() {
+        host.shared.directory().raiseFormat(FeatureLevel.FLUSH_LOG);
+        Replica replica = host.open(Flush.OS);
+        String value = "v".repeat((int) LogAppender.BACKGROUND_FLUSH_BYTES / 16);
+        for (int i = 0; i < 15; i++) {
+            produce(replica, 1, Batches.of(value));
+        }
+        assertThat(host.log().log().flushedOffset()).isZero();
+        produce(replica, 1, Batches.of(value));
+        await().until(() -> host.log().log().flushedOffset() == 16);
+        assertThat(host.shared.flushLog().counters().frames()).isZero();
     }
 
     @Test
