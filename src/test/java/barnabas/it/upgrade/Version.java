@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** A release, or this build, and the distribution from which its brokers and its commands are started. */
-record Version(String name, Path distribution) {
+public record Version(String name, Path distribution) {
     /** This build. */
     static final Version NEW = new Version("this build", BrokerProcess.DISTRIBUTION.toAbsolutePath());
 
@@ -32,6 +32,14 @@ record Version(String name, Path distribution) {
             return folders.map(folder -> new Version(folder.getFileName().toString(), folder))
                     .toList();
         }
+    }
+
+    /** The release with this name. Aborts the test as {@link #releases} does. */
+    public static Version release(String name) throws IOException {
+        return releases().stream()
+                .filter(release -> release.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("there is no release " + name + " in " + RELEASES));
     }
 
     @Override
