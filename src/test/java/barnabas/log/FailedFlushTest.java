@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
@@ -12,17 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Rule L7: after a failed flush, its batches count as flushed only when they were written again. */
 class FailedFlushTest {
     private static final LogOptions OPTIONS = LogOptions.DEFAULT.withSegmentBytes(1_000);
 
-    @TempDir
-    Path folder;
-
     private final PageCacheDisk disk = new PageCacheDisk();
-    private SegmentFiles files = new SegmentFiles(16, disk);
+    private final Path folder = disk.root();
+    private SegmentFiles files = new SegmentFiles(16);
 
     private PartitionLog open(LogStart recorded) throws IOException {
         return PartitionLog.open(folder.resolve("t-0"), OPTIONS, recorded, files, InstantSource.system());
@@ -41,15 +39,15 @@ class FailedFlushTest {
             append(log, 20);
             log.flush();
             append(log, 40);
-            disk.forceFails = true;
+            disk.fail(call -> call.kind() == PageCacheDisk.Kind.FLUSH);
             assertThatThrownBy(log::flush).isInstanceOf(LogFailedException.class);
             assertThat(log.flushedOffset()).isEqualTo(20);
         }
-        disk.forceFails = false;
+        disk.heal();
     }
 
     private void startProcessAnew() {
-        files = new SegmentFiles(16, disk);
+        files = new SegmentFiles(16);
     }
 
     private void assertThatAllIsOnDisk(long end) throws IOException {
@@ -84,10 +82,10 @@ class FailedFlushTest {
 
     @Test
     void aLogCannotBeOpenedWhileFlushesFail() throws IOException {
-        disk.forceFails = true;
+        disk.fail(call -> call.kind() == PageCacheDisk.Kind.FLUSH);
         assertThatThrownBy(() -> open(LogStart.NEW)).isInstanceOf(LogFailedException.class);
         assertThatThrownBy(() -> open(LogStart.NEW)).isInstanceOf(LogFailedException.class);
-        disk.forceFails = false;
+        disk.heal();
         open(LogStart.NEW).close();
         assertThatAllIsOnDisk(40);
     }
@@ -109,10 +107,9 @@ class FailedFlushTest {
                 folder.resolve("t-0").resolve(Segment.fileName(0, Segment.LOG)), StandardOpenOption.WRITE)) {
             first.truncate(200);
         }
-        for (String name : folder.resolve("t-0").toFile().list()) {
+        for (String name : LogFolder.names(folder.resolve("t-0"))) {
             if (name.endsWith(Segment.LOG) && !name.equals(Segment.fileName(0, Segment.LOG))) {
-                assertThat(folder.resolve("t-0").resolve(name).toFile().delete())
-                        .isTrue();
+                Files.delete(folder.resolve("t-0").resolve(name));
             }
         }
         assertThatThrownBy(() -> open(LogStart.NEW)).isInstanceOf(DamagedLogException.class);

@@ -187,10 +187,11 @@ class LogRecoveryTest {
     }
 
     /** Appends 20 records, of which 10 are flushed, moves the log start, and simulates a power failure. */
-    private static void loseTenOfTwenty(Path other, long deletedUpTo) throws IOException {
+    private static Path loseTenOfTwenty(long deletedUpTo) throws IOException {
         PageCacheDisk disk = new PageCacheDisk();
+        Path other = disk.root().resolve("two");
         try (PartitionLog log =
-                PartitionLog.open(other, OPTIONS, LogStart.NEW, new SegmentFiles(4, disk), InstantSource.system())) {
+                PartitionLog.open(other, OPTIONS, LogStart.NEW, new SegmentFiles(4), InstantSource.system())) {
             for (int i = 0; i < 20; i++) {
                 if (i == 10) {
                     log.flush();
@@ -200,12 +201,12 @@ class LogRecoveryTest {
             log.advanceStart(deletedUpTo);
         }
         disk.powerCut();
+        return other;
     }
 
     @Test
     void aPowerFailureThatRemovedOnlyDeletedRecordsLeavesAnEmptyLog() throws IOException {
-        Path other = folder.resolve("two");
-        loseTenOfTwenty(other, 15);
+        Path other = loseTenOfTwenty(15);
         for (int restarts = 0; restarts < 2; restarts++) {
             try (PartitionLog log =
                     PartitionLog.open(other, OPTIONS, new LogStart(15, 10), files, InstantSource.system())) {
