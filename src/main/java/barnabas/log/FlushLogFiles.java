@@ -44,9 +44,9 @@ final class FlushLogFiles {
         this.retired = new ArrayDeque<>(both);
     }
 
-    /** The file for the next frame. Null if there is none. Then the files are emptied as soon as that is possible. */
+    /** The file for the next frame. Null if there is none. Retired files are emptied as soon as possible. */
     synchronized @Nullable FlushLogFile current() {
-        if (writable.isEmpty()) {
+        if (!retired.isEmpty()) {
             emptyAfter(Duration.ZERO);
         }
         return writable.peek();
