@@ -128,7 +128,7 @@ public final class DurableFiles {
         }
     }
 
-    private static void syncParent(Path path) throws IOException {
+    static void syncParent(Path path) throws IOException {
         Path parent = path.toAbsolutePath().getParent();
         if (parent != null) {
             syncFolder(parent);

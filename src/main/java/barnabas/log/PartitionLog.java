@@ -151,6 +151,9 @@ public final class PartitionLog implements AutoCloseable {
 
     private void flushRecovered(boolean failedBefore) throws IOException {
         if (failedBefore) {
+            // The failure may have been in the creation of the folder.
+            DurableFiles.createFolders(directory);
+            DurableFiles.syncParent(directory);
             TailRewrite.rewrite(view, flushedOffset);
             folderUnflushed = true;
         }
