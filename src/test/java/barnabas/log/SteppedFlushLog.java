@@ -1,0 +1,133 @@
+package barnabas.log;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.apache.kafka.common.Uuid;
+
+/** The {@link FlushLog} and the {@link Flusher} of one process, without threads. Their tasks wait until a test runs them. */
+final class SteppedFlushLog implements FlushLog.Listener {
+    static final FlushLog.Limits LIMITS = new FlushLog.Limits(64 << 10, 8 << 10);
+    static final LogOptions OPTIONS =
+            LogOptions.DEFAULT.withSegmentBytes(24 << 10).withRetention(-1, -1);
+
+    final Tasks frames = new Tasks();
+    final Tasks ownFlushes = new Tasks();
+    final Tasks lateFlushes = new Tasks();
+    /** The pause that each of the late flushes has asked for. */
+    final List<Duration> pauses = new ArrayList<>();
+
+    final List<FlushLog.Replayed> replays = new ArrayList<>();
+    final List<String> damage = new ArrayList<>();
+    final List<IOException> failures = new ArrayList<>();
+
+    final SegmentFiles files = new SegmentFiles(SegmentFiles.OPEN_MAX);
+    final FlushLog flushLog;
+    /** Whether the feature level has a flush log. */
+    boolean allowed = true;
+
+    private final Flusher flusher = new Flusher(ownFlushes);
+
+    SteppedFlushLog(Path root, RandomGenerator random, FlushLog.Doubts doubts) {
+        FlushLog.Machine machine = new FlushLog.Machine(ChannelFile::open, frames, this::later, random, frames::runAll);
+        this.flushLog = new FlushLog(root, () -> allowed, LIMITS, machine, doubts, this);
+    }
+
+    static Path folder(Path root, int partition) {
+        return root.resolve(DataDirectory.PARTITIONS)
+                .resolve(new PartitionFolder("t", partition, new Uuid(1, 1)).name());
+    }
+
+    PartitionLog open(Path folder, long recordedFlushedOffset) throws IOException {
+        return PartitionLog.open(
+                folder, OPTIONS, new LogStart(0, recordedFlushedOffset), files, () -> Instant.EPOCH, flushLog);
+    }
+
+    /** Asks to make the whole log safe. */
+    CompletableFuture<Long> secure(PartitionLog log) {
+        return flusher.secure(log, log.endOffset()).toCompletableFuture();
+    }
+
+    /** Runs all that a request waits for. That is never a late flush. */
+    void answer() {
+        frames.runAll();
+        ownFlushes.runAll();
+    }
+
+    private void later(Duration pause, Runnable task) {
+        pauses.add(pause);
+        lateFlushes.execute(task);
+    }
+
+    @Override
+    public void replayed(FlushLog.Replayed replayed) {
+        replays.add(replayed);
+    }
+
+    @Override
+    public void damaged(Path file, String how) {
+        damage.add(file.getFileName() + ": " + how);
+    }
+
+    @Override
+    public void failed(IOException cause) {
+        failures.add(cause);
+    }
+
+    /** Stands for a thread. */
+    static final class Tasks extends AbstractExecutorService {
+        private final Queue<Runnable> waiting = new ArrayDeque<>();
+
+        @Override
+        public void execute(Runnable task) {
+            waiting.add(task);
+        }
+
+        /** Returns whether there was a task. */
+        boolean runNext() {
+            Runnable task = waiting.poll();
+            if (task != null) {
+                task.run();
+            }
+            return task != null;
+        }
+
+        void runAll() {
+            while (!waiting.isEmpty()) {
+                runNext();
+            }
+        }
+
+        @Override
+        public void shutdown() {}
+
+        @Override
+        public List<Runnable> shutdownNow() {
+            return List.of();
+        }
+
+        @Override
+        public boolean isShutdown() {
+            return false;
+        }
+
+        @Override
+        public boolean isTerminated() {
+            return false;
+        }
+
+        @Override
+        public boolean awaitTermination(long timeout, TimeUnit unit) {
+            return true;
+        }
+    }
+}
