@@ -1,16 +1,20 @@
 package barnabas.cli;
 
 import barnabas.model.FeatureLevel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +31,8 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Examples:", "  barnabas cluster finalize --dry-run", "  barnabas cluster finalize"})
 final class ClusterFinalizeCommand implements Callable<Integer> {
+    private record Levels(int broker, int inForce, int supported) {}
+
     private final Terminal terminal;
 
     @Option(names = "--dry-run", description = "Check whether all brokers are ready, and change nothing")
@@ -42,20 +48,15 @@ final class ClusterFinalizeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (Admin admin = connection.admin()) {
-            FeatureMetadata features =
-                    admin.describeFeatures().featureMetadata().get();
-            SupportedVersionRange supported = features.supportedFeatures().get(FeatureLevel.NAME);
-            FinalizedVersionRange inForce = features.finalizedFeatures().get(FeatureLevel.NAME);
-            if (supported == null || inForce == null) {
-                throw CommandFailure.failed("The broker does not support feature levels: upgrade it first.");
-            }
-            short now = inForce.maxVersionLevel();
-            short next = supported.maxVersion();
+            List<Levels> brokers = levelsOfAllBrokers(admin);
+            int now = brokers.stream().mapToInt(Levels::inForce).max().orElseThrow();
+            int next = brokers.stream().mapToInt(Levels::supported).max().orElseThrow();
             if (now >= next) {
                 terminal.print("The feature level is " + now + " already, the highest that this version supports.\n");
                 return 0;
             }
-            raise(admin, next);
+            requireSupport(brokers, next);
+            raise(admin, (short) next);
             terminal.print(
                     dryRun
                             ? "All brokers support feature level " + next + "; it is " + now
@@ -63,6 +64,34 @@ final class ClusterFinalizeCommand implements Callable<Integer> {
                             : "The feature level is " + next + " now, and was " + now
                                     + ". Older versions cannot join this cluster any more.\n");
             return 0;
+        }
+    }
+
+    /** During an upgrade, a single broker may be one that does not know the new level. */
+    private static List<Levels> levelsOfAllBrokers(Admin admin) throws InterruptedException, ExecutionException {
+        List<Levels> brokers = new ArrayList<>();
+        for (Node broker : admin.describeCluster().nodes().get()) {
+            FeatureMetadata features = admin.describeFeatures(new DescribeFeaturesOptions().nodeId(broker.id()))
+                    .featureMetadata()
+                    .get();
+            SupportedVersionRange supported = features.supportedFeatures().get(FeatureLevel.NAME);
+            FinalizedVersionRange inForce = features.finalizedFeatures().get(FeatureLevel.NAME);
+            if (supported == null || inForce == null) {
+                throw CommandFailure.failed(
+                        "Broker " + broker.id() + " does not support feature levels: upgrade it first.");
+            }
+            brokers.add(new Levels(broker.id(), inForce.maxVersionLevel(), supported.maxVersion()));
+        }
+        return brokers;
+    }
+
+    /** The controller checks this too, but one with an older version only says that it does not know the level. */
+    private static void requireSupport(List<Levels> brokers, int level) {
+        for (Levels levels : brokers) {
+            if (levels.supported() < level) {
+                throw CommandFailure.failed("Broker " + levels.broker() + " supports feature levels up to "
+                        + levels.supported() + ": upgrade it before you raise the level to " + level + ".");
+            }
         }
     }
 
