@@ -301,8 +301,8 @@ public final class BrokerProcess
                 test, log.substring(Math.max(0, log.length() - SHOWN_MAX)));
     }
 
-    @Override
-    public void close() {
+    /** kill -9, if the broker was ever started. */
+    public void killIfAlive() {
         try {
             if (process != null) {
                 kill();
@@ -310,6 +310,11 @@ public final class BrokerProcess
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public void close() {
+        killIfAlive();
         try (var files = Files.walk(folder)) {
             for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
                 Files.deleteIfExists(file);

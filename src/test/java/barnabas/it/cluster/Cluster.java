@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
 import barnabas.it.Signals;
+import barnabas.it.disk.FlushLogView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -146,6 +147,10 @@ public final class Cluster implements AutoCloseable {
     /** The process of a Barnabas broker, for functions that Apache Kafka does not have. */
     public BrokerProcess broker(int id) {
         return ((BarnabasNode) node(id)).broker();
+    }
+
+    public FlushLogView flushLog(Node node) {
+        return new FlushLogView(broker(node.id()), node.id());
     }
 
     /** The proxies between the brokers. Only {@link #proxied} clusters have them. */

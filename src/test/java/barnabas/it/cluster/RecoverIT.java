@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -89,9 +90,9 @@ class RecoverIT {
         cluster.nodes().forEach(Node::awaitStarted);
         cluster.awaitInSync("orders", PATIENCE);
         cluster.awaitInSync("never-written", PATIENCE);
-        assertThat(records()).isEqualTo(300);
+        assertThat(records(cluster)).isEqualTo(300);
         send(100);
-        assertThat(records()).isEqualTo(400);
+        assertThat(records(cluster)).isEqualTo(400);
         cluster.node(2).kill();
         await("the new brokers accept writes without the survivor")
                 .atMost(PATIENCE)
@@ -100,6 +101,44 @@ class RecoverIT {
                     send(1);
                     return true;
                 });
+    }
+
+    /** Rule B6: the command appends to the logs, so it must replay the flush log BEFORE. */
+    @Test
+    @Tag("system")
+    void theSurvivorOfAPowerCutKeepsWhatWasOnlyInItsFlushLog() throws Exception {
+        try (MachineCluster machines = new MachineCluster()) {
+            Cluster cut = machines.start();
+            Node survivor = cut.node(2);
+            long acknowledged;
+            try (Workload workload = machines.keepBusy("orders")) {
+                workload.finishWriting();
+                acknowledged = workload.history().verdict().counts().acked();
+            }
+            assertThat(Run.divergent(cut, "orders", MachineCluster.PARTITIONS)).isEmpty();
+            long written = bytes(cut.broker(2));
+            machines.cutPower(cut.nodes());
+            machines.wipe(cut.node(1));
+            machines.wipe(cut.node(3));
+            assertThat(bytes(cut.broker(2))).isLessThan(written);
+
+            Ended done = recover(survivor, "--lost", "1,3", "--unsafe", "--yes");
+
+            assertThat(done.exitCode()).as(done.said()).isZero();
+            assertThat(bytes(cut.broker(2))).isGreaterThanOrEqualTo(written);
+            assertThat(cut.flushLog(survivor).tokenFiles()).isEmpty();
+            machines.restart(cut.nodes());
+            cut.awaitInSync("orders", PATIENCE);
+            assertThat(records(cut)).isEqualTo(acknowledged);
+        }
+    }
+
+    private static long bytes(BrokerProcess broker) {
+        return IntStream.range(0, MachineCluster.PARTITIONS)
+                .mapToObj(partition -> broker.segments("orders", partition))
+                .flatMap(segments -> segments.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     /** An acknowledged record may be missing on one of the three brokers for a moment. */
@@ -115,7 +154,7 @@ class RecoverIT {
         });
     }
 
-    private int records() {
+    private static int records(Cluster cluster) {
         return cluster.clients().readAll("orders").values().stream()
                 .mapToInt(List::size)
                 .sum();
