@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  * settings, and record what these report.
  */
 final class ClientsAtWork implements AutoCloseable {
-    private static final String TOPIC = "orders";
-    private static final int PARTITIONS = 4;
+    static final String TOPIC = "orders";
+    static final int PARTITIONS = 4;
     private static final int RECORDS_PER_SECOND = 100;
     private static final int MEMBERS = 2;
 

@@ -74,6 +74,10 @@ final class MixedCluster implements AutoCloseable {
         versions.put(node.id(), version);
     }
 
+    boolean allHave(Version version) {
+        return versions.values().stream().allMatch(version::equals);
+    }
+
     /** The next broker to replace by this version. The controller is the last. */
     Node next(Version to) {
         Node controller = cluster.controller();

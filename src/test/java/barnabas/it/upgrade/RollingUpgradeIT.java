@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.gateway.Features;
 import barnabas.it.BrokerProcess;
+import barnabas.it.LiveFiles;
 import barnabas.it.RefusedStart;
 import barnabas.it.cluster.AccessSettings;
+import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
+import barnabas.it.disk.FlushLogView;
 import barnabas.it.upgrade.MixedCluster.Forwarded;
+import barnabas.metadata.AccessUpdates;
 import barnabas.model.FeatureLevel;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,8 +53,7 @@ class RollingUpgradeIT {
                 .filter(release -> release.name().equals(OLDEST))
                 .findAny()
                 .orElseThrow();
-        clientsNoticeNothingWhileBrokersAreUpgradedAndDowngraded(oldest);
-        clientsNoticeNothingWhenBrokersAreKilledInTheMiddleOfAnUpgrade(oldest);
+        clientsNoticeNothingWhileBrokersAreUpgradedDowngradedAndKilled(oldest);
     }
 
     private static void whileClientsWork(Version old, Story story) throws Exception {
@@ -68,32 +73,74 @@ class RollingUpgradeIT {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void clientsNoticeNothingWhileBrokersAreUpgradedAndDowngraded(Version old) throws Exception {
+    void clientsNoticeNothingWhileBrokersAreUpgradedDowngradedAndKilled(Version old) throws Exception {
         whileClientsWork(old, (brokers, clients) -> {
-            boolean levelRises = !hasNewestLevel(brokers.cluster().node(1));
+            int oldLevel = level(brokers.cluster().node(1));
+            boolean levelRises = oldLevel < FeatureLevel.NEWEST;
             roll(brokers, Version.NEW, clients, levelRises);
             roll(brokers, old, clients, levelRises);
-            roll(brokers, Version.NEW, clients, levelRises);
             assertThat(brokers.forwarded()).contains(new Forwarded(old, Version.NEW), new Forwarded(Version.NEW, old));
-            if (levelRises) {
-                raisesTheLevel(brokers, old);
-            }
+            brokers.replace(brokers.next(Version.NEW), Version.NEW);
             assertThat(clients.askedAgain()).isEmpty();
+
+            killsInTheMiddleOfTheUpgrade(brokers, old, clients);
+
+            List<String> afterKills = clients.askedAgain();
+            if (levelRises) {
+                raisesTheLevel(brokers, old, oldLevel);
+            }
+            assertThat(clients.askedAgain()).isEqualTo(afterKills);
         });
     }
 
-    private static boolean hasNewestLevel(Node node) throws IOException {
-        return Files.readString(node.dataDir().resolve("meta")).contains("format.version=" + FeatureLevel.NEWEST);
+    private static int level(Node node) {
+        return Integer.parseInt(
+                LiveFiles.properties(node.dataDir().resolve("meta")).getProperty("format.version"));
     }
 
-    private static void raisesTheLevel(MixedCluster brokers, Version old) throws Exception {
-        Node last = brokers.cluster().node(3);
-        assertThatThrownBy(() -> AccessSettings.setQuota(brokers.cluster().admin()))
-                .hasMessageContaining("barnabas cluster finalize");
+    private static void raisesTheLevel(MixedCluster brokers, Version old, int oldLevel) throws Exception {
+        Cluster cluster = brokers.cluster();
+        if (oldLevel < AccessUpdates.LEVEL) {
+            assertThatThrownBy(() -> AccessSettings.setQuota(cluster.admin()))
+                    .hasMessageContaining("barnabas cluster finalize");
+        } else {
+            AccessSettings.setQuota(cluster.admin());
+        }
+        if (oldLevel >= Features.TRANSACTIONS_SINCE) {
+            commitsATransaction(cluster);
+        }
+        if (oldLevel < FeatureLevel.FLUSH_LOG) {
+            assertNoFlushLog(cluster);
+        }
+        Node last = cluster.node(3);
         assertThat(brokers.run(last, "cluster finalize").out())
-                .contains("The feature level is " + FeatureLevel.NEWEST + " now");
-        AccessSettings.setQuota(brokers.cluster().admin());
+                .contains("The feature level is " + FeatureLevel.NEWEST + " now, and was " + oldLevel);
+        AccessSettings.setQuota(cluster.admin());
+        for (Node node : cluster.nodes()) {
+            cluster.flushLog(node).awaitInUse(ClientsAtWork.TOPIC, ClientsAtWork.PARTITIONS);
+        }
         theOldVersionRefusesTheData(brokers, last, old);
+    }
+
+    private static void commitsATransaction(Cluster cluster) throws Exception {
+        cluster.createTopic("bills", 1, Map.of());
+        try (Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("transactional.id", "till"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("bills", new byte[1]));
+            producer.commitTransaction();
+        }
+    }
+
+    /** Rule B12: after a crash, the old version would ignore the flush log, and lose acknowledged records. */
+    private static void assertNoFlushLog(Cluster cluster) throws Exception {
+        for (Node node : cluster.nodes()) {
+            FlushLogView flushLog = cluster.flushLog(node);
+            await("the logs flush their own files").until(() -> flushLog.ownFlushes("feature-level") > 0);
+            assertThat(flushLog.frames()).isZero();
+            assertThat(flushLog.files()).isEmpty();
+            assertThat(flushLog.tokenFiles()).isEmpty();
+        }
     }
 
     /** The old version also leaves the data unchanged, so that the new version can continue with them. */
@@ -101,7 +148,7 @@ class RollingUpgradeIT {
         BrokerProcess broker = brokers.cluster().broker(node.id());
         await("broker=" + node.id() + " has recorded the level")
                 .atMost(MixedCluster.PATIENCE)
-                .until(() -> hasNewestLevel(node));
+                .until(() -> level(node) == FeatureLevel.NEWEST);
         assertThat(node.terminate()).isZero();
         brokers.install(node, old);
         RefusedStart.assertRefused(
@@ -143,23 +190,22 @@ class RollingUpgradeIT {
      * The controller is killed, and starts again in the new version. Another broker is killed after its first start in
      * the new version, and starts again in the old one.
      */
-    @ParameterizedTest
-    @MethodSource("releases")
-    void clientsNoticeNothingWhenBrokersAreKilledInTheMiddleOfAnUpgrade(Version old) throws Exception {
-        whileClientsWork(old, (brokers, clients) -> {
+    private static void killsInTheMiddleOfTheUpgrade(MixedCluster brokers, Version old, ClientsAtWork clients)
+            throws Exception {
+        Node controller = brokers.cluster().controller();
+        measured("the controller is killed", clients, () -> kill(controller, Version.NEW, brokers));
+        clients.replaceMembers();
+        Node last = brokers.next(Version.NEW);
+        assertThat(last.terminate()).isZero();
+        brokers.install(last, Version.NEW);
+        last.start();
+        measured("an upgraded broker is killed", clients, () -> kill(last, old, brokers));
+        clients.replaceMembers();
+        brokers.everyBrokerAnswersForAll();
+        // The controller may have had the new version already when it was killed.
+        while (!brokers.allHave(Version.NEW)) {
             brokers.replace(brokers.next(Version.NEW), Version.NEW);
-            Node controller = brokers.cluster().controller();
-            measured("the controller is killed", clients, () -> kill(controller, Version.NEW, brokers));
-            clients.replaceMembers();
-            Node last = brokers.next(Version.NEW);
-            assertThat(last.terminate()).isZero();
-            brokers.install(last, Version.NEW);
-            last.start();
-            measured("an upgraded broker is killed", clients, () -> kill(last, old, brokers));
-            clients.replaceMembers();
-            brokers.everyBrokerAnswersForAll();
-            brokers.replace(last, Version.NEW);
-        });
+        }
     }
 
     private static void kill(Node node, Version next, MixedCluster brokers) throws Exception {
