@@ -189,8 +189,9 @@ class BadCasesIT {
                     .cause()
                     .isInstanceOf(RetriableException.class);
         }
-        cluster.node(1).start();
+        cluster.node(1).launch();
         cluster.node(2).start();
+        cluster.node(1).awaitStarted();
         awaitAcks();
     }
 
@@ -273,15 +274,21 @@ class BadCasesIT {
     }
 
     @Test
-    void aSecondBrokerWithTheSameIdIsRefused() throws Exception {
+    void brokersWithWrongSettingsDoNotDisturbTheCluster() throws Exception {
         serve(Cluster.barnabas());
+        aSecondBrokerWithTheSameIdIsRefused();
+        aBrokerOfAnotherClusterIsRefused();
+        theVotersSettingIsIgnoredAfterTheClusterWasCreated();
+        assertClean();
+    }
+
+    private void aSecondBrokerWithTheSameIdIsRefused() throws Exception {
         try (BrokerProcess twin = intruder(3)) {
             BrokerProcess.Ended ended = twin.startInVain();
             assertThat(ended.exitCode()).isNotZero();
             assertThat(ended.err()).contains("broker-id 3 is already used by the broker at ");
         }
         awaitAcks();
-        assertClean();
     }
 
     /** An additional broker with the seeds of this cluster. */
@@ -292,9 +299,7 @@ class BadCasesIT {
                 .with("cluster.voters = [1, 2, 3]");
     }
 
-    @Test
-    void aBrokerOfAnotherClusterIsRefused() throws Exception {
-        serve(Cluster.barnabas());
+    private void aBrokerOfAnotherClusterIsRefused() throws Exception {
         try (BrokerProcess stranger = BrokerProcess.create()) {
             stranger.with("broker-id = 4").start();
             stranger.kill();
@@ -305,12 +310,9 @@ class BadCasesIT {
             assertThat(ended.err()).contains("the data belongs to cluster ");
         }
         awaitAcks();
-        assertClean();
     }
 
-    @Test
-    void theVotersSettingIsIgnoredAfterTheClusterWasCreated() throws Exception {
-        serve(Cluster.barnabas());
+    private void theVotersSettingIsIgnoredAfterTheClusterWasCreated() throws Exception {
         Node node = cluster.node(3);
         node.kill();
         broker(node).with("cluster.voters = [2, 3, 4]");
@@ -318,7 +320,6 @@ class BadCasesIT {
         cluster.awaitInSync(TOPIC, SERVES_MAX);
         broker(node).awaitLog("voters");
         awaitAcks();
-        assertClean();
     }
 
     @Test
