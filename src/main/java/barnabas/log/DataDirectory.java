@@ -261,8 +261,6 @@ public final class DataDirectory implements AutoCloseable {
                 DurableFiles.deleteTree(partitions.resolve(name));
             }
         }
-        // The earlier process may have ended between the creation of a log's folder and this flush (rule L10).
-        DurableFiles.syncFolder(partitions);
     }
 
     private static List<String> names(Path folder) throws IOException {

@@ -153,7 +153,6 @@ public final class PartitionLog implements AutoCloseable {
         if (failedBefore) {
             // The failure may have been in the creation of the folder.
             DurableFiles.createFolders(directory);
-            DurableFiles.syncParent(directory);
             TailRewrite.rewrite(view, flushedOffset);
             folderUnflushed = true;
         }
@@ -287,6 +286,10 @@ public final class PartitionLog implements AutoCloseable {
     /** Creates the file of a segment that has no batch yet. */
     private void create(Segment segment) throws IOException {
         try {
+            if (view.sizeBytes() == 0 && DurableFiles.exists(directory)) {
+                // A failure or a crash may have come between the creation of the folder and this flush (rule L10).
+                DurableFiles.syncParent(directory);
+            }
             DurableFiles.createFolders(directory);
             files.keepSpareRoom();
             segment.created();
