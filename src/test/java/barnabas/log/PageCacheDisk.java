@@ -12,8 +12,9 @@ import java.util.random.RandomGenerator;
 
 /**
  * Simulates a disk below Linux's page cache, in memory. All paths below {@link #root} lead here, so it sees every call
- * that {@code java.nio.file} makes. A power cut keeps any subset of the blocks and names that were not flushed. A failed
- * flush writes nothing, the next flush does not write these blocks either, and the page cache may drop them. Thread-safe.
+ * that {@code java.nio.file} makes. A power cut keeps any subset of the blocks and names that were not flushed. A
+ * failed flush writes nothing, the next flush does not write these blocks either, and the page cache may drop them.
+ * Thread-safe.
  */
 final class PageCacheDisk {
     enum Kind {

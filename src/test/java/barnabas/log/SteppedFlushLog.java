@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.Uuid;
 
-/** The {@link FlushLog} and the {@link Flusher} of one process, without threads. Their tasks wait until a test runs them. */
+/**
+ * The {@link FlushLog} and the {@link Flusher} of one process, without threads. Their tasks wait until a test runs
+ * them.
+ */
 final class SteppedFlushLog implements FlushLog.Listener {
     static final FlushLog.Limits LIMITS = new FlushLog.Limits(64 << 10, 8 << 10);
     static final LogOptions OPTIONS =

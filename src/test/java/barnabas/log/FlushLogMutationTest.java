@@ -1,0 +1,76 @@
+package barnabas.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Breaks each safety rule of the flush log in turn. The simulation must then fail within a limited number of seeds. */
+@Tag("mutation")
+class FlushLogMutationTest {
+    private static final String LEAVE = "leaveFlushLog();";
+
+    enum Flaw {
+        B2_ANSWERS_WITHOUT_A_FLUSH(FlushLogFile.class, "int write(", "file.force();"),
+        B4_JOINS_WITHOUT_FLUSHING_THE_FOLDER(PartitionLog.class, "void flushAndJoin(", "folderUnflushed = true;"),
+        B5_STAYS_DURING_A_TRUNCATION(PartitionLog.class, "void truncateTo(", LEAVE),
+        B5_STAYS_DURING_A_RESET(PartitionLog.class, "void beginAnew(", LEAVE),
+        B5_STAYS_DURING_A_SWAP(PartitionLog.class, "boolean replace(", LEAVE),
+        B5_STAYS_WHILE_SEGMENTS_ARE_DELETED(PartitionLog.class, "void dropOldest(", LEAVE),
+        B5_STAYS_WHEN_IT_IS_CLOSED(PartitionLog.class, "void close(", "leaveToClose();"),
+        B5_STAYS_WHEN_IT_RESTS(PartitionLog.class, "long dueStart(int drop)", LEAVE),
+        B5_LEAVES_WITHOUT_AN_OWN_FLUSH(PartitionLog.class, "void leaveFlushLog(", "flush();"),
+        B5_LEAVES_WITHOUT_FLUSHING_THE_FOLDER(TokenFile.class, "void delete(", "DurableFiles.syncFolder(folder);"),
+        B5_KEEPS_A_COPY_WHOSE_TOKEN_IS_GONE(LogToken.class, "boolean stillHas(", "return ", "return true | "),
+        B5_ANSWERS_FOR_A_TOKEN_THAT_IS_GONE(LogToken.class, "boolean secured(", "return ", "return true | "),
+        B6_REPLAYS_WITHOUT_A_FLUSH(ReplayedLog.class, "void flush(", "lease.file().force();"),
+        B7_KEEPS_ITS_SALT(FlushLogFile.class, "void empty(", "salt = salts.nextLong();"),
+        B7_HAS_NO_LATE_FLUSH(FlushLogFile.class, "void flushLogs(", "log.flush();"),
+        B10_EMPTIES_THE_FILE_OF_A_FAILED_LOG(FlushLogFile.class, "boolean isNeeded(", "return true;"),
+        B10_OPENS_A_FAILED_LOG_WITHOUT_A_REPLAY(FlushLog.class, "void closedWithToken(", "replay.expect(folder);");
+
+        private final Class<?> type;
+        private final String method;
+        private final String text;
+        private final String replacement;
+
+        /** Skips a statement. */
+        Flaw(Class<?> type, String method, String statement) {
+            this(type, method, statement, "if (false) " + statement);
+        }
+
+        Flaw(Class<?> type, String method, String text, String replacement) {
+            this.type = type;
+            this.method = method;
+            this.text = text;
+            this.replacement = replacement;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Flaw.class)
+    void theSimulationDetectsABrokenRule(Flaw flaw, @TempDir Path scratch) throws Exception {
+        Method simulation = Mutant.of(flaw.type, flaw.method, flaw.text, flaw.replacement, scratch)
+                .loadClass(FlushLogSimulation.class.getName())
+                .getDeclaredMethod("withRandomFaults", long.class);
+        simulation.setAccessible(true);
+        for (long seed = 1; seed <= FlushLogSimulationTest.SEEDS_OF_MUTATIONS; seed++) {
+            try {
+                simulation.invoke(null, seed);
+            } catch (InvocationTargetException failure) {
+                assertThat(failure.getCause()).isInstanceOf(AssertionError.class);
+                String finding =
+                        failure.getCause().getMessage().lines().findFirst().orElseThrow();
+                System.out.println(flaw + " seed=" + seed + " " + finding);
+                return;
+            }
+        }
+        fail("no seed detects " + flaw);
+    }
+}

@@ -1,0 +1,117 @@
+package barnabas.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import barnabas.log.DiskFaults.Fault;
+import barnabas.log.FlushLogSimulation.Result;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * No fault takes a safe batch from a log, or brings back one that was cut (rules B1 to B10). A failure prints the
+ * command that repeats it.
+ */
+class FlushLogSimulationTest {
+    /** {@link FlushLogMutationTest} uses the seeds up to this one, so they must pass without a mutation. */
+    static final int SEEDS_OF_MUTATIONS = 30;
+
+    private static final int SEEDS = 10;
+    private static final Long ONLY_SEED = Long.getLong("simulation.seed");
+    private static final Integer ONLY_CALL = Integer.getInteger("simulation.call");
+
+    @Test
+    void twentyLogsKeepWhatIsSafeThroughRandomFaults() {
+        playRandomFaults(1, SEEDS);
+    }
+
+    @Test
+    @Tag("mutation")
+    void theSeedsOfTheMutationsPassWithoutThem() {
+        playRandomFaults(SEEDS + 1, SEEDS_OF_MUTATIONS);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Fault.class)
+    void aFaultAtAnyCallOfAShortHistoryLosesNothing(Fault fault) {
+        playFaultAtEachCall(3, 90, fault);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Fault.class)
+    @Tag("soak")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void aFaultAtAnyCallOfALongHistoryLosesNothing(Fault fault) {
+        playFaultAtEachCall(20, 600, fault);
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void thousandsOfSeedsPass() {
+        playRandomFaults(SEEDS_OF_MUTATIONS + 1, 5_000);
+    }
+
+    @Test
+    void theSameSeedGivesTheSameHistory() {
+        assertThat(FlushLogSimulation.withRandomFaults(3)).isEqualTo(FlushLogSimulation.withRandomFaults(3));
+    }
+
+    private static void playRandomFaults(long firstSeed, long lastSeed) {
+        if (ONLY_SEED != null) {
+            FlushLogSimulation.withRandomFaults(ONLY_SEED);
+            return;
+        }
+        long frames = 0;
+        long restoredBytes = 0;
+        for (long seed = firstSeed; seed <= lastSeed; seed++) {
+            try {
+                Result result = FlushLogSimulation.withRandomFaults(seed);
+                frames += result.frames();
+                restoredBytes += result.restoredBytes();
+            } catch (AssertionError failure) {
+                throw repeatable(seed, "twentyLogs*", "-Dsimulation.seed=" + seed, failure);
+            }
+        }
+        assertThat(frames).as("frames").isGreaterThan(30 * (lastSeed - firstSeed));
+        assertThat(restoredBytes).as("bytes that only the flush log had").isPositive();
+    }
+
+    /** Takes the first history that fills a file, and has a replay that restores bytes. */
+    private static void playFaultAtEachCall(int logs, int steps, Fault fault) {
+        for (long seed = 1; seed <= 500; seed++) {
+            Result whole = play(seed, logs, steps, 0, fault);
+            if (whole.lateFlushes() > 0 && whole.restoredBytes() > 0) {
+                for (int call = 1; call <= whole.calls(); call++) {
+                    if (ONLY_CALL == null || ONLY_CALL == call) {
+                        play(seed, logs, steps, call, fault);
+                    }
+                }
+                return;
+            }
+        }
+        fail("no history has both a late flush and a replay");
+    }
+
+    private static Result play(long seed, int logs, int steps, int call, Fault fault) {
+        try {
+            return new FlushLogSimulation(seed, logs, call == 0 ? DiskFaults.none() : DiskFaults.at(call, fault))
+                    .run(steps);
+        } catch (AssertionError failure) {
+            String test = logs == 20 ? "aFaultAtAnyCallOfALong*" : "aFaultAtAnyCallOfAShort*";
+            throw repeatable(seed, test, "-Dsimulation.call=" + call, failure);
+        }
+    }
+
+    private static AssertionError repeatable(long seed, String tests, String properties, AssertionError failure) {
+        String command =
+                "mvn -o test -Dgroups='any() | none()' -Dtest='FlushLogSimulationTest#" + tests + "' " + properties;
+        return new AssertionError(
+                "seed=" + seed + " fails. Repeat it with: " + command + "\n" + failure.getMessage(),
+                failure.getCause());
+    }
+}
