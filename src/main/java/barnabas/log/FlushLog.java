@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the appends to all logs of a broker safe with one flush (rules B1 to B13). One thread copies the unflushed ends of
- * the waiting logs into a file, and flushes that. The segments are flushed much later. After a crash, the copies are written
- * back before the logs open. It knows bytes of segments, but no batches, and no reader uses it (rule B13). Thread-safe.
+ * Makes the appends to all logs of a broker safe with one flush (rules B1 to B13). One thread copies the unflushed ends
+ * of the waiting logs into a file, and flushes that. The segments are flushed much later. After a crash, the copies are
+ * written back before the logs open. It knows bytes of segments, but no batches, and no reader uses it (rule B13).
+ * Thread-safe.
  */
 public final class FlushLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLog.class);

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One of the two files of the {@link FlushLog}, and the logs that have entries in it. It grows when it is first used, and
- * is then overwritten, which changes no metadata (rule B7). Thread-safe. All methods may block on the disk.
+ * One of the two files of the {@link FlushLog}, and the logs that have entries in it. It grows when it is first used,
+ * and is then overwritten, which changes no metadata (rule B7). Thread-safe. All methods may block on the disk.
  */
 final class FlushLogFile {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogFile.class);
@@ -117,10 +117,10 @@ final class FlushLogFile {
         return end > FlushLogFormat.BLOCK_BYTES;
     }
 
-    /** See {@link FlushLogReader#read}. */
-    synchronized Optional<String> read(Consumer<Entry> entries) throws IOException {
+    /** See {@link FlushLogReader}. */
+    synchronized Optional<String> read(Consumer<List<Entry>> entries) throws IOException {
         try (LogFile file = disk.open(path, false)) {
-            return new FlushLogReader(file).read(entries);
+            return new FlushLogReader(file, entries).read();
         } catch (NoSuchFileException missing) {
             return Optional.of("it is missing");
         }

@@ -52,7 +52,9 @@ final class FlushLogFiles {
         return writable.peek();
     }
 
-    /** Whether both files exist. No token file is created before, because a missing file would then be damage (rule B8). */
+    /**
+     * Whether both files exist. No token file is created before, because a missing file would then be damage (rule B8).
+     */
     boolean haveHeaders() {
         return haveHeaders;
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a file of the {@link FlushLog}: a header, then frames. Each is padded to whole blocks, so that a torn write
- * cannot damage an earlier frame (rule B7).
+ * The bytes of a file of the {@link FlushLog}: a header, then frames. Each is padded to whole blocks, so that a torn
+ * write cannot damage an earlier frame (rule B7).
  *
  * <pre>
  * header   "BFL1" | salt 8 | CRC-32C 4
@@ -26,7 +26,11 @@ final class FlushLogFormat {
     private static final byte[] PADDING = new byte[BLOCK_BYTES];
 
     /** A copy of the bytes at a position of a segment. */
-    record Entry(long token, long baseOffset, int position, ByteBuffer bytes) {}
+    record Entry(long token, long baseOffset, int position, ByteBuffer bytes) {
+        boolean continues(Entry before) {
+            return baseOffset == before.baseOffset && position == before.position + before.bytes.remaining();
+        }
+    }
 
     private FlushLogFormat() {}
 

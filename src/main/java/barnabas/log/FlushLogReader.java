@@ -6,6 +6,7 @@ import static barnabas.log.FlushLogFormat.FRAME_BYTES_MAX;
 import barnabas.log.FlushLogFormat.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,21 +16,27 @@ final class FlushLogReader {
     private final LogFile file;
     private final long size;
     private final ByteBuffer window;
+    private final Consumer<List<Entry>> consumer;
+    /** Their bytes are in the window. */
+    private final List<Entry> entries = new ArrayList<>();
+
     private long windowAt;
 
-    FlushLogReader(LogFile file) throws IOException {
+    /** @param consumer gets some MiB of entries at a time, whose bytes change when it returns */
+    FlushLogReader(LogFile file, Consumer<List<Entry>> consumer) throws IOException {
         this.file = file;
+        this.consumer = consumer;
         this.size = file.size();
         this.window =
                 ByteBuffer.allocate((int) Math.min(size, 2L * FRAME_BYTES_MAX)).limit(0);
     }
 
     /**
-     * Passes on all valid entries, also those behind damage. Their bytes change when the consumer returns.
+     * Passes on all valid entries, also those behind damage.
      *
      * @return how the file is damaged, if it is
      */
-    Optional<String> read(Consumer<Entry> entries) throws IOException {
+    Optional<String> read() throws IOException {
         if (size < BLOCK_BYTES) {
             return Optional.of("it has no header");
         }
@@ -50,15 +57,22 @@ final class FlushLogReader {
             if (position != expectedAt && damage.isEmpty()) {
                 damage = Optional.of("it has no valid frame at position=" + expectedAt + " but one at=" + position);
             }
-            found.forEach(entries);
+            entries.addAll(found);
             position += FlushLogFormat.padded(bytes);
             expectedAt = position;
         }
+        passOn();
         return damage;
+    }
+
+    private void passOn() {
+        consumer.accept(entries);
+        entries.clear();
     }
 
     private ByteBuffer at(long position, int bytes) throws IOException {
         if (position + bytes > windowAt + window.limit()) {
+            passOn();
             windowAt = position;
             file.read(window.clear(), position);
             window.flip();

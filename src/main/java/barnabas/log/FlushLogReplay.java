@@ -8,17 +8,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the closed logs that have a token file, and writes their entries in the {@link FlushLog} back into their segments
- * (rules B6, B8, B10). Such a log was open at a crash, or has failed. Thread-safe.
+ * Knows the closed logs that have a token file, and writes their entries in the {@link FlushLog} back into their
+ * segments (rules B6, B8, B10). Such a log was open at a crash, or has failed. Thread-safe.
  */
 final class FlushLogReplay {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogReplay.class);
@@ -135,18 +137,19 @@ final class FlushLogReplay {
         logs.forEach(log -> log.tokens().forEach(file -> byToken.put(file.token(), log)));
         boolean damaged = false;
         for (FlushLogFile file : files) {
-            Optional<String> damage = file.read(entry -> writeBack(entry, byToken));
+            Optional<String> damage = file.read(entries -> writeBack(entries, byToken));
             damage.ifPresent(how -> keep(file.path(), how));
             damaged |= damage.isPresent();
         }
         return damaged;
     }
 
-    private static void writeBack(Entry entry, Map<Long, ReplayedLog> byToken) {
-        ReplayedLog log = byToken.get(entry.token());
-        if (log != null) {
-            log.write(entry);
-        }
+    private static void writeBack(List<Entry> entries, Map<Long, ReplayedLog> byToken) {
+        entries.stream()
+                .filter(entry -> byToken.containsKey(entry.token()))
+                .collect(Collectors.groupingBy(
+                        entry -> byToken.get(entry.token()), LinkedHashMap::new, Collectors.toList()))
+                .forEach(ReplayedLog::write);
     }
 
     private void keep(Path file, String damage) {

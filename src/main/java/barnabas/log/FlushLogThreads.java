@@ -8,7 +8,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The two threads of a {@link FlushLog}: one writes the frames, and one does the late flushes. They start on demand. */
+/**
+ * The two threads of a {@link FlushLog}: one writes the frames, and one does the late flushes. They start on demand.
+ */
 final class FlushLogThreads {
     private final ExecutorService frames = Executors.newSingleThreadExecutor(FlushThreads.named("barnabas-flush-log"));
     private final ScheduledThreadPoolExecutor late = new ScheduledThreadPoolExecutor(

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the unsafe ends of all waiting logs into a frame, flushes it, and answers (rule B2). It never takes a log's flush
- * lock, so a late flush holds up nobody. A replica waits for one answer at a time, which bounds the queue. {@link #add} may
- * be called from any thread and never blocks.
+ * Copies the unsafe ends of all waiting logs into a frame, flushes it, and answers (rule B2). It never takes a log's
+ * flush lock, so a late flush holds up nobody. A replica waits for one answer at a time, which bounds the queue.
+ * {@link #add} may be called from any thread and never blocks.
  */
 final class FlushLogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogWriter.class);
@@ -171,7 +171,9 @@ final class FlushLogWriter {
         copies.clear();
     }
 
-    /** Rule B9: a failed write or flush is not repeated. The pages of the segments are still dirty, so no log need fail. */
+    /**
+     * Rule B9: a failed write or flush is not repeated. The pages of the segments are still dirty, so no log need fail.
+     */
     private boolean append(FlushLogFile file) {
         List<PartitionLog> logs = new ArrayList<>(copies.size());
         copies.forEach(copy -> logs.add(copy.request().log()));

@@ -2,6 +2,7 @@ package barnabas.log;
 
 import barnabas.log.FlushLogFormat.Entry;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -12,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A closed log during a {@link FlushLogReplay}. It keeps a failure to itself, so that the replay of the others goes on. For
- * one thread.
+ * A closed log during a {@link FlushLogReplay}. It keeps a failure to itself, so that the replay of the others goes on.
+ * For one thread.
  */
 final class ReplayedLog {
     /** A segment that has entries. */
@@ -42,15 +43,29 @@ final class ReplayedLog {
         return tokens;
     }
 
-    /** Writes even if the segment seems to have these bytes, because after a failed flush only the page cache has them. */
-    void write(Entry entry) {
-        if (failure != null) {
-            return;
+    /**
+     * Writes even if the segments seem to have these bytes, because after a failed flush only the page cache has them.
+     */
+    void write(List<Entry> inOrder) {
+        int from = 0;
+        for (int to = 1; to <= inOrder.size() && failure == null; to++) {
+            if (to == inOrder.size() || !inOrder.get(to).continues(inOrder.get(to - 1))) {
+                writeTogether(inOrder.subList(from, to));
+                from = to;
+            }
         }
-        entries++;
-        bytes += entry.bytes().remaining();
-        try (OpenFile lease = target(entry.baseOffset()).file().lease()) {
-            lease.file().writeFully(entry.bytes(), entry.position());
+    }
+
+    /** A system call for each small entry would take most of a replay's time. */
+    private void writeTogether(List<Entry> adjacent) {
+        ByteBuffer all = ByteBuffer.allocate(
+                adjacent.stream().mapToInt(entry -> entry.bytes().remaining()).sum());
+        adjacent.forEach(entry -> all.put(entry.bytes().duplicate()));
+        entries += adjacent.size();
+        bytes += all.capacity();
+        Entry first = adjacent.get(0);
+        try (OpenFile lease = target(first.baseOffset()).file().lease()) {
+            lease.file().writeFully(all.flip(), first.position());
         } catch (IOException e) {
             fail(e);
         }

@@ -134,8 +134,8 @@ public record ReplicaRecord(
     }
 
     /**
-     * Records that acknowledged batches may be lost, although they were on disk (rule B8). That looks like a log that relied
-     * on the page cache of another boot (rule M5).
+     * Records that acknowledged batches may be lost, although they were on disk (rule B8). That looks like a log that
+     * relied on the page cache of another boot (rule M5).
      */
     ReplicaRecord inDoubt() {
         return marked(false, damaged, contradicted, AckedFrom.PAGE_CACHE, Uuid.ZERO_UUID);

@@ -117,7 +117,7 @@ abstract class FlushLogFixture {
     static int entriesIn(Path file) throws IOException {
         List<Long> tokens = new ArrayList<>();
         try (LogFile open = ChannelFile.open(file, false)) {
-            new FlushLogReader(open).read(entry -> tokens.add(entry.token()));
+            new FlushLogReader(open, entries -> entries.forEach(entry -> tokens.add(entry.token()))).read();
         }
         return tokens.size();
     }
