@@ -127,7 +127,10 @@ public enum EventKind {
         return label;
     }
 
-    /** Whether clients or a failing disk can cause any number of such events. If so, repetitions are counted instead of kept. */
+    /**
+     * Whether clients or a failing disk can cause any number of such events. If so, repetitions are counted instead of
+     * kept.
+     */
     boolean isGathered() {
         return gathered;
     }

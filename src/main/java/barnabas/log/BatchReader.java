@@ -89,24 +89,13 @@ final class BatchReader {
             ByteBuffer end = hot ? read(floor, offset, maxBytes, false, 0) : null;
             return end == null ? null : new WireBytes.InMemory(end);
         }
-        int from = positionOf(offset, floor);
+        int from = segment.positionOf(offset, floor, limit);
         int to = limit - from <= maxBytes ? limit : segment.floorOfPosition(from + maxBytes, limit);
         if (to - from < IN_FILE_MIN) {
             return null;
         }
         boolean good = hot ? !hasSkipped(from, to) : segment.verified().contains(from, to, System.nanoTime());
         return good ? segment.inFile(from, to) : null;
-    }
-
-    /** {@link Segment#positionOf}, without a second search in the index. */
-    private int positionOf(long offset, int floor) throws IOException {
-        BatchCursor batches = segment.cursor(floor, limit);
-        while (batches.next()) {
-            if (batches.header().lastOffset() >= offset) {
-                return batches.position();
-            }
-        }
-        return segment.requireEnd(batches, limit);
     }
 
     private boolean hasSkipped(int from, int to) throws IOException {

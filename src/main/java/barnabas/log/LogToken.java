@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  */
 final class LogToken {
     /**
-     * A log joins in this own flush, and not in its first one. An election appends one batch to an idle log, and should not
-     * pay for a token file.
+     * A log joins in this own flush, and not in its first one. An election appends one batch to an idle log, and should
+     * not pay for a token file.
      */
     private static final int JOINING_FLUSH = 2;
 

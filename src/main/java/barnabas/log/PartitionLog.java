@@ -433,8 +433,8 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Rule B5: voids the log's entries in the flush log. Call this BEFORE any change of a segment but an append, and hold the
-     * flush lock until the change is done.
+     * Rule B5: voids the log's entries in the flush log. Call this BEFORE any change of a segment but an append, and
+     * hold the flush lock until the change is done.
      */
     private void leaveFlushLog() throws IOException {
         if (token.forget()) {
@@ -463,8 +463,8 @@ public final class PartitionLog implements AutoCloseable {
 
     /**
      * Begins to look for aborted transactions. The caller passes all batches above the checkpoint to {@link #replay}
-     * BEFORE the next append, and before anybody calls {@link LogView#abortedTransactions}. After a truncation or a reset,
-     * this has to be repeated.
+     * BEFORE the next append, and before anybody calls {@link LogView#abortedTransactions}. After a truncation or a
+     * reset, this has to be repeated.
      */
     public void restoreTransactions(Checkpoint checkpoint) throws IOException {
         synchronized (flushLock) {
@@ -482,8 +482,8 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Writes the aborted transactions below an offset to their files. Call this BEFORE a checkpoint with this end offset
-     * is stored, because recovery does not look for them below it (rule X30).
+     * Writes the aborted transactions below an offset to their files. Call this BEFORE a checkpoint with this end
+     * offset is stored, because recovery does not look for them below it (rule X30).
      */
     public void flushTransactions(long endOffset) throws IOException {
         synchronized (flushLock) {
@@ -556,7 +556,8 @@ public final class PartitionLog implements AutoCloseable {
      * Like {@link #advanceStart(long)}.
      *
      * @param voters the voters at the new start: see {@link LogOrigin}
-     * @param beforeDeletion runs if segments are to be deleted, when the new start is on disk and the view still has them
+     * @param beforeDeletion runs if segments are to be deleted, when the new start is on disk and the view still has
+     * them
      */
     void advanceStart(long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion) throws IOException {
         requireUsable();
@@ -817,7 +818,9 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Rule B10: a log that has failed keeps its token file, because the flush log may have the only copy of its end. */
+    /**
+     * Rule B10: a log that has failed keeps its token file, because the flush log may have the only copy of its end.
+     */
     private void leaveToClose() {
         try {
             leaveFlushLog();

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Records in {@code state.log} which replicas are not sound after the flush log was found damaged (rules B8, M5). A log has
- * lost nothing if it was flushed at a clean stop, or if the page cache still has its bytes: it has not failed, and the
- * machine has not restarted.
+ * Records in {@code state.log} which replicas are not sound after the flush log was found damaged (rules B8, M5). A log
+ * has lost nothing if it was flushed at a clean stop, or if the page cache still has its bytes: it has not failed, and
+ * the machine has not restarted.
  */
 record RecordedDoubts(StateLog stateLog, Uuid bootId) implements FlushLog.Doubts {
     @Override

@@ -269,7 +269,12 @@ final class Segment {
 
     /** Position of the first batch whose last offset is at or above an offset, or the limit. */
     int positionOf(long offset, int limit) throws IOException {
-        BatchCursor batches = cursor(floorPosition(offset, limit), limit);
+        return positionOf(offset, floorPosition(offset, limit), limit);
+    }
+
+    /** The same for a caller that knows the {@link #floorPosition}. */
+    int positionOf(long offset, int floor, int limit) throws IOException {
+        BatchCursor batches = cursor(floor, limit);
         while (batches.next()) {
             if (batches.header().lastOffset() >= offset) {
                 return batches.position();

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The empty file {@code shared-<token>} in a log's folder. The entries of the {@link FlushLog} with this token count only
- * while it exists (rule B4).
+ * The empty file {@code shared-<token>} in a log's folder. The entries of the {@link FlushLog} with this token count
+ * only while it exists (rule B4).
  */
 record TokenFile(Path folder, long token) {
     private static final String PREFIX = "shared-";

@@ -32,12 +32,14 @@ final class LogAppender {
     /** The replica keeps a checkpoint after this much was written, so that a restart never reads more than that. */
     static final long CHECKPOINT_BYTES = 128L * 1024 * 1024;
 
-    /** Or after this many batches. A restart reads the header of each, which takes a fresh JVM some tenths of a second. */
+    /**
+     * Or after this many batches. A restart reads the header of each, which takes a fresh JVM some tenths of a second.
+     */
     static final long CHECKPOINT_BATCHES = 50_000;
 
     /**
-     * The segments are flushed in the background after this much was written. An append may have to wait for a flush, which
-     * is long if it writes all that lies between two checkpoints.
+     * The segments are flushed in the background after this much was written. An append may have to wait for a flush,
+     * which is long if it writes all that lies between two checkpoints.
      */
     static final long BACKGROUND_FLUSH_BYTES = 8L * 1024 * 1024;
 

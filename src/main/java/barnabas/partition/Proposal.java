@@ -90,9 +90,9 @@ final class Proposal implements BatchBytes {
     }
 
     List<Integer> recordCounts() {
-        return requests.stream()
-                .map(request -> request.header().lastOffsetDelta() + 1)
-                .toList();
+        List<Integer> counts = new ArrayList<>(requests.size());
+        requests.forEach(request -> counts.add(request.header().lastOffsetDelta() + 1));
+        return counts;
     }
 
     /** Whether the batches have got offsets. If not, their bytes are unchanged. */

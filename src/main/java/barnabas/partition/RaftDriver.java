@@ -28,9 +28,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what a replica's actor receives while the log is open into inputs for consensus. {@link RaftOutputs} carries out
- * the outputs. Lives from the opening of the log until the replica stops, fails or resigns. Used by the replica's actor
- * only.
+ * Turns what a replica's actor receives while the log is open into inputs for consensus. {@link RaftOutputs} carries
+ * out the outputs. Lives from the opening of the log until the replica stops, fails or resigns. Used by the replica's
+ * actor only.
  */
 final class RaftDriver {
     private final ReplicaContext shared;
@@ -382,7 +382,7 @@ final class RaftDriver {
 
     void on(ReplicaEvent event) {
         if (event instanceof ReplicaEvent.Written written) {
-            appender.written(written).forEach(this::input);
+            appender.written(written).forEach(this::afterWrite);
         } else if (event instanceof ReplicaEvent.Flushed flushed) {
             appender.flushed(flushed.endOffset()).forEach(this::input);
         } else if (event instanceof ReplicaEvent.StartDue due && leads()) {
@@ -393,6 +393,19 @@ final class RaftDriver {
                 outputs.readers().cannotRead(cleaned.damage());
             }
             input(tombstones());
+        }
+    }
+
+    /**
+     * A single voter has no use for batches that are written but not flushed, and the flush says both. That saves one
+     * of the three steps of consensus for each batch.
+     */
+    private void afterWrite(Input input) {
+        if (input instanceof Input.Written && leadsAlone()) {
+            outputs.answer();
+            settle();
+        } else {
+            input(input);
         }
     }
 

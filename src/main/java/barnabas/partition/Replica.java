@@ -90,8 +90,9 @@ public interface Replica {
     /**
      * Appends a batch that a coordinator on this broker has built, and acknowledges it as with acks=all. The batch may
      * belong to a transaction. The coordinator has made sure that it does, so nobody is asked for permission. Such a
-     * batch has the producer's id and epoch, and always the sequence 0, as in Kafka. So its sequence is not checked, and
-     * it is no duplicate of an earlier batch. If the coordinator then ends the transaction, the marker follows the batch.
+     * batch has the producer's id and epoch, and always the sequence 0, as in Kafka. So its sequence is not checked,
+     * and it is no duplicate of an earlier batch. If the coordinator then ends the transaction, the marker follows the
+     * batch.
      */
     default CompletionStage<ProduceResult> append(ByteBuffer batch, int timeoutMs) {
         return produce(batch, (short) -1, timeoutMs);

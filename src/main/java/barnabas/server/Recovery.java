@@ -114,8 +114,8 @@ public final class Recovery implements AutoCloseable {
     }
 
     /**
-     * Examines all partitions in the directory. It changes nothing, except that it replays the flush log and cuts off the torn end of a log, as a
-     * broker does when it starts.
+     * Examines all partitions in the directory. It changes nothing, except that it replays the flush log and cuts off
+     * the torn end of a log, as a broker does when it starts.
      *
      * @param lost brokers that never come back with their data
      * @throws ConfigException if the directory cannot be used, because the broker is running or the directory belongs
