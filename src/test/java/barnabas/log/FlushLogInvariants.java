@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Compares what a {@link PageCacheDisk} has on disk with what the logs are expected to have.
@@ -106,13 +107,13 @@ final class FlushLogInvariants {
 
     private static Parsed parse(byte[] stored) throws IOException {
         Map<String, List<Copy>> entries = new HashMap<>();
-        Optional<String> damage = new FlushLogReader(fileOf(stored)).read(entry -> {
+        Consumer<FlushLogFormat.Entry> add = entry -> {
             byte[] bytes = new byte[entry.bytes().remaining()];
             entry.bytes().get(bytes);
             entries.computeIfAbsent("shared-" + HexFormat.of().toHexDigits(entry.token()), name -> new ArrayList<>())
                     .add(new Copy(entry.baseOffset(), entry.position(), bytes));
-        });
-        return new Parsed(stored, entries, damage);
+        };
+        return new Parsed(stored, entries, new FlushLogReader(fileOf(stored), some -> some.forEach(add)).read());
     }
 
     private static LogFile fileOf(byte[] bytes) {
