@@ -30,11 +30,12 @@ abstract class FlushLogFixture {
 
     private final Random random = new Random(1);
 
+    FlushLog.Limits limits = SteppedFlushLog.LIMITS;
     FlushLog.Doubts doubts = doubted::add;
     SteppedFlushLog process = newProcess();
 
     private SteppedFlushLog newProcess() {
-        return new SteppedFlushLog(disk.root(), random, logs -> doubts.record(logs));
+        return new SteppedFlushLog(disk.root(), limits, random, logs -> doubts.record(logs));
     }
 
     /** The page cache survives. */

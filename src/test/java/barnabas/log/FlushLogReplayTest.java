@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -49,6 +50,28 @@ class FlushLogReplayTest extends FlushLogFixture {
         assertThat(entriesIn(first)).isZero();
         assertThat(open(0).endOffset()).isEqualTo(JOINED + 1);
         assertThat(open(1).endOffset()).isEqualTo(JOINED + 2);
+    }
+
+    @Test
+    void framesOfTheLargestSizeAreReplayedFromAFileThatTakesSeveralReads() throws IOException {
+        limits = FlushLog.Limits.DEFAULT;
+        kill();
+        List<PartitionLog> logs = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            logs.add(joined(i));
+            logs.get(i).reconfigure(LogOptions.DEFAULT);
+        }
+        for (int round = 0; round < 3; round++) {
+            for (PartitionLog log : logs) {
+                append(log, 120_000 + logs.indexOf(log));
+            }
+            process.frames.runAll();
+        }
+        assertThat(frames()).isEqualTo(6); // a round is more than a frame takes
+        cutPower();
+        for (int i = 0; i < logs.size(); i++) {
+            assertThat(open(i).sizeBytes()).isEqualTo(logs.get(i).sizeBytes());
+        }
     }
 
     @Test

@@ -308,7 +308,7 @@ final class FlushLogSimulation {
     }
 
     private void startProcess() throws IOException {
-        process = new SteppedFlushLog(disk.root(), random, doubted -> {});
+        process = new SteppedFlushLog(disk.root(), SteppedFlushLog.LIMITS, random, doubted -> {});
         for (SimulatedLog log : logs) {
             log.belongTo(process);
         }

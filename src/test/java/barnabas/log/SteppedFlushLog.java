@@ -40,9 +40,9 @@ final class SteppedFlushLog implements FlushLog.Listener {
 
     private final Flusher flusher = new Flusher(ownFlushes);
 
-    SteppedFlushLog(Path root, RandomGenerator random, FlushLog.Doubts doubts) {
+    SteppedFlushLog(Path root, FlushLog.Limits limits, RandomGenerator random, FlushLog.Doubts doubts) {
         FlushLog.Machine machine = new FlushLog.Machine(ChannelFile::open, frames, this::later, random, frames::runAll);
-        this.flushLog = new FlushLog(root, () -> allowed, LIMITS, machine, doubts, this);
+        this.flushLog = new FlushLog(root, () -> allowed, limits, machine, doubts, this);
     }
 
     static Path folder(Path root, int partition) {
