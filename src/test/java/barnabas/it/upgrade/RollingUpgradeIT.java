@@ -151,8 +151,8 @@ class RollingUpgradeIT {
                 .until(() -> level(node) == FeatureLevel.NEWEST);
         assertThat(node.terminate()).isZero();
         brokers.install(node, old);
-        RefusedStart.assertRefused(
-                broker, node.dataDir(), "has format version " + FeatureLevel.NEWEST, "run a newer Barnabas on it");
+        String advice = old.name().equals(OLDEST) ? "run a newer Barnabas on it" : "install a newer version";
+        RefusedStart.assertRefused(broker, node.dataDir(), "has format version " + FeatureLevel.NEWEST, advice);
         brokers.install(node, Version.NEW);
         node.start();
         brokers.awaitInSync(node);
