@@ -173,7 +173,7 @@ public final class FlushLog implements AutoCloseable {
     }
 
     private @Nullable OwnFlush whyNotCopied(PartitionLog log) {
-        LogToken.End safe = log.token().safe();
+        LogToken.End safe = log.flushes().token().safe();
         if (safe != null) {
             return writer.whyNotCopied(safe, log.view());
         }
@@ -183,7 +183,7 @@ public final class FlushLog implements AutoCloseable {
         if (usableFile() == null) {
             return OwnFlush.UNAVAILABLE;
         }
-        log.token().request();
+        log.flushes().token().request();
         return OwnFlush.NO_TOKEN;
     }
 

@@ -87,7 +87,7 @@ final class FlushLogFile {
     /** Whether the file may have the only copy on disk of acknowledged records (rule B10). */
     boolean isNeeded() throws IOException {
         for (PartitionLog log : logs()) {
-            if (log.token().hasFile()) {
+            if (log.flushes().token().hasFile()) {
                 return true;
             }
         }

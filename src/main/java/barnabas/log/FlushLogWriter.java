@@ -110,7 +110,7 @@ final class FlushLogWriter {
 
     /** Returns why the log has to flush its own files; null if it need not. */
     private @Nullable OwnFlush copy(FlushLog.Request request) {
-        LogToken token = request.log().token();
+        LogToken token = request.log().flushes().token();
         End safe = token.safe();
         if (safe == null) {
             return OwnFlush.NO_TOKEN;
@@ -162,7 +162,7 @@ final class FlushLogWriter {
         boolean written = append(file);
         for (Copy copy : copies) {
             FlushLog.Request request = copy.request();
-            if (written && request.log().token().secured(copy.end())) {
+            if (written && request.log().flushes().token().secured(copy.end())) {
                 request.safeUpTo(copy.end().offset());
             } else {
                 request.flushOwnFiles(written ? OwnFlush.NO_TOKEN : OwnFlush.UNAVAILABLE);

@@ -54,7 +54,7 @@ public final class Flusher implements AutoCloseable {
      * @return the offset up to which the log is safe, at least {@code upTo}
      */
     public CompletionStage<Long> secure(PartitionLog log, long upTo) {
-        FlushLog flushLog = log.flushLog();
+        FlushLog flushLog = log.flushes().flushLog();
         if (flushLog == null) {
             return flush(log, upTo);
         }
@@ -138,7 +138,7 @@ public final class Flusher implements AutoCloseable {
         }
         if (current != null) {
             try {
-                log.flushAndJoin();
+                log.flushes().flushAndJoin();
                 current.complete(log.flushedOffset());
             } catch (IOException | RuntimeException e) {
                 current.completeExceptionally(e);

@@ -11,7 +11,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,20 +34,11 @@ public final class PartitionLog implements AutoCloseable {
     private final SegmentFiles files;
     private final InstantSource clock;
     private final LogChanges changes;
-    /**
-     * Held during a flush, and by everything that lowers the flushed offset or deletes files. Otherwise a flush would
-     * create deleted files again, as empty ones.
-     */
-    private final Object flushLock = new Object();
+    /** Also the flush lock. */
+    private final LogFlushes flushes;
 
     private LogOptions options;
     private volatile LogView view;
-    private volatile long flushedOffset;
-    /** Whether the folder has entries that a power failure can take (rule L10). */
-    private volatile boolean folderUnflushed;
-
-    private volatile boolean flushing;
-    private volatile @Nullable LogFailedException failure;
     /** When the active segment was begun. -1 if another process began it and {@link #rollIfOld} has not looked yet. */
     private long activeSinceMs = -1;
 
@@ -56,10 +46,7 @@ public final class PartitionLog implements AutoCloseable {
     private final AppendBatches appending = new AppendBatches();
     private final CleanerState cleaner;
     private final TransactionIndex transactions;
-    /** Null if the log always flushes its own files. */
-    private final @Nullable FlushLog flushLog;
-
-    private final LogToken token;
+    private boolean closed;
 
     private PartitionLog(
             Path directory,
@@ -72,14 +59,9 @@ public final class PartitionLog implements AutoCloseable {
         this.options = options;
         this.files = files;
         this.clock = clock;
-        this.flushLog = flushLog;
-        this.token = new LogToken(directory);
-        this.flushedOffset = Math.max(
-                recovered.startOffset(),
-                Math.min(recovered.flushedOffset(), recovered.end().endOffset()));
-        this.folderUnflushed = recovered.unflushed();
         this.cleaner = new CleanerState(directory, recovered.cleaner());
         this.changes = new LogChanges(cleaner, recovered.end());
+        this.flushes = new LogFlushes(directory, this::view, files.failedLogs(), changes, flushLog, recovered);
         this.transactions = new TransactionIndex(directory);
         Segment[] segments = recovered.segments().toArray(Segment[]::new);
         long sealedBytes = 0;
@@ -153,8 +135,8 @@ public final class PartitionLog implements AutoCloseable {
         if (failedBefore) {
             // The failure may have been in the creation of the folder.
             DurableFiles.createFolders(directory);
-            TailRewrite.rewrite(view, flushedOffset);
-            folderUnflushed = true;
+            TailRewrite.rewrite(view, flushedOffset());
+            flushes.folderChanged();
         }
         flush();
         if (failedBefore) {
@@ -175,13 +157,12 @@ public final class PartitionLog implements AutoCloseable {
 
     /** Everything below this offset is on disk, in its segment. Thread-safe. */
     public long flushedOffset() {
-        return flushedOffset;
+        return flushes.flushedOffset();
     }
 
     /** Everything below this offset is on disk, in its segment or in the flush log (rule B1). Thread-safe. */
     public long safeOffset() {
-        LogToken.End safe = token.safe();
-        return safe == null ? flushedOffset : safe.offset();
+        return flushes.safeOffset();
     }
 
     /** Epoch of the last batch and end offset (rule L1). Thread-safe. */
@@ -231,7 +212,7 @@ public final class PartitionLog implements AutoCloseable {
      * @throws LogFailedException if a write failed for another reason, now or before
      */
     public Appended append(ByteBuffer[] batches, long expectedEndOffset) throws IOException {
-        requireUsable();
+        flushes.requireUsable();
         LogView now = view;
         if (now.endOffset() != expectedEndOffset) {
             throw new UnexpectedEndException(
@@ -242,6 +223,7 @@ public final class PartitionLog implements AutoCloseable {
             LogView before = rolledIfDue(now, appending);
             long beganNanos = System.nanoTime();
             write(before, batches);
+            FlushLog flushLog = flushes.flushLog();
             if (flushLog != null) {
                 flushLog.counters().appended(System.nanoTime() - beganNanos);
             }
@@ -275,7 +257,7 @@ public final class PartitionLog implements AutoCloseable {
 
     /** Whether the segments are being flushed. The file system may let an append wait for that. Thread-safe. */
     public boolean isFlushing() {
-        return flushing;
+        return flushes.isFlushing();
     }
 
     /** False while the segment's age is unknown, because an append must not wait for the disk to find out. */
@@ -294,12 +276,11 @@ public final class PartitionLog implements AutoCloseable {
             files.keepSpareRoom();
             segment.created();
             segment.writing().lease().close();
-            // AFTER the file was created, because a concurrent flush resets this.
-            folderUnflushed = true;
+            flushes.folderChanged();
         } catch (IOException e) {
             throw DiskFullException.isReason(e, directory.toFile(), 0)
                     ? diskFull(e)
-                    : failed("cannot create segment=" + segment.path().getFileName(), e);
+                    : flushes.failed("cannot create segment=" + segment.path().getFileName(), e);
         }
         activeSinceMs = clock.millis();
     }
@@ -346,13 +327,13 @@ public final class PartitionLog implements AutoCloseable {
     /** A full disk is not a failure of the log. The part that was written is cut off, so the log is as before. */
     private IOException writeFailed(LogView now, IOException cause) {
         if (!DiskFullException.isReason(cause, directory.toFile(), appending.bytes())) {
-            return failed("cannot be written", cause);
+            return flushes.failed("cannot be written", cause);
         }
         try (OpenFile lease = now.activeSegment().writing().lease()) {
             lease.file().truncate(now.active().bytes());
         } catch (IOException e) {
             cause.addSuppressed(e);
-            return failed("is on a full disk and its last write cannot be undone", cause);
+            return flushes.failed("is on a full disk and its last write cannot be undone", cause);
         }
         return diskFull(cause);
     }
@@ -361,29 +342,12 @@ public final class PartitionLog implements AutoCloseable {
         return new DiskFullException("log=" + directory + " is on a full disk", cause);
     }
 
-    private LogFailedException failed(String what, IOException cause) {
-        LogFailedException failed = new LogFailedException("log=" + directory + " " + what + ": " + cause, cause);
-        failure = failed;
-        if (token.forget()) {
-            changes.distrustPages();
-        }
-        files.failedLogs().add(directory, flushedOffset);
-        return failed;
-    }
-
     /**
      * Whether the log rejects all changes until it is opened again, because a write or flush has failed or the log was
      * closed. Thread-safe.
      */
     public boolean hasFailed() {
-        return failure != null;
-    }
-
-    private void requireUsable() throws LogFailedException {
-        LogFailedException before = failure;
-        if (before != null) {
-            throw new LogFailedException(String.valueOf(before.getMessage()), before);
-        }
+        return flushes.hasFailed();
     }
 
     /**
@@ -394,71 +358,7 @@ public final class PartitionLog implements AutoCloseable {
      *     repeated (rule L7)
      */
     public void flush() throws IOException {
-        synchronized (flushLock) {
-            flush(view);
-        }
-    }
-
-    private void flush(LogView now) throws IOException {
-        requireUsable();
-        if (now.endOffset() <= flushedOffset && !folderUnflushed) {
-            return;
-        }
-        flushing = true;
-        try {
-            force(now);
-        } catch (IOException e) {
-            throw failed("cannot be flushed", e);
-        } finally {
-            flushing = false;
-        }
-        flushedOffset = now.endOffset();
-        token.flushed(now);
-    }
-
-    /** Like {@link #flush}, and joins the flush log if that was requested (rule B4). */
-    void flushAndJoin() throws IOException {
-        synchronized (flushLock) {
-            requireUsable();
-            boolean joins = flushLog != null && token.createFile(flushLog::drawToken);
-            if (joins) {
-                folderUnflushed = true;
-            }
-            LogView now = view;
-            flush(now);
-            if (joins) {
-                token.joined(now);
-            }
-        }
-    }
-
-    /**
-     * Rule B5: voids the log's entries in the flush log. Call this BEFORE any change of a segment but an append, and
-     * hold the flush lock until the change is done.
-     */
-    private void leaveFlushLog() throws IOException {
-        if (token.forget()) {
-            flush();
-            try {
-                token.deleteFile();
-            } catch (IOException e) {
-                throw failed("cannot delete its token file", e);
-            }
-        }
-    }
-
-    private void force(LogView now) throws IOException {
-        if (now.endOffset() > flushedOffset) {
-            for (int i = now.segmentOf(flushedOffset); i < now.segments().length; i++) {
-                if (now.bytes(i) > 0) {
-                    now.segments()[i].force();
-                }
-            }
-        }
-        if (folderUnflushed) {
-            folderUnflushed = false;
-            DurableFiles.syncFolder(directory);
-        }
+        flushes.flush();
     }
 
     /**
@@ -467,7 +367,7 @@ public final class PartitionLog implements AutoCloseable {
      * reset, this has to be repeated.
      */
     public void restoreTransactions(Checkpoint checkpoint) throws IOException {
-        synchronized (flushLock) {
+        synchronized (flushes) {
             transactions.restore(view, checkpoint);
         }
     }
@@ -486,8 +386,8 @@ public final class PartitionLog implements AutoCloseable {
      * offset is stored, because recovery does not look for them below it (rule X30).
      */
     public void flushTransactions(long endOffset) throws IOException {
-        synchronized (flushLock) {
-            requireUsable();
+        synchronized (flushes) {
+            flushes.requireUsable();
             transactions.write(view, endOffset);
         }
     }
@@ -498,8 +398,8 @@ public final class PartitionLog implements AutoCloseable {
      * like damage. Nothing may be appended meanwhile (rule L6).
      */
     public void truncateTo(long offset) throws IOException {
-        synchronized (flushLock) {
-            requireUsable();
+        synchronized (flushes) {
+            flushes.requireUsable();
             LogView now = view;
             if (offset >= now.endOffset()) {
                 return;
@@ -508,17 +408,17 @@ public final class PartitionLog implements AutoCloseable {
             if (cut.end().endOffset() < now.startOffset()) {
                 throw new IllegalArgumentException("truncation to=" + offset + " below start=" + now.startOffset());
             }
-            leaveFlushLog();
+            flushes.leaveFlushLog();
             try {
                 cut(now, cut);
             } catch (IOException e) {
-                throw failed("cannot be truncated to=" + offset, e);
+                throw flushes.failed("cannot be truncated to=" + offset, e);
             }
         }
     }
 
     private void cut(LogView now, LogCut cut) throws IOException {
-        flushedOffset = Math.min(flushedOffset, cut.end().endOffset());
+        flushes.setFlushedOffset(Math.min(flushedOffset(), cut.end().endOffset()));
         changes.cut(cut.end().endOffset());
         Segment[] shorter = Arrays.copyOf(now.segments(), cut.segment() + 1);
         Segment old = shorter[cut.segment()];
@@ -560,7 +460,7 @@ public final class PartitionLog implements AutoCloseable {
      * them
      */
     void advanceStart(long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion) throws IOException {
-        requireUsable();
+        flushes.requireUsable();
         LogView now = view;
         if (newStart > now.endOffset()) {
             throw new IllegalArgumentException("start=" + newStart + " above end=" + now.endOffset());
@@ -588,7 +488,7 @@ public final class PartitionLog implements AutoCloseable {
      * Nothing may be appended meanwhile.
      */
     public void rollIfOld(long nowMs) throws IOException {
-        requireUsable();
+        flushes.requireUsable();
         LogView now = view;
         if (now.active().bytes() == 0) {
             return;
@@ -627,9 +527,7 @@ public final class PartitionLog implements AutoCloseable {
             now = view;
         }
         if (drop == 0 && endAtLastRetention == now.endOffset()) {
-            synchronized (flushLock) {
-                leaveFlushLog();
-            }
+            flushes.leaveFlushLog();
             rest();
         }
         endAtLastRetention = now.endOffset();
@@ -654,7 +552,7 @@ public final class PartitionLog implements AutoCloseable {
      * this if the leader's log was compacted, and may have lost tombstones (rule M7). Returns when this is on disk.
      */
     public void allowGapsBelow(long offset) throws IOException {
-        requireUsable();
+        flushes.requireUsable();
         cleaner.allow(offset, offset);
     }
 
@@ -670,12 +568,8 @@ public final class PartitionLog implements AutoCloseable {
         return directory;
     }
 
-    LogToken token() {
-        return token;
-    }
-
-    @Nullable FlushLog flushLog() {
-        return flushLog;
+    LogFlushes flushes() {
+        return flushes;
     }
 
     CleanerState cleaner() {
@@ -689,8 +583,8 @@ public final class PartitionLog implements AutoCloseable {
      * @return false if the log has changed since, and nothing was done
      */
     public boolean replace(Replacement replacement) throws IOException {
-        synchronized (flushLock) {
-            requireUsable();
+        synchronized (flushes) {
+            flushes.requireUsable();
             LogView now = view;
             List<Segment> old = replacement.replaced();
             int first = Arrays.asList(now.segments()).indexOf(old.get(0));
@@ -701,13 +595,14 @@ public final class PartitionLog implements AutoCloseable {
                     || replacement.pass().isCancelled()) {
                 return false;
             }
-            leaveFlushLog();
+            flushes.leaveFlushLog();
             try {
                 for (SegmentSwap.Step step : SegmentSwap.steps(directory, old, replacement.cleaned())) {
                     step.run();
                 }
             } catch (IOException e) {
-                throw failed("cannot replace segments from=" + old.get(0).baseOffset(), e);
+                throw flushes.failed(
+                        "cannot replace segments from=" + old.get(0).baseOffset(), e);
             }
             List<Segment> segments = new ArrayList<>(Arrays.asList(now.segments()));
             segments.subList(first, next).clear();
@@ -735,9 +630,9 @@ public final class PartitionLog implements AutoCloseable {
     public void beginAnew(LogOrigin origin) throws IOException {
         Position start = origin.position();
         cleaner.cancel();
-        synchronized (flushLock) {
-            requireUsable();
-            leaveFlushLog();
+        synchronized (flushes) {
+            flushes.requireUsable();
+            flushes.leaveFlushLog();
             LogView now = view;
             try {
                 changes.cut(start.endOffset());
@@ -750,26 +645,26 @@ public final class PartitionLog implements AutoCloseable {
             } catch (IOException e) {
                 // The next opening may find the old log, the new one, or a part of the old one, so nothing counts as
                 // flushed.
-                flushedOffset = 0;
-                throw failed("cannot be reset to=" + start, e);
+                flushes.setFlushedOffset(0);
+                throw flushes.failed("cannot be reset to=" + start, e);
             }
             Segment first = new Segment(directory, files, start.endOffset(), 0, options.indexIntervalBytes());
             publish(new Segment[] {first}, start.endOffset(), start, LogView.Active.EMPTY, 0);
-            flushedOffset = start.endOffset();
+            flushes.setFlushedOffset(start.endOffset());
             activeSinceMs = -1;
         }
     }
 
     private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion)
             throws IOException {
-        synchronized (flushLock) {
+        synchronized (flushes) {
             if (drop > 0) {
-                leaveFlushLog();
+                flushes.leaveFlushLog();
             }
             try {
                 // BEFORE segments are deleted, the remaining one must be safe from a power failure, and the new start
                 // must be recorded.
-                if (folderUnflushed) {
+                if (flushes.isFolderUnflushed()) {
                     flush();
                 }
                 DurableFiles.createFolders(directory);
@@ -787,7 +682,7 @@ public final class PartitionLog implements AutoCloseable {
                 }
                 files.keepSpareRoom();
             } catch (IOException e) {
-                throw failed("cannot move its start to=" + newStart, e);
+                throw flushes.failed("cannot move its start to=" + newStart, e);
             }
         }
     }
@@ -806,27 +701,18 @@ public final class PartitionLog implements AutoCloseable {
     @Override
     public void close() {
         cleaner.cancel();
-        synchronized (flushLock) {
-            leaveToClose();
-            if (failure == null) {
-                rest();
-                failure = new LogFailedException("log=" + directory + " is closed", null);
-            } else {
+        synchronized (flushes) {
+            if (!closed) { // the folder may belong to another log by the time of a second call
+                closed = true;
+                flushes.leaveToClose();
+            }
+            if (flushes.hasFailed()) {
                 view.closeFiles(); // the index rows in memory may name batches that are not on disk
+            } else {
+                rest();
+                flushes.closed();
             }
             cleaner.rest();
-        }
-    }
-
-    /**
-     * Rule B10: a log that has failed keeps its token file, because the flush log may have the only copy of its end.
-     */
-    private void leaveToClose() {
-        try {
-            leaveFlushLog();
-        } catch (IOException e) {
-            LOG.info("log={} is replayed from the flush log when it is opened again: {}", directory, e.toString());
-            Objects.requireNonNull(flushLog).closedWithToken(directory);
         }
     }
 }

@@ -14,18 +14,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Breaks each safety rule of the flush log in turn. The simulation must then fail within a limited number of seeds. */
 @Tag("mutation")
 class FlushLogMutationTest {
-    private static final String LEAVE = "leaveFlushLog();";
+    private static final String LEAVE = "flushes.leaveFlushLog();";
 
     enum Flaw {
         B2_ANSWERS_WITHOUT_A_FLUSH(FlushLogFile.class, "int write(", "file.force();"),
-        B4_JOINS_WITHOUT_FLUSHING_THE_FOLDER(PartitionLog.class, "void flushAndJoin(", "folderUnflushed = true;"),
+        B4_JOINS_WITHOUT_FLUSHING_THE_FOLDER(LogFlushes.class, "void flushAndJoin(", "folderUnflushed = true;"),
         B5_STAYS_DURING_A_TRUNCATION(PartitionLog.class, "void truncateTo(", LEAVE),
         B5_STAYS_DURING_A_RESET(PartitionLog.class, "void beginAnew(", LEAVE),
         B5_STAYS_DURING_A_SWAP(PartitionLog.class, "boolean replace(", LEAVE),
         B5_STAYS_WHILE_SEGMENTS_ARE_DELETED(PartitionLog.class, "void dropOldest(", LEAVE),
-        B5_STAYS_WHEN_IT_IS_CLOSED(PartitionLog.class, "void close(", "leaveToClose();"),
+        B5_STAYS_WHEN_IT_IS_CLOSED(PartitionLog.class, "void close(", "flushes.leaveToClose();"),
         B5_STAYS_WHEN_IT_RESTS(PartitionLog.class, "long dueStart(int drop)", LEAVE),
-        B5_LEAVES_WITHOUT_AN_OWN_FLUSH(PartitionLog.class, "void leaveFlushLog(", "flush();"),
+        B5_LEAVES_WITHOUT_AN_OWN_FLUSH(LogFlushes.class, "void leaveFlushLog(", "flush();"),
         B5_LEAVES_WITHOUT_FLUSHING_THE_FOLDER(TokenFile.class, "void delete(", "DurableFiles.syncFolder(folder);"),
         B5_KEEPS_A_COPY_WHOSE_TOKEN_IS_GONE(LogToken.class, "boolean stillHas(", "return ", "return true | "),
         B5_ANSWERS_FOR_A_TOKEN_THAT_IS_GONE(LogToken.class, "boolean secured(", "return ", "return true | "),

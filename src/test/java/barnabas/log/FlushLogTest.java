@@ -150,7 +150,7 @@ class FlushLogTest extends FlushLogFixture {
         PartitionLog log = open(0);
         for (int i = 0; i < 5; i++) { // rule B11: checkpoints are the only flushes with flush = os
             log.append(Batches.one(i, 0, 1, 100), i);
-            log.flushAndJoin();
+            log.flushes().flushAndJoin();
         }
         assertThat(hasTokenFile(0)).isFalse();
     }

@@ -1,0 +1,197 @@
+package barnabas.log;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Flushes the files of a {@link PartitionLog}, and knows how far they are on disk and whether the log has failed (rules
+ * L7, B1). Thread-safe.
+ *
+ * <p>Its monitor is the log's <i>flush lock</i>. It is held during a flush, and by everything that lowers the flushed
+ * offset or deletes files. Otherwise a flush would create deleted files again, as empty ones.
+ */
+final class LogFlushes {
+    private static final Logger LOG = LoggerFactory.getLogger(LogFlushes.class);
+
+    private final Path directory;
+    private final Supplier<LogView> newest;
+    private final FailedLogs failedLogs;
+    private final LogChanges changes;
+    /** Null if the log always flushes its own files. */
+    private final @Nullable FlushLog flushLog;
+
+    private final LogToken token;
+    private volatile long flushedOffset;
+    /** Whether the folder has entries that a power failure can take (rule L10). */
+    private volatile boolean folderUnflushed;
+
+    private volatile boolean flushing;
+    private volatile @Nullable LogFailedException failure;
+
+    LogFlushes(
+            Path directory,
+            Supplier<LogView> newest,
+            FailedLogs failedLogs,
+            LogChanges changes,
+            @Nullable FlushLog flushLog,
+            LogRecovery.Recovered recovered) {
+        this.directory = directory;
+        this.newest = newest;
+        this.failedLogs = failedLogs;
+        this.changes = changes;
+        this.flushLog = flushLog;
+        this.token = new LogToken(directory);
+        this.flushedOffset = Math.max(
+                recovered.startOffset(),
+                Math.min(recovered.flushedOffset(), recovered.end().endOffset()));
+        this.folderUnflushed = recovered.unflushed();
+    }
+
+    long flushedOffset() {
+        return flushedOffset;
+    }
+
+    /** For a truncation or a reset. Needs the flush lock. */
+    void setFlushedOffset(long offset) {
+        flushedOffset = offset;
+    }
+
+    long safeOffset() {
+        LogToken.End safe = token.safe();
+        return safe == null ? flushedOffset : safe.offset();
+    }
+
+    boolean isFlushing() {
+        return flushing;
+    }
+
+    /** Call this AFTER the folder has changed, because a concurrent flush resets it. */
+    void folderChanged() {
+        folderUnflushed = true;
+    }
+
+    boolean isFolderUnflushed() {
+        return folderUnflushed;
+    }
+
+    // flushing
+
+    synchronized void flush() throws IOException {
+        flush(newest.get());
+    }
+
+    private void flush(LogView now) throws IOException {
+        requireUsable();
+        if (now.endOffset() <= flushedOffset && !folderUnflushed) {
+            return;
+        }
+        flushing = true;
+        try {
+            force(now);
+        } catch (IOException e) {
+            throw failed("cannot be flushed", e);
+        } finally {
+            flushing = false;
+        }
+        flushedOffset = now.endOffset();
+        token.flushed(now);
+    }
+
+    private void force(LogView now) throws IOException {
+        if (now.endOffset() > flushedOffset) {
+            for (int i = now.segmentOf(flushedOffset); i < now.segments().length; i++) {
+                if (now.bytes(i) > 0) {
+                    now.segments()[i].force();
+                }
+            }
+        }
+        if (folderUnflushed) {
+            folderUnflushed = false;
+            DurableFiles.syncFolder(directory);
+        }
+    }
+
+    // the flush log
+
+    @Nullable FlushLog flushLog() {
+        return flushLog;
+    }
+
+    LogToken token() {
+        return token;
+    }
+
+    /** Flushes, and joins the flush log if that was requested (rule B4). */
+    synchronized void flushAndJoin() throws IOException {
+        requireUsable();
+        boolean joins = flushLog != null && token.createFile(flushLog::drawToken);
+        if (joins) {
+            folderUnflushed = true;
+        }
+        LogView now = newest.get();
+        flush(now);
+        if (joins) {
+            token.joined(now);
+        }
+    }
+
+    /**
+     * Rule B5: voids the log's entries in the flush log. Call this BEFORE any change of a segment but an append, and
+     * hold the flush lock until the change is done.
+     */
+    synchronized void leaveFlushLog() throws IOException {
+        if (token.forget()) {
+            flush();
+            try {
+                token.deleteFile();
+            } catch (IOException e) {
+                throw failed("cannot delete its token file", e);
+            }
+        }
+    }
+
+    /**
+     * Rule B10: a log that has failed keeps its token file, because the flush log may have the only copy of its end.
+     */
+    void leaveToClose() {
+        try {
+            leaveFlushLog();
+        } catch (IOException e) {
+            LOG.info("log={} is replayed from the flush log when it is opened again: {}", directory, e.toString());
+            Objects.requireNonNull(flushLog).closedWithToken(directory);
+        }
+    }
+
+    // failures
+
+    /** From now on, the log rejects all changes until it is opened again. Returns the exception to throw. */
+    LogFailedException failed(String what, IOException cause) {
+        LogFailedException failed = new LogFailedException("log=" + directory + " " + what + ": " + cause, cause);
+        failure = failed;
+        if (token.forget()) {
+            changes.distrustPages();
+        }
+        failedLogs.add(directory, flushedOffset);
+        return failed;
+    }
+
+    void closed() {
+        failure = new LogFailedException("log=" + directory + " is closed", null);
+    }
+
+    boolean hasFailed() {
+        return failure != null;
+    }
+
+    void requireUsable() throws LogFailedException {
+        LogFailedException before = failure;
+        if (before != null) {
+            throw new LogFailedException(String.valueOf(before.getMessage()), before);
+        }
+    }
+}
