@@ -117,7 +117,7 @@ class StorageIT {
                 .untilAsserted(() -> assertThat(broker.segments("old", 0)).isEqualTo(Map.of(segment(30), 0L)));
     }
 
-    /** A test of a broker that has its data on a disk of 24 MB. */
+    /** A test of a broker that has its data on a disk of 48 MB. The flush log takes up to half of it, and keeps that. */
     private interface OnSmallDisk {
         void run(BrokerProcess broker, Path data) throws Exception;
     }
@@ -126,7 +126,7 @@ class StorageIT {
         try (BrokerProcess broker = BrokerProcess.create()) {
             Path data = Files.createDirectory(broker.dataDir());
             Assumptions.assumeTrue(
-                    ran("mount", "-t", "tmpfs", "-o", "size=24m", "tmpfs", data.toString()),
+                    ran("mount", "-t", "tmpfs", "-o", "size=48m", "tmpfs", data.toString()),
                     "mounting a small file system is not permitted");
             try {
                 test.run(broker, data);
