@@ -117,7 +117,7 @@ class StorageIT {
                 .untilAsserted(() -> assertThat(broker.segments("old", 0)).isEqualTo(Map.of(segment(30), 0L)));
     }
 
-    /** A test of a broker that has its data on a disk of 48 MB. The flush log takes up to half of it, and keeps that. */
+    /** A test of a broker that has its data on a disk of 48 MB, of which the flush log keeps up to half. */
     private interface OnSmallDisk {
         void run(BrokerProcess broker, Path data) throws Exception;
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Rules B1 to B6: acknowledged records that are only in the flush log survive a power cut, and nothing else returns. */
+/** Rules B1 to B6: acknowledged records survive a power cut through the flush log, and truncated ones stay away. */
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PowerCutIT {
