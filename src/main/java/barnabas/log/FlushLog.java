@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,13 +80,15 @@ public final class FlushLog implements AutoCloseable {
      *
      * @param frames one thread that writes the frames
      * @param lateFlushes runs a task after a pause, on one other thread
+     * @param sideBySide runs tasks that wait for the disk, many at a time, and returns when all have ended
      * @param random draws tokens and salts, which clients must not be able to guess
-     * @param stop ends both threads, and waits for them
+     * @param stop ends all threads, and waits for them
      */
     record Machine(
             LogFile.Disk disk,
             Executor frames,
             BiConsumer<Duration, Runnable> lateFlushes,
+            Consumer<List<Runnable>> sideBySide,
             RandomGenerator random,
             Runnable stop) {}
 
@@ -109,7 +112,7 @@ public final class FlushLog implements AutoCloseable {
         List<FlushLogFile> both = List.of(
                 new FlushLogFile(root, 0, machine.disk(), limits.fileBytes()),
                 new FlushLogFile(root, 1, machine.disk(), limits.fileBytes()));
-        this.replay = new FlushLogReplay(both, machine.disk(), doubts, listener);
+        this.replay = new FlushLogReplay(both, machine, doubts, listener);
         this.files = new FlushLogFiles(both, replay, machine, listener);
         this.writer =
                 new FlushLogWriter(files, this::usableFile, limits.copyBytes(), machine.frames(), counters, listener);
@@ -122,7 +125,13 @@ public final class FlushLog implements AutoCloseable {
                 directory.root(),
                 () -> directory.meta().formatVersion() >= FeatureLevel.FLUSH_LOG,
                 Limits.DEFAULT,
-                new Machine(ChannelFile::open, threads.frames(), threads::later, new SecureRandom(), threads::stop),
+                new Machine(
+                        ChannelFile::open,
+                        threads.frames(),
+                        threads::later,
+                        threads::sideBySide,
+                        new SecureRandom(),
+                        threads::stop),
                 new RecordedDoubts(stateLog, BootId.current()),
                 listener);
     }

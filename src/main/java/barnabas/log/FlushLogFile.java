@@ -72,15 +72,18 @@ final class FlushLogFile {
         return bytes;
     }
 
-    /** The late flush (rule B7): flushes the segments that have entries here, one after the other. */
-    void flushLogs() {
-        for (PartitionLog log : logs()) {
-            try {
-                log.flush();
-                forget(log);
-            } catch (IOException closedOrFailed) {
-                LOG.debug("log={} gets no late flush", log.directory(), closedOrFailed);
-            }
+    /** The late flush (rule B7): flushes the segments that have entries here. */
+    void flushLogs(Consumer<List<Runnable>> sideBySide) {
+        sideBySide.accept(
+                logs().stream().<Runnable>map(log -> () -> flushLate(log)).toList());
+    }
+
+    private void flushLate(PartitionLog log) {
+        try {
+            log.flush();
+            forget(log);
+        } catch (IOException closedOrFailed) {
+            LOG.debug("log={} gets no late flush", log.directory(), closedOrFailed);
         }
     }
 

@@ -109,7 +109,7 @@ final class FlushLogFiles {
     boolean emptyRetired() {
         try {
             for (FlushLogFile file = oldestRetired(); file != null; file = oldestRetired()) {
-                file.flushLogs();
+                file.flushLogs(machine.sideBySide());
                 if (isNeeded(file)) {
                     return false;
                 }

@@ -26,7 +26,7 @@ final class FlushLogReplay {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogReplay.class);
 
     private final List<FlushLogFile> files;
-    private final LogFile.Disk disk;
+    private final FlushLog.Machine machine;
     private final FlushLog.Doubts doubts;
     private final FlushLog.Listener listener;
     private final Set<Path> closedLogs = new ConcurrentSkipListSet<>();
@@ -35,9 +35,10 @@ final class FlushLogReplay {
     /** A replay is repeated while one of its logs fails, but reports each damage once. */
     private final Set<String> reported = new HashSet<>();
 
-    FlushLogReplay(List<FlushLogFile> files, LogFile.Disk disk, FlushLog.Doubts doubts, FlushLog.Listener listener) {
+    FlushLogReplay(
+            List<FlushLogFile> files, FlushLog.Machine machine, FlushLog.Doubts doubts, FlushLog.Listener listener) {
         this.files = files;
-        this.disk = disk;
+        this.machine = machine;
         this.doubts = doubts;
         this.listener = listener;
     }
@@ -106,15 +107,17 @@ final class FlushLogReplay {
         } catch (IOException e) {
             logs.forEach(log -> log.fail(e));
         }
+        machine.sideBySide()
+                .accept(logs.stream().<Runnable>map(log -> log::finish).toList());
         for (ReplayedLog log : logs) {
-            log.finish().ifPresentOrElse(failure -> failures.put(log.folder(), failure), () -> done(log.folder()));
+            log.failure().ifPresentOrElse(failure -> failures.put(log.folder(), failure), () -> done(log.folder()));
         }
         report(logs.stream().filter(log -> !failures.containsKey(log.folder())).toList(), began);
         return failures;
     }
 
     private List<ReplayedLog> list(Map<Path, IOException> failures) {
-        SegmentFiles segments = new SegmentFiles(SegmentFiles.OPEN_MAX, disk);
+        SegmentFiles segments = new SegmentFiles(SegmentFiles.OPEN_MAX, machine.disk());
         List<ReplayedLog> logs = new ArrayList<>();
         for (Path folder : closedLogs) {
             try {

@@ -1,6 +1,8 @@
 package barnabas.log;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -8,13 +10,18 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The two threads of a {@link FlushLog}: one writes the frames, and one does the late flushes. They start on demand.
- */
+/** The threads of a {@link FlushLog}, which start on demand: one writes the frames, the others do the late flushes. */
 final class FlushLogThreads {
+    /**
+     * Flushes of small files that are under way together share the disk's interrupts and the flushes of its cache. With
+     * 16 of them, they take half the processor time (decision 43).
+     */
+    private static final int SIDE_BY_SIDE = 16;
+
+    private final ExecutorService flushes = FlushThreads.pool("barnabas-late-flush", SIDE_BY_SIDE);
     private final ExecutorService frames = Executors.newSingleThreadExecutor(FlushThreads.named("barnabas-flush-log"));
     private final ScheduledThreadPoolExecutor late = new ScheduledThreadPoolExecutor(
-            1, FlushThreads.named("barnabas-late-flush"), new ThreadPoolExecutor.DiscardPolicy());
+            1, FlushThreads.named("barnabas-flush-log-files"), new ThreadPoolExecutor.DiscardPolicy());
 
     FlushLogThreads() {
         late.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -28,8 +35,17 @@ final class FlushLogThreads {
         var unused = late.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Throws if a task does, or if the threads were stopped. */
+    void sideBySide(List<Runnable> tasks) {
+        CompletableFuture.allOf(tasks.stream()
+                        .map(task -> CompletableFuture.runAsync(task, flushes))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+    }
+
     void stop() {
         FlushThreads.stop(frames);
         FlushThreads.stop(late);
+        FlushThreads.stop(flushes);
     }
 }

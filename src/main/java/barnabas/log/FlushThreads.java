@@ -2,15 +2,26 @@ package barnabas.log;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Starts and stops threads that wait for the disk. */
 final class FlushThreads {
     private static final Duration CLOSING_MAX = Duration.ofSeconds(10);
+    private static final Duration IDLE_MAX = Duration.ofSeconds(30);
 
     private FlushThreads() {}
+
+    /** Its threads start on demand, and end when they are idle. */
+    static ExecutorService pool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads, threads, IDLE_MAX.toSeconds(), TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
 
     /** Daemon threads with this name and a number. */
     static ThreadFactory named(String name) {

@@ -2,16 +2,12 @@ package barnabas.log;
 
 import barnabas.log.FlushCounters.OwnFlush;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * it. {@link #flush} and {@link #secure} may be called from any thread and never block.
  */
 public final class Flusher implements AutoCloseable {
-    private static final Duration IDLE_THREAD = Duration.ofSeconds(30);
 
     private final ExecutorService pool;
     /** The logs that are being flushed or wait for it. The value is the flush that has not begun yet, or null. */
@@ -28,23 +23,11 @@ public final class Flusher implements AutoCloseable {
 
     /** Starts threads on demand, named {@code barnabas-flusher-1} and so on. */
     public Flusher(int threads) {
-        this(pool(threads));
+        this(FlushThreads.pool("barnabas-flusher", threads));
     }
 
     Flusher(ExecutorService pool) {
         this.pool = pool;
-    }
-
-    private static ExecutorService pool(int threads) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_THREAD.toSeconds(),
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                FlushThreads.named("barnabas-flusher"));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 
     /**

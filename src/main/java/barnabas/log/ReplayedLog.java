@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A closed log during a {@link FlushLogReplay}. It keeps a failure to itself, so that the replay of the others goes on.
- * For one thread.
+ * For one thread at a time.
  */
 final class ReplayedLog {
     /** A segment that has entries. */
@@ -92,8 +92,8 @@ final class ReplayedLog {
         }
     }
 
-    /** Flushes the segments, and then deletes the token files. Returns the failure if there was one. */
-    Optional<IOException> finish() {
+    /** Flushes the segments, and then deletes the token files. */
+    void finish() {
         try {
             if (failure == null) {
                 flush();
@@ -103,6 +103,9 @@ final class ReplayedLog {
         } finally {
             targets.values().forEach(target -> target.file().close());
         }
+    }
+
+    Optional<IOException> failure() {
         return Optional.ofNullable(failure);
     }
 

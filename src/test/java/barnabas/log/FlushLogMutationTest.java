@@ -31,7 +31,7 @@ class FlushLogMutationTest {
         B5_ANSWERS_FOR_A_TOKEN_THAT_IS_GONE(LogToken.class, "boolean secured(", "return ", "return true | "),
         B6_REPLAYS_WITHOUT_A_FLUSH(ReplayedLog.class, "void flush(", "lease.file().force();"),
         B7_KEEPS_ITS_SALT(FlushLogFile.class, "void empty(", "salt = salts.nextLong();"),
-        B7_HAS_NO_LATE_FLUSH(FlushLogFile.class, "void flushLogs(", "log.flush();"),
+        B7_HAS_NO_LATE_FLUSH(FlushLogFile.class, "void flushLate(", "log.flush();"),
         B10_EMPTIES_THE_FILE_OF_A_FAILED_LOG(FlushLogFile.class, "boolean isNeeded(", "return true;"),
         B10_OPENS_A_FAILED_LOG_WITHOUT_A_REPLAY(FlushLog.class, "void closedWithToken(", "replay.expect(folder);");
 

@@ -28,7 +28,13 @@ class FlushLogThreadsTest extends FlushLogFixture {
             disk.root(),
             () -> true,
             SteppedFlushLog.LIMITS,
-            new FlushLog.Machine(ChannelFile::open, threads.frames(), threads::later, new Random(1), threads::stop),
+            new FlushLog.Machine(
+                    ChannelFile::open,
+                    threads.frames(),
+                    threads::later,
+                    threads::sideBySide,
+                    new Random(1),
+                    threads::stop),
             doubts,
             process);
 

@@ -24,8 +24,8 @@ public final class FlushLogs {
 
     /** One below its feature level, which touches no file. */
     public static FlushLog unused(Path root) {
-        FlushLog.Machine machine =
-                new FlushLog.Machine(ChannelFile::open, Runnable::run, (pause, task) -> {}, () -> 0, () -> {});
+        FlushLog.Machine machine = new FlushLog.Machine(
+                ChannelFile::open, Runnable::run, (pause, task) -> {}, tasks -> {}, () -> 0, () -> {});
         return new FlushLog(root, () -> false, FlushLog.Limits.DEFAULT, machine, logs -> {}, NOBODY);
     }
 }

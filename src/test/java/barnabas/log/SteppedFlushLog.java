@@ -41,7 +41,8 @@ final class SteppedFlushLog implements FlushLog.Listener {
     private final Flusher flusher = new Flusher(ownFlushes);
 
     SteppedFlushLog(Path root, FlushLog.Limits limits, RandomGenerator random, FlushLog.Doubts doubts) {
-        FlushLog.Machine machine = new FlushLog.Machine(ChannelFile::open, frames, this::later, random, frames::runAll);
+        FlushLog.Machine machine = new FlushLog.Machine(
+                ChannelFile::open, frames, this::later, tasks -> tasks.forEach(Runnable::run), random, frames::runAll);
         this.flushLog = new FlushLog(root, () -> allowed, limits, machine, doubts, this);
     }
 
