@@ -23,9 +23,9 @@ sealed interface Defaults extends Exercise {
     }
 
     /**
-     * The first half of a turn measures latencies at a fixed rate, and the second half the throughput. In this order, the
-     * system does not write back the data of the full load while latencies are measured. The client runs in this process,
-     * so the turns that warm up the brokers also warm up the client.
+     * The first half of a turn measures latencies at a fixed rate, and the second half the throughput. In this order,
+     * the system does not write back the data of the full load while latencies are measured. The client runs in this
+     * process, so the turns that warm up the brokers also warm up the client.
      */
     record WarmClient(int partitions, int perSecond) implements Defaults {
         /** In this time, a new producer connects and fills its buffer. */
