@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.model.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * Both files begin as retired.
  */
 final class FlushLogFiles {
-    private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(16);
-
     private final List<FlushLogFile> both;
     private final FlushLogReplay replay;
     private final FlushLog.Machine machine;
@@ -32,7 +30,7 @@ final class FlushLogFiles {
     /** Whether an attempt to empty the retired files is under way or planned. */
     private boolean emptying;
 
-    private Duration pause = PAUSE_MIN;
+    private final Backoff pause = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(16));
     private volatile boolean haveHeaders;
 
     FlushLogFiles(
@@ -61,7 +59,7 @@ final class FlushLogFiles {
 
     /** A frame was written. Only the thread that writes frames may call this. */
     synchronized void written(FlushLogFile file, boolean full) {
-        pause = PAUSE_MIN;
+        pause.reset();
         if (full) {
             writable.remove(file);
             retired.add(file);
@@ -78,8 +76,7 @@ final class FlushLogFiles {
 
     private void emptyAfterPause() {
         if (!emptying) {
-            emptyAfter(pause);
-            pause = pause.compareTo(PAUSE_MAX) < 0 ? pause.multipliedBy(2) : PAUSE_MAX;
+            emptyAfter(pause.next());
         }
     }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +18,7 @@ final class FlushLogThreads {
     private static final int SIDE_BY_SIDE = 16;
 
     private final ExecutorService flushes = FlushThreads.pool("barnabas-late-flush", SIDE_BY_SIDE);
-    private final ExecutorService frames = Executors.newSingleThreadExecutor(FlushThreads.named("barnabas-flush-log"));
+    private final ExecutorService frames = FlushThreads.single("barnabas-flush-log");
     private final ScheduledThreadPoolExecutor late = new ScheduledThreadPoolExecutor(
             1, FlushThreads.named("barnabas-flush-log-files"), new ThreadPoolExecutor.DiscardPolicy());
 

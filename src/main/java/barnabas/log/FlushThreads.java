@@ -2,6 +2,7 @@ package barnabas.log;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -9,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Starts and stops threads that wait for the disk. */
-final class FlushThreads {
+public final class FlushThreads {
     private static final Duration CLOSING_MAX = Duration.ofSeconds(10);
     private static final Duration IDLE_MAX = Duration.ofSeconds(30);
 
@@ -21,6 +22,11 @@ final class FlushThreads {
                 threads, threads, IDLE_MAX.toSeconds(), TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
+    }
+
+    /** Runs its tasks in their order. */
+    public static ExecutorService single(String name) {
+        return Executors.newSingleThreadExecutor(named(name));
     }
 
     /** Daemon threads with this name and a number. */

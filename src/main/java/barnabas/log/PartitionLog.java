@@ -457,7 +457,7 @@ public final class PartitionLog implements AutoCloseable {
      *
      * @param voters the voters at the new start: see {@link LogOrigin}
      * @param beforeDeletion runs if segments are to be deleted, when the new start is on disk and the view still has
-     * them
+     *     them
      */
     void advanceStart(long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion) throws IOException {
         flushes.requireUsable();

@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.model.Backoff;
 import barnabas.model.TopicIdPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,9 +38,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>No change is answered before it is flushed. What the file contains when it is opened counts only after it was
  * written and flushed again. After a failed write or flush, every change fails until the file has been written and
- * flushed again, which is tried after pauses until the file is closed (rule L7). If the file is found damaged, changes fail for good. On a full
- * disk, only those changes fail for which there is no room: the part that was written is cut off again. If there is no
- * room to rewrite the file, it continues to grow.
+ * flushed again, which is tried after pauses until the file is closed (rule L7). If the file is found damaged, changes
+ * fail for good. On a full disk, only those changes fail for which there is no room: the part that was written is cut
+ * off again. If there is no room to rewrite the file, it continues to grow.
  *
  * <p>{@link #state} and {@link #update} may be called from any thread and never block. {@link #open} and {@link #close}
  * block.
@@ -246,7 +247,7 @@ public final class StateLog implements AutoCloseable {
                 StorageException failed = new StorageException("file=" + file + " cannot be written: " + e, e);
                 if (!(e instanceof DiskFullException)) {
                     fail(failed);
-                    writeAgainAfter(PAUSE, 1);
+                    writeAgainLater(new Backoff(PAUSE, PAUSE_MAX), 1);
                 }
                 batch.forEach(pending -> pending.answer().completeExceptionally(failed));
             }
@@ -317,12 +318,12 @@ public final class StateLog implements AutoCloseable {
         }
     }
 
-    private void writeAgainAfter(Duration pause, int attempt) {
-        later.accept(pause, () -> writeAgain(pause, attempt));
+    private void writeAgainLater(Backoff pauses, int attempt) {
+        later.accept(pauses.next(), () -> writeAgain(pauses, attempt));
     }
 
     /** The disk may have recovered. Changes that have failed may or may not be in the file. */
-    private synchronized void writeAgain(Duration waited, int attempt) {
+    private synchronized void writeAgain(Backoff pauses, int attempt) {
         if (closed) {
             return;
         }
@@ -350,8 +351,7 @@ public final class StateLog implements AutoCloseable {
             if (attempt == TRIES) {
                 lost.complete("file=" + file + " cannot be written: " + e);
             }
-            Duration twice = waited.multipliedBy(2);
-            writeAgainAfter(twice.compareTo(PAUSE_MAX) < 0 ? twice : PAUSE_MAX, attempt + 1);
+            writeAgainLater(pauses, attempt + 1);
         }
     }
 

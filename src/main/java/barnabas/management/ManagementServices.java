@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param loadDoors the actor on each broker that reports its load; null as with {@code groupDoors}
  * @param trafficDoors the actor on each broker that reports its traffic; null as with {@code groupDoors}
  * @param messageDoors the actor on each broker that reads and writes records; null as with {@code groupDoors}, and for
- * a broker of an older version
+ *     a broker of an older version
  * @param transactionDoors the actor on each broker that answers questions about transactions; null as with
  *     {@code messageDoors}
  * @param voters the brokers that are to vote on the metadata (rule M2)

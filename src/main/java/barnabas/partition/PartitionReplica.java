@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.ReplicaId;
 import barnabas.log.DamagedIndexException;
+import barnabas.model.Backoff;
 import barnabas.model.PartitionId;
 import barnabas.partition.ReplicaEvent.Failed;
 import barnabas.partition.ReplicaEvent.Ready;

@@ -4,6 +4,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
+import barnabas.model.Backoff;
 import barnabas.model.PartitionId;
 import java.time.Duration;
 import java.time.InstantSource;

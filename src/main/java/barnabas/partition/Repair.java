@@ -3,6 +3,7 @@ package barnabas.partition;
 import akka.actor.typed.javadsl.ActorContext;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
+import barnabas.model.Backoff;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks.Led;

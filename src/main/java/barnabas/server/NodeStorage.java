@@ -8,6 +8,7 @@ import barnabas.log.DataDirectory;
 import barnabas.log.DataDirectoryException;
 import barnabas.log.DirectoryMeta;
 import barnabas.log.FlushLog;
+import barnabas.log.FlushThreads;
 import barnabas.log.Flusher;
 import barnabas.log.KnownPeers;
 import barnabas.log.LogCleaner;
@@ -24,8 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -83,7 +82,7 @@ final class NodeStorage {
     static NodeStorage openToRecover(NodeConfig config) {
         try {
             DataDirectory directory = DataDirectory.open(config.dataDir(), config.brokerId(), Optional.empty());
-            ExecutorService stateThread = Executors.newSingleThreadExecutor(named("barnabas-state-log"));
+            ExecutorService stateThread = FlushThreads.single("barnabas-state-log");
             return new NodeStorage(directory, StateLog.open(directory, stateThread), stateThread, config);
         } catch (DataDirectoryException | StorageException | UncheckedIOException refused) {
             throw new ConfigException(String.valueOf(refused.getMessage()), refused);
@@ -103,7 +102,7 @@ final class NodeStorage {
     }
 
     private static NodeStorage open(DataDirectory directory, NodeConfig config, boolean foundsAlone) {
-        ExecutorService stateThread = Executors.newSingleThreadExecutor(named("barnabas-state-log"));
+        ExecutorService stateThread = FlushThreads.single("barnabas-state-log");
         try {
             if (foundsAlone) {
                 name(directory);
@@ -161,14 +160,6 @@ final class NodeStorage {
         if (!meta.isFormed()) {
             directory.joinCluster(Uuid.randomUuid().toString(), List.of(meta.self()));
         }
-    }
-
-    private static ThreadFactory named(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     /** Whether the directory belongs to a cluster (rule M2). */

@@ -1,30 +1,30 @@
-package barnabas.partition;
+package barnabas.model;
 
 import java.time.Duration;
 
 /**
- * Pauses between attempts, each twice as long as the one before, up to a limit. There is no jitter, because a replica
- * waits only for its own disk.
+ * Pauses between attempts, each twice as long as the one before, up to a limit. There is no jitter, because a broker
+ * waits only for its own disk. Not thread-safe.
  */
-final class Backoff {
+public final class Backoff {
     private final Duration shortest;
     private final Duration longest;
     private Duration next;
 
-    Backoff(Duration shortest, Duration longest) {
+    public Backoff(Duration shortest, Duration longest) {
         this.shortest = shortest;
         this.longest = longest;
         this.next = shortest;
     }
 
-    Duration next() {
+    public Duration next() {
         Duration pause = next;
         Duration twice = pause.multipliedBy(2);
         next = twice.compareTo(longest) < 0 ? twice : longest;
         return pause;
     }
 
-    void reset() {
+    public void reset() {
         next = shortest;
     }
 }
