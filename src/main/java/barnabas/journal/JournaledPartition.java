@@ -5,12 +5,14 @@ import akka.persistence.PersistentRepr;
 import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.log.Checkpoint;
 import barnabas.log.Checkpoints;
+import barnabas.log.FlushCounters;
 import barnabas.log.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,8 @@ final class JournaledPartition {
     private volatile @Nullable PartitionLog log;
     /** Null while the partition is shut. */
     private volatile @Nullable OpenLog open;
+    /** Set from the first recovery on. */
+    private volatile @Nullable FlushCounters counters;
 
     JournaledPartition(PartitionPersistenceId id, Path partitions, OpenLogs openLogs, ActorRef journal) {
         this.id = id;
@@ -104,6 +108,7 @@ final class JournaledPartition {
                 opening.files(),
                 InstantSource.system(),
                 opening.flushLog());
+        counters = opening.flushLog().counters();
         log = opened;
         return opened;
     }
@@ -126,8 +131,10 @@ final class JournaledPartition {
     /**
      * Appends all batches unchanged, with one write, and returns their size in bytes. If any of them is refused or
      * fails, the whole call fails, and none of them is acknowledged.
+     *
+     * @param requestedNanos when the journal got the request
      */
-    int append(List<PersistentRepr> events) throws IOException {
+    int append(List<PersistentRepr> events, long requestedNanos) throws IOException {
         OpenLog to = open;
         if (to == null) {
             throw notOpen(id.value());
@@ -139,6 +146,7 @@ final class JournaledPartition {
         to.admit(events.get(0).writerUuid(), events.get(0).sequenceNr());
         int bytes = to.log().append(batches, batch(events.get(0)).logEnd()).bytes();
         to.wrote(batches.length);
+        Objects.requireNonNull(counters).appended(System.nanoTime() - requestedNanos);
         return bytes;
     }
 

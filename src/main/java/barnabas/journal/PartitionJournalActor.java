@@ -97,7 +97,8 @@ public final class PartitionJournalActor extends AbstractActor {
         JournaledPartition partition = partitions.get(persistenceId);
         CompletableFuture<Integer> written = new CompletableFuture<>();
         written.whenComplete((bytes, failure) -> answer(request, failure));
-        Callable<Integer> write = () -> append(partition, events);
+        long requestedNanos = System.nanoTime();
+        Callable<Integer> write = () -> append(partition, events, requestedNanos);
         if (work.isIdle(persistenceId) && (partition == null || partition.appendsAtOnce(events))) {
             work.then(persistenceId, write, written, context().dispatcher());
         } else {
@@ -105,11 +106,12 @@ public final class PartitionJournalActor extends AbstractActor {
         }
     }
 
-    private int append(@Nullable JournaledPartition partition, List<PersistentRepr> events) throws Exception {
+    private int append(@Nullable JournaledPartition partition, List<PersistentRepr> events, long requestedNanos)
+            throws Exception {
         if (partition == null) {
             throw JournaledPartition.notOpen(events.get(0).persistenceId());
         }
-        int bytes = partition.append(events);
+        int bytes = partition.append(events, requestedNanos);
         openLogs.writtenCounter().add(bytes);
         return bytes;
     }

@@ -46,7 +46,7 @@ public final class FlushCounters {
         return ownFlushes.computeIfAbsent(reason, first -> new LongAdder());
     }
 
-    /** An append has ended, which may have waited for a flush. */
+    /** An append has ended, which may have waited for a thread, for other work on its log, or for a flush. */
     public void appended(long nanos) {
         longestAppendNanos.accumulate(nanos);
     }

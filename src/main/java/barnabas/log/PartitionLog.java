@@ -221,12 +221,7 @@ public final class PartitionLog implements AutoCloseable {
         appending.prepare(batches, now.position(), cleaner.checkpoint().gapsBelow(), now.sizeBytes() == 0);
         try {
             LogView before = rolledIfDue(now, appending);
-            long beganNanos = System.nanoTime();
             write(before, batches);
-            FlushLog flushLog = flushes.flushLog();
-            if (flushLog != null) {
-                flushLog.counters().appended(System.nanoTime() - beganNanos);
-            }
             changes.appended(expectedEndOffset, appending.bytes());
             LogView.Active reach = appending.index(before, options.indexIntervalBytes());
             appending.index(before, transactions);

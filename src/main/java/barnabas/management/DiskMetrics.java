@@ -21,7 +21,7 @@ record DiskMetrics(FlushCounters flushes) {
         }
         families.gauge(
                 "barnabas_append_seconds_max",
-                "Longest write into a segment since the start. It is long if it had to wait for the disk.",
+                "Longest time since the start that the journal took for an append, including all waits.",
                 flushes.longestAppend().toNanos() / 1e9);
     }
 }

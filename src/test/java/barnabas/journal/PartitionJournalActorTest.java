@@ -39,6 +39,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -348,6 +349,28 @@ class PartitionJournalActorTest {
             assertThat(writtenOn(disk, flushed)).contains("journal-blocking-dispatcher");
             disk.release();
         }
+    }
+
+    @Test
+    void theTimeOfAnAppendIncludesItsWaitForOtherWork() {
+        OpenLogs.Opening opening = opening(LogStart.NEW, files);
+        PartitionPersistenceId timed = partition("timed");
+        logs().prepare(timed, opening);
+        journal.replay(timed.value());
+        append(1, batch(0, 0, 1));
+        CountDownLatch finish = new CountDownLatch(1);
+        open(timed).exclusively(log -> awaitLatch(finish));
+        List<AtomicWrite> waits = writes(timed, 1, batch(0, 0, 1));
+        journal.send(waits);
+        append(2, batch(1, 0, 1)); // now the journal has the request that waits
+        long held = System.nanoTime();
+        for (int offset = 2; offset < 200; offset++) {
+            append(offset + 1, batch(offset, 0, 1));
+        }
+        Duration waited = Duration.ofNanos(System.nanoTime() - held);
+        finish.countDown();
+        expectAnswered(waits);
+        assertThat(opening.flushLog().counters().longestAppend()).isGreaterThan(waited);
     }
 
     /** A partition with one record. */
