@@ -25,6 +25,12 @@ import org.slf4j.LoggerFactory;
 final class FlushLogFile {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogFile.class);
 
+    /**
+     * A frame waits at the disk for the late flushes that are under way, and every acknowledgement waits for the frame.
+     * So only a small part of the logs is flushed at a time, with about 2 MiB of a full file (decision 43).
+     */
+    private static final int LATE_FLUSH_ROUNDS = 64;
+
     private final Path folder;
     private final Path path;
     private final LogFile.Disk disk;
@@ -74,8 +80,12 @@ final class FlushLogFile {
 
     /** The late flush (rule B7): flushes the segments that have entries here. */
     void flushLogs(Consumer<List<Runnable>> sideBySide) {
-        sideBySide.accept(
-                logs().stream().<Runnable>map(log -> () -> flushLate(log)).toList());
+        List<Runnable> flushes =
+                logs().stream().<Runnable>map(log -> () -> flushLate(log)).toList();
+        int atATime = Math.max(1, flushes.size() / LATE_FLUSH_ROUNDS);
+        for (int first = 0; first < flushes.size(); first += atATime) {
+            sideBySide.accept(flushes.subList(first, Math.min(flushes.size(), first + atATime)));
+        }
     }
 
     private void flushLate(PartitionLog log) {

@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The flush log on a healthy disk (rules B1 to B7, B11 and B12). */
 class FlushLogTest extends FlushLogFixture {
@@ -218,5 +221,26 @@ class FlushLogTest extends FlushLogFixture {
         process.flushLog.close();
         cutPower();
         assertThat(open(0).endOffset()).isEqualTo(JOINED + 3); // rule B12
+    }
+
+    /** Rule B7. */
+    @ParameterizedTest
+    @CsvSource({"6, 1", "127, 1", "193, 3"})
+    void aLateFlushTakesASmallPartOfTheLogsAtATime(int count, int atATime) throws IOException {
+        List<PartitionLog> logs = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            logs.add(joined(i));
+        }
+        for (PartitionLog log : logs) {
+            log.append(Batches.one(JOINED, 0, 1, 10), JOINED);
+            process.secure(log);
+        }
+        process.answer();
+        while (entriesIn(second) == 0) {
+            appendSafely(logs.get(0), 10);
+        }
+        process.lateFlushes.runAll();
+        assertThat(Collections.max(process.rounds)).isEqualTo(atATime);
+        assertThat(logs).allMatch(log -> log.flushedOffset() > JOINED);
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.log.PageCacheDisk.Kind;
@@ -10,10 +11,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -131,24 +131,12 @@ class FlushLogThreadsTest extends FlushLogFixture {
 
     /** Rule B7. */
     @Test
-    void theLateFlushesOfTwoLogsAreUnderWayTogether() throws Exception {
-        List<PartitionLog> logs = List.of(openWithThreads(0), openWithThreads(1));
-        Set<String> flushing = ConcurrentHashMap.newKeySet();
-        CompletableFuture<Void> goesOn = new CompletableFuture<>();
-        disk.before = call -> {
-            String thread = Thread.currentThread().getName();
-            if (call.kind() == Kind.FLUSH && thread.startsWith("barnabas-late-flush")) {
-                flushing.add(thread);
-                goesOn.join();
-            }
+    void theLateFlushesOfARoundAreUnderWayTogether() {
+        CountDownLatch begun = new CountDownLatch(2);
+        Runnable waitsForTheOther = () -> {
+            begun.countDown();
+            await().until(() -> begun.getCount() == 0);
         };
-        try {
-            for (int i = 0; entriesIn(second) == 0; i++) {
-                appendAndWait(logs.get(i % 2), 100);
-            }
-            await().until(() -> flushing.size() == 2);
-        } finally {
-            goesOn.complete(null);
-        }
+        assertThatNoException().isThrownBy(() -> threads.sideBySide(List.of(waitsForTheOther, waitsForTheOther)));
     }
 }

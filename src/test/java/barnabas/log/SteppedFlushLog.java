@@ -29,6 +29,9 @@ final class SteppedFlushLog implements FlushLog.Listener {
     /** The pause that each of the late flushes has asked for. */
     final List<Duration> pauses = new ArrayList<>();
 
+    /** How many tasks were to run side by side, each time. */
+    final List<Integer> rounds = new ArrayList<>();
+
     final List<FlushLog.Replayed> replays = new ArrayList<>();
     final List<String> damage = new ArrayList<>();
     final List<IOException> failures = new ArrayList<>();
@@ -41,8 +44,8 @@ final class SteppedFlushLog implements FlushLog.Listener {
     private final Flusher flusher = new Flusher(ownFlushes);
 
     SteppedFlushLog(Path root, FlushLog.Limits limits, RandomGenerator random, FlushLog.Doubts doubts) {
-        FlushLog.Machine machine = new FlushLog.Machine(
-                ChannelFile::open, frames, this::later, tasks -> tasks.forEach(Runnable::run), random, frames::runAll);
+        FlushLog.Machine machine =
+                new FlushLog.Machine(ChannelFile::open, frames, this::later, this::sideBySide, random, frames::runAll);
         this.flushLog = new FlushLog(root, () -> allowed, limits, machine, doubts, this);
     }
 
@@ -65,6 +68,11 @@ final class SteppedFlushLog implements FlushLog.Listener {
     void answer() {
         frames.runAll();
         ownFlushes.runAll();
+    }
+
+    private void sideBySide(List<Runnable> tasks) {
+        rounds.add(tasks.size());
+        tasks.forEach(Runnable::run);
     }
 
     private void later(Duration pause, Runnable task) {
