@@ -39,6 +39,9 @@ final class RequestInput {
             return;
         }
         awaiting = false;
+        if (!discards && readOn()) {
+            return;
+        }
         ByteBuffer bytes = channel.receive(reception.readMax());
         if (!discards) {
             hold(bytes.remaining());
