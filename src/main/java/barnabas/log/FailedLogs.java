@@ -58,6 +58,11 @@ final class FailedLogs {
     /** Forgets the failure, because the whole log is on disk. */
     void remove(Path log) throws IOException {
         Files.deleteIfExists(log.resolve(MARK));
+        deleted(log);
+    }
+
+    /** Forgets the failure, because the mark is gone. Never blocks. */
+    void deleted(Path log) {
         flushedOffsets.remove(log);
     }
 }

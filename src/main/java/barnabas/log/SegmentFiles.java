@@ -64,6 +64,11 @@ public final class SegmentFiles {
         return failedLogs;
     }
 
+    /** A log's folder was deleted. A new log in its place must not be expected to have the old records. */
+    public void deleted(Path folder) {
+        failedLogs.deleted(folder);
+    }
+
     /** The number of open files. */
     public synchronized int openCount() {
         open.removeIf(OpenFile::isRetired);

@@ -305,14 +305,19 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
         shared.producers().memory().end(id);
         return release()
                 .thenCompose(released -> shared.stateLog().update(id.group(), ReplicaRecord::asDamaged))
-                .thenCompose(recorded -> shared.directory().delete(PartitionFolder.of(id), shared.blocking()));
+                .thenCompose(recorded -> deleteFolder());
     }
 
     /** Deletes everything of a replica whose topic is deleted. */
     CompletionStage<?> remove() {
         shared.producers().memory().end(id);
-        return release()
-                .thenCompose(released -> shared.directory().delete(PartitionFolder.of(id), shared.blocking()))
-                .thenCompose(deleted -> shared.stateLog().remove(id.group()));
+        return release().thenCompose(released -> deleteFolder()).thenCompose(deleted -> shared.stateLog()
+                .remove(id.group()));
+    }
+
+    private CompletionStage<?> deleteFolder() {
+        PartitionFolder folder = PartitionFolder.of(id);
+        return shared.directory().delete(folder, shared.blocking()).thenRun(() -> shared.files()
+                .deleted(shared.directory().folder(folder)));
     }
 }

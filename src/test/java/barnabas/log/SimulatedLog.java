@@ -238,7 +238,7 @@ final class SimulatedLog {
         }
         DurableFiles.syncFolder(folder.getParent());
         DurableFiles.deleteTree(doomed);
-        process.files.failedLogs().remove(folder);
+        process.files.deleted(folder);
         deleting = false;
     }
 

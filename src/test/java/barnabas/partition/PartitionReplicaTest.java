@@ -601,6 +601,20 @@ class PartitionReplicaTest {
     }
 
     @Test
+    void theFailureOfALogIsForgottenWithItsFiles() throws IOException {
+        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
+        Replica replica = host.nextOpened();
+        produce(replica, 1, Batches.of("a"));
+        Files.createDirectory(host.folder().resolve("00000000000000000001.log")); // fails the next write
+        Files.createDirectory(host.folder().resolve("log-start")); // and each opening
+        assertThat(produce(replica, 1, Batches.of("b")).error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
+        actor.tell(new PartitionReplica.Delete());
+        host.awaitEnd(actor);
+        assertThat(produce(host.open(Flush.ACKED), 1, Batches.of("c")).baseOffset())
+                .isZero();
+    }
+
+    @Test
     void recordsAreDeletedUpToTheHighWatermarkAndStayDeleted() {
         ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
         Replica replica = host.nextOpened();
