@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the memory that the requests of all connections use together. A connection reads from its socket only while
  * less than three quarters of the limit are used. Otherwise it waits until other connections release some bytes. What it
- * has read always counts. (The array of an incomplete request can be twice as large, see {@link FrameDecoder}.) A second
- * budget counts the responses that clients have not read yet.
+ * has read always counts. (The array of an incomplete request can be twice as large, see {@link FrameDecoder}.) While
+ * memory is plentiful, a large request may take all its bytes before they arrive. A second budget counts the responses
+ * that clients have not read yet.
  *
  * <p>A request releases its bytes when it is answered. If incomplete requests have used up the three quarters, all
  * connections would wait for each other. In this case one connection at a time may read on, until its request is
@@ -56,6 +57,16 @@ final class ByteBudget {
 
     void take(long bytes) {
         used.addAndGet(bytes);
+    }
+
+    /** Takes bytes that have not arrived yet, unless that would make the budget scarce. */
+    boolean tryTakeAhead(long bytes) {
+        for (long before = used.get(); before + bytes <= limit / 2; before = used.get()) {
+            if (used.compareAndSet(before, before + bytes)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Splits received bytes into frames. A frame is a length of four bytes, followed by that many bytes. If one received
  * chunk contains the whole frame, the frame is a slice of the chunk. Otherwise its bytes are collected in an array that
- * is at most twice as large as what has arrived.
+ * is at most twice as large as what has arrived, unless the caller has reserved the rest.
  */
 final class FrameDecoder {
     private static final int LENGTH_BYTES = 4;
@@ -77,7 +77,7 @@ final class FrameDecoder {
      * @return the number of bytes read; 0 if none are available or the client has closed its side
      */
     int readFrom(ReadableByteChannel channel) throws IOException {
-        if (gatheredBytes == 0 || gatheredBytes == length) {
+        if (missing() == 0) {
             return 0;
         }
         reserve(1);
@@ -85,6 +85,16 @@ final class FrameDecoder {
         int read = Math.max(0, channel.read(ByteBuffer.wrap(gathered, gatheredBytes, room)));
         gatheredBytes += read;
         return read;
+    }
+
+    /** How many bytes the current frame lacks. 0 if none of its bytes were collected yet. */
+    int missing() {
+        return gatheredBytes == 0 ? 0 : length - gatheredBytes;
+    }
+
+    /** Makes room for the {@link #missing} bytes, so that the frame is not copied while it grows. */
+    void reserveMissing() {
+        reserve(missing());
     }
 
     /** Whether a frame has begun and is incomplete. */

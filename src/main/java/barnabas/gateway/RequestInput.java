@@ -13,6 +13,16 @@ final class RequestInput {
     /** Bytes read from the socket at a time. */
     private static final int READ_MAX = 4 << 20;
 
+    /**
+     * After a request of this size, the next one is expected to be large too. Then only its head is read first, and the
+     * rest goes straight into an array of the request's size.
+     */
+    private static final int LARGE_BYTES = 128 << 10;
+
+    private static final int HEAD_BYTES = 16 << 10;
+    /** Producers send 1 MiB at most by default. A longer request gets memory only as its bytes arrive. */
+    private static final int AHEAD_BYTES_MAX = 2 << 20;
+
     private final WireChannel channel;
     private final Reception reception;
     private final ByteBudget budget;
@@ -20,6 +30,10 @@ final class RequestInput {
     private final FrameDecoder frames;
     /** Bytes of the budget held by frames that are not handled yet. */
     private long heldBytes;
+    /** The part of {@link #heldBytes} that has not arrived yet. */
+    private int aheadBytes;
+
+    private boolean expectsLarge;
     /** The channel will report when there are bytes to read. */
     private boolean awaiting;
 
@@ -42,7 +56,7 @@ final class RequestInput {
         if (!discards && readOn()) {
             return;
         }
-        ByteBuffer bytes = channel.receive(reception.readMax());
+        ByteBuffer bytes = channel.receive(expectsLarge ? HEAD_BYTES : reception.readMax());
         if (!discards) {
             hold(bytes.remaining());
             frames.add(bytes);
@@ -50,14 +64,31 @@ final class RequestInput {
     }
 
     private void hold(int bytes) {
-        budget.take(bytes);
-        heldBytes += bytes;
+        int counted = Math.min(bytes, aheadBytes);
+        aheadBytes -= counted;
+        budget.take(bytes - counted);
+        heldBytes += bytes - counted;
+    }
+
+    private void holdAhead() {
+        int missing = frames.missing();
+        if (expectsLarge && aheadBytes == 0 && missing <= AHEAD_BYTES_MAX && budget.tryTakeAhead(missing)) {
+            aheadBytes = missing;
+            heldBytes += missing;
+            frames.reserveMissing();
+        }
     }
 
     /** The next whole frame, or null if more bytes are needed. Throws {@link BadRequest} for an invalid length. */
     @Nullable ByteBuffer next() {
         ByteBuffer frame = frames.next();
-        return frame == null && readOn() ? frames.next() : frame;
+        if (frame == null && readOn()) {
+            frame = frames.next();
+        }
+        if (frame != null) {
+            expectsLarge = frame.remaining() >= LARGE_BYTES;
+        }
+        return frame;
     }
 
     /**
@@ -65,6 +96,7 @@ final class RequestInput {
      * read.
      */
     private boolean readOn() {
+        holdAhead();
         int all = 0;
         try {
             int bytes;

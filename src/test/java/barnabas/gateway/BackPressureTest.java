@@ -248,6 +248,24 @@ class BackPressureTest {
     }
 
     @Test
+    void memoryThatWasTakenAheadForLargeRequestsIsReleased() {
+        byte[] request =
+                RawClient.frame(ApiKeys.PRODUCE, 9, 1, GatewayProtocolTest.produce("big", 0, 1, "x".repeat(MIB)));
+        try (TestBroker broker = new TestBroker(limits(8L * MIB, 8, Duration.ofMinutes(1)))) {
+            broker.createTopic("big", 1);
+            for (int i = 0; i < 10; i++) {
+                try (RawClient client = broker.connect()) {
+                    client.send(request).send(request);
+                    client.receive(9, 1, new ProduceResponseData());
+                    client.receive(9, 1, new ProduceResponseData());
+                    client.send(Arrays.copyOf(request, 100));
+                }
+            }
+            assertThat(broker.replica("big", 0).appends()).isEqualTo(20);
+        }
+    }
+
+    @Test
     void aClientThatStallsInARequestIsDisconnectedWhenOthersWaitForMemory() {
         Limits limits = new Limits(
                 4 * MIB,

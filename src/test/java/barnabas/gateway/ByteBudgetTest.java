@@ -32,6 +32,14 @@ class ByteBudgetTest {
     private final Counting two = new Counting();
 
     @Test
+    void bytesAreTakenAheadOnlyWhileThatLeavesHalfOfTheBudget() {
+        assertThat(budget.tryTakeAhead(30)).isTrue();
+        assertThat(budget.tryTakeAhead(21)).isFalse();
+        assertThat(budget.tryTakeAhead(20)).isTrue();
+        assertThat(budget.used()).isEqualTo(50);
+    }
+
+    @Test
     void aConnectionThatHasToWaitIsWokenWhenBytesAreReleased() {
         budget.take(75);
         assertThat(budget.mayRead(one, false)).isFalse();

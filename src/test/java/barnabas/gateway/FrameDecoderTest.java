@@ -72,6 +72,18 @@ class FrameDecoderTest {
     }
 
     @Test
+    void aReservedFrameIsReadAtOnce() throws IOException {
+        FrameDecoder decoder = new FrameDecoder(() -> 1000);
+        decoder.add(ByteBuffer.allocate(4 + 10).putInt(0, 1000));
+        assertThat(decoder.next()).isNull();
+        assertThat(decoder.missing()).isEqualTo(990);
+        decoder.reserveMissing();
+        assertThat(decoder.readFrom(Channels.newChannel(new ByteArrayInputStream(new byte[2000]))))
+                .isEqualTo(990);
+        assertThat(decoder.next().remaining()).isEqualTo(1000);
+    }
+
+    @Test
     void nothingIsReadAtTheEndOfTheStream() throws IOException {
         FrameDecoder decoder = new FrameDecoder(() -> 100);
         decoder.add(ByteBuffer.wrap(new byte[] {0, 0, 0, 2, 5}));
