@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,12 +26,6 @@ import org.slf4j.LoggerFactory;
 final class FlushLogFile {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogFile.class);
 
-    /**
-     * A frame waits at the disk for the late flushes that are under way, and every acknowledgement waits for the frame.
-     * So only a small part of the logs is flushed at a time, with about 2 MiB of a full file (decision 43).
-     */
-    private static final int LATE_FLUSH_ROUNDS = 64;
-
     private final Path folder;
     private final Path path;
     private final LogFile.Disk disk;
@@ -40,7 +35,7 @@ final class FlushLogFile {
     private @Nullable LogFile writing;
 
     private long salt;
-    private long end;
+    private volatile long end;
 
     FlushLogFile(Path folder, int number, LogFile.Disk disk, long bytesMax) {
         this.folder = folder;
@@ -55,6 +50,11 @@ final class FlushLogFile {
 
     synchronized long room() {
         return bytesMax - end;
+    }
+
+    /** From 0 to 1. Does not wait for a frame. */
+    double fill() {
+        return (double) end / bytesMax;
     }
 
     /**
@@ -78,13 +78,19 @@ final class FlushLogFile {
         return bytes;
     }
 
-    /** The late flush (rule B7): flushes the segments that have entries here. */
-    void flushLogs(Consumer<List<Runnable>> sideBySide) {
+    /**
+     * The late flush (rule B7): flushes the segments that have entries here.
+     *
+     * @param othersFill how full the file is that gets the frames meanwhile, from 0 to 1
+     */
+    void flushLogs(Consumer<List<Runnable>> sideBySide, DoubleSupplier othersFill) {
         List<Runnable> flushes =
                 logs().stream().<Runnable>map(log -> () -> flushLate(log)).toList();
-        int atATime = Math.max(1, flushes.size() / LATE_FLUSH_ROUNDS);
-        for (int first = 0; first < flushes.size(); first += atATime) {
-            sideBySide.accept(flushes.subList(first, Math.min(flushes.size(), first + atATime)));
+        int done = 0;
+        while (done < flushes.size()) {
+            int next = LateFlushPace.endOfRound(flushes.size(), done, othersFill.getAsDouble());
+            sideBySide.accept(flushes.subList(done, next));
+            done = next;
         }
     }
 

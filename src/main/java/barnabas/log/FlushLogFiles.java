@@ -106,7 +106,7 @@ final class FlushLogFiles {
     boolean emptyRetired() {
         try {
             for (FlushLogFile file = oldestRetired(); file != null; file = oldestRetired()) {
-                file.flushLogs(machine.sideBySide());
+                file.flushLogs(machine.sideBySide(), this::writableFill);
                 if (isNeeded(file)) {
                     return false;
                 }
@@ -118,6 +118,11 @@ final class FlushLogFiles {
             listener.failed(e);
             return false;
         }
+    }
+
+    private synchronized double writableFill() {
+        FlushLogFile current = writable.peek();
+        return current == null ? 1 : current.fill();
     }
 
     private boolean isNeeded(FlushLogFile file) throws IOException {

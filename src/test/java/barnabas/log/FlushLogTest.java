@@ -11,12 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The flush log on a healthy disk (rules B1 to B7, B11 and B12). */
 class FlushLogTest extends FlushLogFixture {
@@ -224,11 +221,29 @@ class FlushLogTest extends FlushLogFixture {
     }
 
     /** Rule B7. */
-    @ParameterizedTest
-    @CsvSource({"6, 1", "127, 1", "193, 3"})
-    void aLateFlushTakesASmallPartOfTheLogsAtATime(int count, int atATime) throws IOException {
+    @Test
+    void aLateFlushTakesOneOfTwentyLogsAtATimeWhileTheOtherFileHasRoom() throws IOException {
+        List<PartitionLog> logs = twentyLogsInAFullFile();
+        process.lateFlushes.runAll();
+        assertThat(process.rounds).hasSizeGreaterThan(15).endsWith(1);
+        assertThat(logs).allMatch(log -> log.flushedOffset() > JOINED);
+    }
+
+    /** Rule B7. */
+    @Test
+    void aLateFlushTakesAllLogsAtOnceWhenBothFilesAreFull() throws IOException {
+        List<PartitionLog> logs = twentyLogsInAFullFile();
+        while (process.flushLog.counters().ownFlushes(OwnFlush.UNAVAILABLE) == 0) {
+            appendSafely(logs.get(0), 10);
+        }
+        process.lateFlushes.runAll();
+        assertThat(process.rounds).startsWith(20);
+        assertThat(logs).allMatch(log -> log.flushedOffset() > JOINED);
+    }
+
+    private List<PartitionLog> twentyLogsInAFullFile() throws IOException {
         List<PartitionLog> logs = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < 20; i++) {
             logs.add(joined(i));
         }
         for (PartitionLog log : logs) {
@@ -239,8 +254,6 @@ class FlushLogTest extends FlushLogFixture {
         while (entriesIn(second) == 0) {
             appendSafely(logs.get(0), 10);
         }
-        process.lateFlushes.runAll();
-        assertThat(Collections.max(process.rounds)).isEqualTo(atATime);
-        assertThat(logs).allMatch(log -> log.flushedOffset() > JOINED);
+        return logs;
     }
 }
