@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessFilterTest {
     private static final Access LOCKED = new Access("admin", "no one knows", true);
     private static final Access READ_ONLY = new Access("", "", false);
+    private static final int TOGETHER = 11;
 
     private static TestNode node;
     private static ManagementServer locked;
@@ -119,14 +120,23 @@ class AccessFilterTest {
                 "Bearer " + basic("admin", "no one knows").substring(6));
     }
 
-    /** The requests are sent together, because each refusal is delayed. */
+    /**
+     * Several requests are sent together, because each refusal is delayed. With all at once, the last ones could wait so
+     * long for the checks of the others that the {@link LoginQueue} drops them.
+     */
     @ParameterizedTest
     @MethodSource("wrongCredentials")
     void everyRouteRefusesMissingOrWrongCredentials(@Nullable String given) {
+        for (int first = 0; first < ROUTES.size(); first += TOGETHER) {
+            assertRefused(ROUTES.subList(first, Math.min(ROUTES.size(), first + TOGETHER)), given);
+        }
+    }
+
+    private static void assertRefused(List<String> routes, @Nullable String given) {
         // A shared client would reuse connections that the port is about to close, because they have not authenticated.
         HttpClient client = HttpClient.newHttpClient();
         Map<String, CompletableFuture<HttpResponse<Void>>> answers = new HashMap<>();
-        ROUTES.forEach(route ->
+        routes.forEach(route ->
                 answers.put(route, client.sendAsync(request(locked, route, given), BodyHandlers.discarding())));
 
         answers.forEach((route, later) -> {
