@@ -61,7 +61,8 @@ class SaslIT {
             admin.createTopics(List.of(
                             new NewTopic("orders", 1, (short) 1),
                             new NewTopic("secret", 1, (short) 1),
-                            new NewTopic("news", 1, (short) 1)))
+                            new NewTopic("news", 1, (short) 1),
+                            new NewTopic("prices", 1, (short) 1)))
                     .all()
                     .get(20, TimeUnit.SECONDS);
         }
@@ -228,14 +229,16 @@ class SaslIT {
 
     @Test
     void aWithdrawnPermissionEndsARunningFetchSession() throws Exception {
-        AclBinding read = allow(ResourceType.TOPIC, "news", AclOperation.READ);
+        AclBinding read = allow(ResourceType.TOPIC, "prices", AclOperation.READ);
         allow(read);
-        TopicPartition news = new TopicPartition("news", 0);
+        TopicPartition prices = new TopicPartition("prices", 0);
         try (Consumer<byte[], byte[]> consumer = clients.consumer(anna(Map.of()));
+                Producer<byte[], byte[]> producer = clients.producer(login("PLAIN", "admin", "apples"));
                 Admin admin = clients.admin(login("PLAIN", "admin", "apples"))) {
-            consumer.assign(Set.of(news));
-            consumer.seekToBeginning(Set.of(news));
-            consumer.poll(Duration.ofSeconds(1));
+            consumer.assign(Set.of(prices));
+            consumer.seekToBeginning(Set.of(prices));
+            producer.send(new ProducerRecord<>("prices", new byte[1])).get(20, TimeUnit.SECONDS);
+            assertThat(records(consumer, 1)).isEqualTo(1);
             admin.deleteAcls(List.of(read.toFilter())).all().get(20, TimeUnit.SECONDS);
             long withdrawn = System.nanoTime();
             assertThatThrownBy(() -> records(consumer, 1)).isInstanceOf(TopicAuthorizationException.class);
