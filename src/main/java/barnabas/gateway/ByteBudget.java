@@ -61,7 +61,7 @@ final class ByteBudget {
 
     /** Takes bytes that have not arrived yet, unless that would make the budget scarce. */
     boolean tryTakeAhead(long bytes) {
-        for (long before = used.get(); before + bytes <= limit / 2; before = used.get()) {
+        for (long before = used.get(); !isScarce(before + bytes); before = used.get()) {
             if (used.compareAndSet(before, before + bytes)) {
                 return true;
             }
@@ -100,7 +100,11 @@ final class ByteBudget {
 
     /** Whether more than half of the budget is used. */
     boolean isScarce() {
-        return used.get() > limit / 2;
+        return isScarce(used.get());
+    }
+
+    private boolean isScarce(long usedBytes) {
+        return usedBytes > limit / 2;
     }
 
     /** The bytes that are still available, at least 0. */

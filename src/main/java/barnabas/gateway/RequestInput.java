@@ -72,7 +72,8 @@ final class RequestInput {
 
     private void holdAhead() {
         int missing = frames.missing();
-        if (expectsLarge && aheadBytes == 0 && missing <= AHEAD_BYTES_MAX && budget.tryTakeAhead(missing)) {
+        boolean wanted = expectsLarge && aheadBytes == 0 && missing > 0 && missing <= AHEAD_BYTES_MAX;
+        if (wanted && budget.tryTakeAhead(missing)) {
             aheadBytes = missing;
             heldBytes += missing;
             frames.reserveMissing();

@@ -48,7 +48,7 @@ final class FlushLogFile {
         return path;
     }
 
-    synchronized long room() {
+    long room() {
         return bytesMax - end;
     }
 

@@ -5,8 +5,8 @@ package barnabas.log;
  * and every acknowledgement with it. With few, the other file is full first, and all logs have to flush their own files.
  */
 final class LateFlushPace {
-    /** A round has this part of the logs at least, which is about 2 MiB of a full file. */
-    private static final int ROUNDS_MAX = 64;
+    /** A round has one in so many logs at least, which is about 2 MiB of a full file. */
+    private static final int SMALLEST_SHARE = 64;
 
     /** The late flush is to be over when the other file is this full. */
     private static final double DUE_AT_FILL = 0.8;
@@ -20,6 +20,6 @@ final class LateFlushPace {
      */
     static int endOfRound(int logs, int done, double othersFill) {
         int due = (int) (logs * othersFill / DUE_AT_FILL);
-        return Math.min(logs, Math.max(due, done + Math.max(1, logs / ROUNDS_MAX)));
+        return Math.min(logs, Math.max(due, done + Math.max(1, logs / SMALLEST_SHARE)));
     }
 }
