@@ -165,9 +165,11 @@ class BrokerRequestsTest {
             proxy.reset();
 
             requireFailure(first, "the link's session has ended");
-            await().until(() -> one.connectedTo(two) && two.connectedTo(one));
-            CompletableFuture<ByteBuffer> second = ask(SLOW, "a", LONG);
-            await().until(() -> slow.size() == 2);
+            // The old session fails its requests a moment before it ceases to count as connected.
+            CompletableFuture<ByteBuffer> second = await().until(() -> ask(SLOW, "a", LONG), request -> {
+                await().until(() -> request.isDone() || slow.size() == 2);
+                return !request.isDone();
+            });
             slow.remove().complete(bytes("first"));
             slow.remove().complete(bytes("second"));
             assertThat(response(second)).isEqualTo("second");
