@@ -3,6 +3,7 @@ package barnabas.journal;
 import akka.actor.ActorRef;
 import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
+import akka.persistence.journal.Tagged;
 import akka.serialization.Serialization;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * <pre>
  *   s  serializer id, 4 bytes         m  serializer's manifest     w  writer's UUID
  *   a  event adapter's manifest       x  metadata, if there are any: see {@link SerializedObject#encode}
+ *   t  a tag, once for each. A replay leaves tags out, as Akka requires
  * </pre>
  */
 final class EventCodec {
@@ -35,6 +38,7 @@ final class EventCodec {
     private static final String WRITER = "w";
     private static final String ADAPTER = "a";
     private static final String METADATA = "x";
+    private static final String TAG = "t";
 
     private final Serialization serialization;
     private final InstantSource clock;
@@ -54,8 +58,9 @@ final class EventCodec {
     }
 
     private LogRecord encode(PersistentRepr event) {
+        Tagged tagged = event.payload() instanceof Tagged withTags ? withTags : new Tagged(event.payload(), Set.of());
         SerializedObject payload =
-                SerializedObject.of(serialization, event.payload()).get();
+                SerializedObject.of(serialization, tagged.payload()).get();
         List<Header> headers = new ArrayList<>();
         headers.add(new RecordHeader(
                 SERIALIZER,
@@ -65,6 +70,7 @@ final class EventCodec {
         addText(headers, MANIFEST, payload.manifest());
         addText(headers, WRITER, event.writerUuid());
         addText(headers, ADAPTER, event.manifest());
+        CollectionConverters.asJava(tagged.tags()).forEach(tag -> addText(headers, TAG, tag));
         if (event.metadata().isDefined()) {
             SerializedObject metadata =
                     SerializedObject.of(serialization, event.metadata().get()).get();

@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.persistence.typed.EventAdapter;
+import akka.persistence.typed.EventSeq;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import com.typesafe.config.ConfigFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JournaledActorTest {
     private record Add(long amount, ActorRef<Long> replyTo) {}
 
-    private static final class Counter extends EventSourcedBehavior<Add, Long, Long> {
+    private static class Counter extends EventSourcedBehavior<Add, Long, Long> {
         Counter(String name) {
             super(PersistenceId.of("Counter", name));
         }
@@ -80,6 +85,57 @@ class JournaledActorTest {
         });
         try (Stream<Path> actors = Files.list(dir.resolve("snapshots"))) {
             assertThat(actors).hasSize(1);
+        }
+    }
+
+    /** Has tags, and stores its events as texts. */
+    private static final class TaggedCounter extends Counter {
+        TaggedCounter() {
+            super("tagged");
+        }
+
+        @Override
+        public Set<String> tagsFor(Long event) {
+            return Set.of("counted");
+        }
+
+        @Override
+        public EventAdapter<Long, String> eventAdapter() {
+            return new EventAdapter<>() {
+                @Override
+                public String toJournal(Long event) {
+                    return event.toString();
+                }
+
+                @Override
+                public String manifest(Long event) {
+                    return "v1";
+                }
+
+                @Override
+                public EventSeq<Long> fromJournal(String stored, String manifest) {
+                    return manifest.equals("v1") ? EventSeq.single(Long.valueOf(stored)) : EventSeq.empty();
+                }
+            };
+        }
+    }
+
+    @Test
+    void anActorWithTagsAndAnAdapterRecovers(@TempDir Path dir) throws Exception {
+        for (long rounds : List.of(1L, 2L)) {
+            inASystem(dir, "os", kit -> {
+                TestProbe<Long> probe = kit.createTestProbe(Long.class);
+                ActorRef<Add> counter = kit.spawn(new TaggedCounter());
+                for (long i = 1; i <= 22; i++) {
+                    counter.tell(new Add(1, probe.ref()));
+                    probe.expectMessage(44 * (rounds - 1) + 2 * i);
+                }
+            });
+        }
+        try (Stream<Path> files = Files.walk(dir.resolve("events"))) {
+            assertThat(files.filter(file -> file.toString().endsWith(".log")))
+                    .anySatisfy(log ->
+                            assertThat(log).content(StandardCharsets.ISO_8859_1).contains("counted"));
         }
     }
 
