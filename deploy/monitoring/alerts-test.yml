@@ -6,11 +6,11 @@ tests:
     input_series:
       - series: up{job="barnabas",instance="one"}
         values: "1x3 0x10"
-      - series: kafka_controller_kafkacontroller_activecontrollercount{instance="one"}
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="barnabas",instance="one"}
         values: "1x3 _x10"
-      - series: kafka_controller_kafkacontroller_activecontrollercount{instance="two"}
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="barnabas",instance="two"}
         values: "0x3 1x10"
-      - series: kafka_server_replicamanager_underminisrpartitioncount{instance="two"}
+      - series: kafka_server_replicamanager_underminisrpartitioncount{job="barnabas",instance="two"}
         values: "0x13"
     alert_rule_test:
       - eval_time: 20s
@@ -28,7 +28,7 @@ tests:
         alertname: BarnabasUnderMinIsr
   - interval: 10s
     input_series:
-      - series: barnabas_damaged_replicas{instance="one"}
+      - series: barnabas_damaged_replicas{job="barnabas",instance="one"}
         values: "0x3 2x20"
     alert_rule_test:
       - eval_time: 30s
@@ -36,11 +36,11 @@ tests:
       - eval_time: 2m
         alertname: BarnabasDamagedLog
         exp_alerts:
-          - exp_labels: { severity: warning, instance: one }
+          - exp_labels: { severity: warning, job: barnabas, instance: one }
             exp_annotations: { summary: "Broker one has 2 damaged logs. Its events name them." }
   - interval: 10s
     input_series:
-      - series: kafka_consumergroup_lag_seconds{consumergroup="billing",topic="orders",partition="0"}
+      - series: kafka_consumergroup_lag_seconds{job="barnabas",consumergroup="billing",topic="orders",partition="0"}
         values: "400x60"
     alert_rule_test:
       - eval_time: 6m
@@ -50,7 +50,7 @@ tests:
             exp_annotations: { summary: "Group billing is 6m 40s behind on orders." }
   - interval: 10s
     input_series:
-      - series: barnabas_transaction_oldest_seconds{topic="orders"}
+      - series: barnabas_transaction_oldest_seconds{job="barnabas",topic="orders"}
         values: "580+10x30"
     alert_rule_test:
       - eval_time: 1m
@@ -64,9 +64,9 @@ tests:
               description: "Consumers with read_committed wait for it."
   - interval: 10s
     input_series:
-      - series: kafka_server_replicamanager_partitionswithlatetransactionscount{instance="one"}
+      - series: kafka_server_replicamanager_partitionswithlatetransactionscount{job="barnabas",instance="one"}
         values: "0x6 2x20"
-      - series: kafka_server_replicamanager_partitionswithlatetransactionscount{instance="two"}
+      - series: kafka_server_replicamanager_partitionswithlatetransactionscount{job="barnabas",instance="two"}
         values: "0x6 1x10 0x10"
     alert_rule_test:
       - eval_time: 2m
@@ -79,15 +79,15 @@ tests:
               summary: "3 partitions have a transaction that no coordinator has ended in time. Consumers with read_committed wait for it."
   - interval: 10s
     input_series:
-      - series: barnabas_serving{instance="one"}
+      - series: barnabas_serving{job="barnabas",instance="one"}
         values: "1x6 0x20"
-      - series: kafka_controller_kafkacontroller_offlinepartitionscount{instance="one"}
+      - series: kafka_controller_kafkacontroller_offlinepartitionscount{job="barnabas",instance="one"}
         values: "0x6 3x20"
-      - series: kafka_controller_kafkacontroller_activecontrollercount{instance="one"}
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="barnabas",instance="one"}
         values: "1x30"
-      - series: kafka_controller_kafkacontroller_activecontrollercount{instance="two"}
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="barnabas",instance="two"}
         values: "0x6 1x20"
-      - series: kafka_server_replicamanager_underreplicatedpartitions{instance="one"}
+      - series: kafka_server_replicamanager_underreplicatedpartitions{job="barnabas",instance="one"}
         values: "0x6 5x40"
     alert_rule_test:
       - eval_time: 1m
@@ -104,7 +104,7 @@ tests:
       - eval_time: 2m20s
         alertname: BarnabasNotServing
         exp_alerts:
-          - exp_labels: { severity: critical, instance: one }
+          - exp_labels: { severity: critical, job: barnabas, instance: one }
             exp_annotations: { summary: "Broker one runs, but does not serve clients." }
       - eval_time: 2m
         alertname: BarnabasTwoControllers
@@ -122,15 +122,15 @@ tests:
             exp_annotations: { summary: "5 partitions are under-replicated." }
   - interval: 10s
     input_series:
-      - series: kafka_server_replicamanager_underminisrpartitioncount{instance="one"}
+      - series: kafka_server_replicamanager_underminisrpartitioncount{job="barnabas",instance="one"}
         values: "0x6 4x20"
-      - series: barnabas_requests_failed_total{instance="one",api="Fetch"}
+      - series: barnabas_requests_failed_total{job="barnabas",instance="one",api="Fetch"}
         values: "0x6 1+1x60"
-      - series: barnabas_request_seconds_bucket{instance="one",api="Produce",le="0.5"}
+      - series: barnabas_request_seconds_bucket{job="barnabas",instance="one",api="Produce",le="0.5"}
         values: "0+90x70"
-      - series: barnabas_request_seconds_bucket{instance="one",api="Produce",le="1"}
+      - series: barnabas_request_seconds_bucket{job="barnabas",instance="one",api="Produce",le="1"}
         values: "0+100x70"
-      - series: barnabas_request_seconds_bucket{instance="one",api="Produce",le="+Inf"}
+      - series: barnabas_request_seconds_bucket{job="barnabas",instance="one",api="Produce",le="+Inf"}
         values: "0+100x70"
     alert_rule_test:
       - eval_time: 1m50s
@@ -152,7 +152,7 @@ tests:
             exp_annotations: { summary: "1 % of the writes to broker one take more than 950ms." }
   - interval: 10s
     input_series:
-      - series: kafka_controller_kafkacontroller_activecontrollercount{instance="one"}
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="barnabas",instance="one"}
         values: "1x6 0x20"
     alert_rule_test:
       - eval_time: 1m10s
@@ -162,3 +162,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical }
             exp_annotations: { summary: "There is no controller. Topics and settings cannot be changed." }
+  # During a migration, Prometheus also scrapes Apache Kafka.
+  - interval: 10s
+    input_series:
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="barnabas",instance="one"}
+        values: "1x20"
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="kafka",instance="other"}
+        values: "1x20"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: BarnabasTwoControllers

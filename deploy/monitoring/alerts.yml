@@ -1,4 +1,5 @@
 # Critical alerts need attention at once, warnings do not. docs/operating/monitor.md explains what to do for each alert.
+# All rules select the job "barnabas", because brokers of Apache Kafka have metrics of the same names.
 # After a change, run: promtool check rules alerts.yml && promtool test rules alerts-test.yml
 groups:
   - name: barnabas
@@ -12,14 +13,14 @@ groups:
           description: "Other brokers lead its partitions. If one more broker fails, partitions with three replicas take no writes."
 
       - alert: BarnabasNotServing
-        expr: barnabas_serving == 0
+        expr: barnabas_serving{job="barnabas"} == 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "Broker {{ $labels.instance }} runs, but does not serve clients."
 
       - alert: BarnabasPartitionsWithoutLeader
-        expr: max(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
+        expr: max(kafka_controller_kafkacontroller_offlinepartitionscount{job="barnabas"}) > 0
         for: 10s
         labels: { severity: critical }
         annotations:
@@ -27,49 +28,49 @@ groups:
           description: "Most of their replicas are offline. The partitions recover as soon as a majority is online."
 
       - alert: BarnabasNoController
-        expr: sum(kafka_controller_kafkacontroller_activecontrollercount) < 1
+        expr: sum(kafka_controller_kafkacontroller_activecontrollercount{job="barnabas"}) < 1
         for: 15s
         labels: { severity: critical }
         annotations:
           summary: "There is no controller. Topics and settings cannot be changed."
 
       - alert: BarnabasTwoControllers
-        expr: sum(kafka_controller_kafkacontroller_activecontrollercount) > 1
+        expr: sum(kafka_controller_kafkacontroller_activecontrollercount{job="barnabas"}) > 1
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} brokers report that they are the controller. Are two clusters scraped as one?"
 
       - alert: BarnabasUnderMinIsr
-        expr: sum(kafka_server_replicamanager_underminisrpartitioncount) > 0
+        expr: sum(kafka_server_replicamanager_underminisrpartitioncount{job="barnabas"}) > 0
         for: 30s
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} partitions refuse writes with acks=all, because too few replicas are in sync."
 
       - alert: BarnabasUnderReplicated
-        expr: sum(kafka_server_replicamanager_underreplicatedpartitions) > 0
+        expr: sum(kafka_server_replicamanager_underreplicatedpartitions{job="barnabas"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} partitions are under-replicated."
 
       - alert: BarnabasDamagedLog
-        expr: barnabas_damaged_replicas > 0
+        expr: barnabas_damaged_replicas{job="barnabas"} > 0
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: "Broker {{ $labels.instance }} has {{ $value }} damaged logs. Its events name them."
 
       - alert: BarnabasConsumerLag
-        expr: max by (consumergroup, topic) (kafka_consumergroup_lag_seconds) > 300
+        expr: max by (consumergroup, topic) (kafka_consumergroup_lag_seconds{job="barnabas"}) > 300
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "Group {{ $labels.consumergroup }} is {{ $value | humanizeDuration }} behind on {{ $labels.topic }}."
 
       - alert: BarnabasOpenTransaction
-        expr: max by (topic) (barnabas_transaction_oldest_seconds) > 600
+        expr: max by (topic) (barnabas_transaction_oldest_seconds{job="barnabas"}) > 600
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -77,21 +78,21 @@ groups:
           description: "Consumers with read_committed wait for it."
 
       - alert: BarnabasHangingTransaction
-        expr: sum(kafka_server_replicamanager_partitionswithlatetransactionscount) > 0
+        expr: sum(kafka_server_replicamanager_partitionswithlatetransactionscount{job="barnabas"}) > 0
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} partitions have a transaction that no coordinator has ended in time. Consumers with read_committed wait for it."
 
       - alert: BarnabasRequestsFail
-        expr: sum by (instance, api) (rate(barnabas_requests_failed_total[5m])) > 0
+        expr: sum by (instance, api) (rate(barnabas_requests_failed_total{job="barnabas"}[5m])) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.api }} requests fail because of errors in broker {{ $labels.instance }}. Its log has the reasons."
 
       - alert: BarnabasSlowProduce
-        expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_request_seconds_bucket{api="Produce"}[5m]))) > 0.5
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_request_seconds_bucket{job="barnabas", api="Produce"}[5m]))) > 0.5
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -58,10 +58,13 @@ final class MetricsRoute extends AllDirectives {
         String accept =
                 request.getHeader("Accept").map(header -> header.value()).orElse("");
         return groups.all(rendering)
-                .thenCombineAsync(
-                        coordinators.open(),
-                        (all, open) -> response(Loaded.FORMATS.findWriter(accept), all, open),
-                        rendering);
+                .thenCombineAsync(coordinators.open(), (all, open) -> response(writer(accept), all, open), rendering);
+    }
+
+    /** Scrapers may offer protobuf first, which we cannot write. All of them also read the text format. */
+    private static ExpositionFormatWriter writer(String accept) {
+        ExpositionFormatWriter openMetrics = Loaded.FORMATS.getOpenMetricsTextFormatWriter();
+        return openMetrics.accepts(accept) ? openMetrics : Loaded.FORMATS.getPrometheusTextFormatWriter();
     }
 
     private HttpResponse response(
