@@ -8,10 +8,9 @@
 name: barnabas
 
 x-broker: &broker
+  # The first broker builds the image. Docker can refuse several builds of one tag.
   image: barnabas
-  build:
-    context: ../..
-    dockerfile: deploy/docker/Dockerfile
+  pull_policy: never
   restart: unless-stopped
   stop_grace_period: 15s
   read_only: true
@@ -28,6 +27,10 @@ x-environment: &environment
 services:
   barnabas-1:
     <<: *broker
+    build:
+      context: ../..
+      dockerfile: deploy/docker/Dockerfile
+    pull_policy: build
     hostname: barnabas-1
     environment:
       <<: *environment

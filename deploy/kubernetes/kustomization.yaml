@@ -4,8 +4,12 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-  - rbac.yaml
   - config.yaml
   - services.yaml
   - poddisruptionbudget.yaml
   - statefulset.yaml
+# Push the image of deploy/docker/Dockerfile to a registry that your nodes can reach, and name it here.
+images:
+  - name: barnabas
+    newName: registry.example.org/barnabas
+    newTag: 0.2.0-SNAPSHOT

@@ -18,7 +18,7 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: barnabas }
     spec:
-      serviceAccountName: barnabas
+      automountServiceAccountToken: false
       # Otherwise Kubernetes sets variables for each Service of the namespace. A Service named barnabas-kafka would set
       # BARNABAS_KAFKA_PORT.
       enableServiceLinks: false
@@ -48,7 +48,9 @@ spec:
             matchLabels: { app.kubernetes.io/name: barnabas }
       containers:
         - name: barnabas
+          # kustomization.yaml sets the registry and the version.
           image: barnabas
+          imagePullPolicy: IfNotPresent
           args: ["start", "--config", "/etc/barnabas/node.conf"]
           env:
             # The broker's id follows from the pod's number, see deploy/docker/entrypoint.
@@ -56,13 +58,11 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: POD_NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
-            - name: POD_IP
-              valueFrom: { fieldRef: { fieldPath: status.podIP } }
             - name: BARNABAS_CLUSTER_HOST
               value: $(POD_NAME).barnabas-headless.$(POD_NAMESPACE).svc.cluster.local
-            # Must be the pod's address, because brokers compare it with the addresses from the Kubernetes API.
+            # All addresses, because `kubectl port-forward` and `kubectl exec` use the loopback address.
             - name: BARNABAS_MANAGEMENT_HOST
-              value: $(POD_IP)
+              value: 0.0.0.0
             - name: BARNABAS_MANAGEMENT_PASSWORD
               valueFrom: { secretKeyRef: { name: barnabas-management, key: password } }
           ports:

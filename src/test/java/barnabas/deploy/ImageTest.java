@@ -110,6 +110,17 @@ class ImageTest {
     }
 
     @Test
+    void oneServiceBuildsTheImage() throws IOException {
+        assertThat(Yaml.read(DOCKER.resolve("compose.yaml"))
+                        .get(0)
+                        .at("services")
+                        .map()
+                        .values())
+                .filteredOn(service -> ((Map<?, ?>) service).containsKey("build"))
+                .hasSize(1);
+    }
+
+    @Test
     void aPodsNumberIsItsBrokersLessOne() throws Exception {
         Path bin = Files.createDirectories(dir.resolve("bin"));
         Files.copy(DOCKER.resolve("entrypoint"), bin.resolve("entrypoint"), StandardCopyOption.COPY_ATTRIBUTES);

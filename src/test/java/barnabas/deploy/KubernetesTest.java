@@ -52,9 +52,6 @@ class KubernetesTest {
     void everythingThatIsNeededIsThere() {
         assertThat(OBJECTS)
                 .containsOnlyKeys(
-                        "ServiceAccount/barnabas",
-                        "Role/barnabas-pod-reader",
-                        "RoleBinding/barnabas-pod-reader",
                         "ConfigMap/barnabas",
                         "Service/barnabas-headless",
                         "Service/barnabas",
@@ -135,11 +132,10 @@ class KubernetesTest {
                 .containsEntry(
                         "replication", Integer.toString(config.replication().port()));
         assertThat(config.seeds()).allSatisfy(seed -> assertThat(seed.host()).endsWith(".barnabas-headless"));
-        String akka = "barnabas.akka.";
-        assertThat(config.config().getString(akka + "discovery.kubernetes-api.pod-label-selector"))
-                .isEqualTo("app.kubernetes.io/name=%s");
-        assertThat(config.config().getString(akka + "management.cluster.bootstrap.contact-point-discovery.port-name"))
-                .isIn(ports.keySet());
+        assertThat(config.config()
+                        .getString(
+                                "barnabas.akka.management.cluster.bootstrap.contact-point-discovery.discovery-method"))
+                .isEqualTo("config");
     }
 
     /** With the environment that the pod gives. */
@@ -151,22 +147,29 @@ class KubernetesTest {
                 file,
                 "BARNABAS_CLUSTER_HOST = barnabas-0.barnabas-headless.castle.svc.cluster.local\n"
                         + text
-                        + "\nbarnabas.management { host = 10.0.0.7, password = secret }\n");
+                        + "\nbarnabas.management { host = 0.0.0.0, password = secret }\n");
         return NodeConfig.load(file);
     }
 
     @Test
-    void brokersMayAskForPodsAndNothingElse() {
-        Yaml role = object("Role/barnabas-pod-reader");
-        assertThat(role.at("rules").list()).singleElement().satisfies(rule -> {
-            assertThat(rule.at("resources").value()).isEqualTo(List.of("pods"));
-            assertThat(rule.at("verbs").value()).isEqualTo(List.of("get", "list", "watch"));
-        });
-        Yaml binding = object("RoleBinding/barnabas-pod-reader");
-        assertThat(binding.at("roleRef/name").text())
-                .isEqualTo(role.at("metadata/name").text());
-        assertThat(binding.at("subjects").list().get(0).at("name").text())
-                .isEqualTo(pod.at("serviceAccountName").text());
+    void theImageHasThisVersionAndIsNotPulledAgain() throws IOException {
+        Yaml image = Yaml.read(FOLDER.resolve("kustomization.yaml"))
+                .get(0)
+                .at("images")
+                .list()
+                .get(0);
+        assertThat(image.at("name").text()).isEqualTo(container.at("image").text());
+        assertThat(image.at("newTag").text()).isEqualTo(Packages.VERSION);
+        assertThat(container.at("imagePullPolicy").text()).isEqualTo("IfNotPresent");
+    }
+
+    /** {@code kubectl port-forward} and {@code kubectl exec} connect to the loopback address. */
+    @Test
+    void theManagementPortListensOnAllAddresses() {
+        assertThat(container.at("env").list())
+                .filteredOn(each -> each.at("name").text().equals("BARNABAS_MANAGEMENT_HOST"))
+                .extracting(each -> each.at("value").text())
+                .containsExactly("0.0.0.0");
     }
 
     @Test
