@@ -9,6 +9,8 @@ import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -82,8 +84,30 @@ final class ClusterGroups {
         Views.Group group = described.group();
         return group == null
                 ? CompletableFuture.completedFuture(new GroupsReader.Found(described.error(), null))
-                : measured(group.offsets())
+                : measured(withUncommitted(group))
                         .thenApply(offsets -> new GroupsReader.Found(Errors.NONE, group.with(offsets)));
+    }
+
+    /** The committed offsets, and -1 for the other partitions of the topics that the group has committed or reads. */
+    private List<Views.GroupOffset> withUncommitted(Views.Group group) {
+        Map<String, Map<Integer, Views.GroupOffset>> topics = new TreeMap<>();
+        group.members().stream()
+                .flatMap(member -> member.partitions().stream())
+                .forEach(partition -> topics.putIfAbsent(partition.replaceFirst("-\\d+$", ""), new TreeMap<>()));
+        group.offsets().forEach(offset -> topics.computeIfAbsent(offset.topic(), any -> new TreeMap<>())
+                .put(offset.partition(), offset));
+        MetadataImage image = services.metadata().image();
+        topics.forEach((name, offsets) -> {
+            TopicImage topic = image.topic(name);
+            for (int partition = 0;
+                    topic != null && partition < topic.partitions().size();
+                    partition++) {
+                offsets.putIfAbsent(partition, new Views.GroupOffset(name, partition, -1, "", null, null, null));
+            }
+        });
+        return topics.values().stream()
+                .flatMap(offsets -> offsets.values().stream())
+                .toList();
     }
 
     /** Adds the lag to the offsets. The leaders of the partitions know it. */

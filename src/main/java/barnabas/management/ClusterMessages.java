@@ -7,14 +7,18 @@ import barnabas.broker.Answers;
 import barnabas.broker.Leaders.Leader;
 import barnabas.management.MessagesResponder.Batches;
 import barnabas.management.MessagesResponder.Command;
+import barnabas.management.MessagesResponder.Outcomes;
 import barnabas.management.MessagesResponder.Part;
 import barnabas.management.MessagesResponder.Position;
+import barnabas.management.MessagesResponder.Transactional;
 import barnabas.management.MessagesResponder.Written;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +67,42 @@ final class ClusterMessages {
                         broker -> read(broker, topic.name(), questions.getOrDefault(broker, List.of())))
                 .thenApply(answers ->
                         answers.told().values().stream().flatMap(List::stream).toList());
+    }
+
+    /** Adds to each message of a transaction how that has ended, if its partition's leader says so. Never fails. */
+    CompletionStage<List<Views.Message>> withOutcomes(TopicImage topic, List<Views.Message> messages) {
+        boolean allAnswer = services.metadata().image().featureLevel() >= MessagesResponder.OUTCOMES_LEVEL;
+        Map<BrokerId, Map<Integer, Transactional>> questions = new HashMap<>();
+        for (int place = 0; place < messages.size(); place++) {
+            Views.Message message = messages.get(place);
+            BrokerId broker = allAnswer ? reader(topic, message.partition()) : services.self();
+            if (message.producerId() != null && broker != null) {
+                questions
+                        .computeIfAbsent(broker, first -> new LinkedHashMap<>())
+                        .put(place, new Transactional(message.partition(), message.offset(), message.producerId()));
+            }
+        }
+        return Answers.of(
+                        questions.keySet(),
+                        broker -> ask(
+                                broker,
+                                (ActorRef<Outcomes> replyTo) -> new MessagesResponder.FindOutcomes(
+                                        topic.name(),
+                                        List.copyOf(questions
+                                                .getOrDefault(broker, Map.of())
+                                                .values()),
+                                        replyTo)))
+                .thenApply(answers -> {
+                    List<Views.Message> all = new ArrayList<>(messages);
+                    answers.told().forEach((broker, answer) -> {
+                        Iterator<String> outcomes = answer.outcomes().iterator();
+                        questions
+                                .getOrDefault(broker, Map.of())
+                                .keySet()
+                                .forEach(place -> all.set(place, all.get(place).in(outcomes.next())));
+                    });
+                    return all;
+                });
     }
 
     /** During an upgrade, the leader may have an older version. Then the replica on this broker is read. */

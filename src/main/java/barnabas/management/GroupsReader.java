@@ -5,16 +5,12 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.coordinator.Coordinators;
 import barnabas.group.CommittedOffset;
 import barnabas.group.GroupView;
+import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
-import barnabas.partition.FetchResult;
 import barnabas.partition.OffsetAndTimestamp;
 import barnabas.partition.Replica;
-import barnabas.records.CorruptBatchException;
-import barnabas.records.RecordBatches;
-import barnabas.records.WireBytes;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +22,6 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
@@ -95,9 +90,12 @@ final class GroupsReader {
                         blocking);
     }
 
+    /** Without a commit, a partition has no lag here: its old records would fire alerts for a group that skips them. */
     private Views.Group measured(Views.Group group) {
         return group.with(group.offsets().stream()
-                .map(offset -> offset.behind(lag(offset.topic(), offset.partition(), offset.committed())))
+                .map(offset -> offset.committed() < 0
+                        ? offset
+                        : offset.behind(lag(offset.topic(), offset.partition(), offset.committed())))
                 .toList());
     }
 
@@ -175,28 +173,33 @@ final class GroupsReader {
     }
 
     /**
-     * The lag in records, which takes no reading. Null if this broker has no replica, or if the offset is negative and
-     * therefore no position.
+     * A group's lag in records, in the partitions of its topics that have a replica on this broker. Null if none has.
+     * Reads nothing.
      */
-    @Nullable Long lagRecords(String topic, int partition, long committed) {
-        Replica replica = replica(topic, partition);
-        return replica == null || committed < 0
-                ? null
-                : Math.max(0, replica.snapshot().latestOffset() - committed);
+    @Nullable Long lagRecords(Map<TopicPartition, CommittedOffset> offsets) {
+        MetadataImage image = metadata.image();
+        Long sum = null;
+        for (String name :
+                offsets.keySet().stream().map(TopicPartition::topic).distinct().toList()) {
+            TopicImage topic = image.topic(name);
+            for (int partition = 0;
+                    topic != null && partition < topic.partitions().size();
+                    partition++) {
+                Replica replica = replica(name, partition);
+                CommittedOffset committed = offsets.get(new TopicPartition(name, partition));
+                if (replica != null) {
+                    sum = (sum == null ? 0 : sum)
+                            + ConsumerLag.records(replica.snapshot(), committed == null ? -1 : committed.offset());
+                }
+            }
+        }
+        return sum;
     }
 
     /** The lag according to the replica on this broker, unknown if there is none. */
     Views.Lag lag(String name, int partition, long committed) {
         Replica replica = replica(name, partition);
-        if (replica == null) {
-            return Views.Lag.UNKNOWN;
-        }
-        long end = replica.snapshot().latestOffset();
-        if (committed < 0) {
-            return new Views.Lag(end, null, null);
-        }
-        long records = Math.max(0, end - committed);
-        return new Views.Lag(end, records, seconds(replica, committed, records));
+        return replica == null ? Views.Lag.UNKNOWN : ConsumerLag.of(replica, committed, nowMs.getAsLong());
     }
 
     /**
@@ -244,29 +247,5 @@ final class GroupsReader {
     private @Nullable Replica replica(String name, int partition) {
         TopicImage topic = metadata.image().topic(name);
         return topic == null ? null : replicas.find(new PartitionId(name, partition, topic.id()));
-    }
-
-    /**
-     * The age of the first record that is not committed by the group. Null if that record does not exist any more, or
-     * cannot be read.
-     */
-    private @Nullable Double seconds(Replica replica, long offset, long records) {
-        if (records == 0) {
-            return 0.0;
-        }
-        FetchResult batch = replica.fetchToSend(offset, -1, 1, true, IsolationLevel.READ_UNCOMMITTED);
-        if (batch.error() != Errors.NONE || batch.batches().size() == 0) {
-            return null;
-        }
-        try {
-            ByteBuffer bytes = batch.batches() instanceof WireBytes.InFile inFile
-                    ? inFile.read(0, inFile.size())
-                    : batch.records();
-            return RecordBatches.firstAtOrAfter(bytes, 0, offset)
-                    .map(first -> Math.max(0, nowMs.getAsLong() - first.timestamp()) / 1000.0)
-                    .orElse(null);
-        } catch (CorruptBatchException | IOException unreadable) {
-            return null;
-        }
     }
 }

@@ -3,13 +3,11 @@ package barnabas.management;
 import barnabas.broker.Leaders.Leader;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
-import barnabas.group.CommittedOffset;
 import barnabas.group.GroupView;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.TopicMeter;
-import barnabas.model.TopicPartition;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Measures the load of this broker, such as its processor time, its traffic and the lag of its groups. Thread-safe. */
 final class LoadReader {
@@ -112,21 +109,7 @@ final class LoadReader {
 
     private Views.GroupLoad group(GroupView group) {
         return new Views.GroupLoad(
-                group.id(), group.state(), group.description().members().size(), lagRecords(group.offsets()));
-    }
-
-    private @Nullable Long lagRecords(Map<TopicPartition, CommittedOffset> offsets) {
-        Long sum = null;
-        for (Map.Entry<TopicPartition, CommittedOffset> offset : offsets.entrySet()) {
-            Long lag = groups.lagRecords(
-                    offset.getKey().topic(),
-                    offset.getKey().partition(),
-                    offset.getValue().offset());
-            if (lag != null) {
-                sum = (sum == null ? 0 : sum) + lag;
-            }
-        }
-        return sum;
+                group.id(), group.state(), group.description().members().size(), groups.lagRecords(group.offsets()));
     }
 
     private static long lag(Views.GroupLoad group) {

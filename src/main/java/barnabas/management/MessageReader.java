@@ -27,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
@@ -61,19 +60,23 @@ final class MessageReader {
     CompletionStage<Views.Messages> read(TopicImage topic, MessagesQuery query) {
         Chosen chosen = chosen(topic, query.partition());
         return extents(topic, chosen.led(), in(OFFSETS_WITHIN)).thenCompose(extents -> {
-            Map<Integer, ReadBudget.Span> spans = new HashMap<>();
-            Map<Integer, Long> from = new LinkedHashMap<>();
-            extents.forEach((partition, extent) -> {
-                ReadBudget.Span span = ReadBudget.span(query, extents.size(), extent.start(), extent.end());
-                spans.put(partition, span);
-                if (!span.isEmpty()) {
-                    from.put(partition, span.from());
-                }
-            });
-            ReadBudget gathering = new ReadBudget(query, spans);
-            return gather(topic, from, gathering, in(READ_WITHIN))
-                    .thenApply(done -> gathering.result(chosen.leaderless()));
+            Map<Integer, Gathering.Log> logs = new HashMap<>();
+            extents.forEach(
+                    (partition, extent) -> logs.put(partition, new Gathering.Log(extent.start(), extent.end())));
+            Gathering gathering = Gathering.of(query, logs);
+            return gather(topic, gathering.nextRound(), gathering, in(READ_WITHIN))
+                    .thenCompose(done -> {
+                        Views.Messages found = gathering.result(chosen.leaderless());
+                        return withOutcomes(topic, found.messages())
+                                .thenApply(all -> new Views.Messages(
+                                        all, found.reached(), found.leaderless(), found.scanned(), found.ended()));
+                    });
         });
+    }
+
+    /** Adds to each message of a transaction how that has ended. */
+    CompletionStage<List<Views.Message>> withOutcomes(TopicImage topic, List<Views.Message> found) {
+        return messages.withOutcomes(topic, found);
     }
 
     /** The requested partitions. Only those with a leader can be read. */
@@ -146,7 +149,7 @@ final class MessageReader {
 
     /** Reads until there is enough, the end is reached, or the time is over. */
     private CompletionStage<Done> gather(
-            TopicImage topic, Map<Integer, Long> from, ReadBudget gathering, long untilNanos) {
+            TopicImage topic, Map<Integer, Long> from, Gathering gathering, long untilNanos) {
         if (from.isEmpty() || isOver(untilNanos)) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
@@ -154,13 +157,19 @@ final class MessageReader {
             Map<Integer, Long> next = next(from, parts);
             for (Part part : parts) {
                 PartRecords records = new PartRecords(topic.name(), part, from.getOrDefault(part.partition(), 0L));
-                while (records.hasNext()) {
-                    if (!gathering.add(records.next())) {
+                boolean isRead = false;
+                while (!isRead && records.hasNext()) {
+                    ReadRecord read = records.next();
+                    if (!gathering.add(read)) {
                         return CompletableFuture.completedFuture(Done.getInstance());
                     }
+                    isRead = gathering.isReadTo(part.partition(), read.record().offset() + 1);
                 }
             }
             next.entrySet().removeIf(position -> gathering.isReadTo(position.getKey(), position.getValue()));
+            if (next.isEmpty()) {
+                return gather(topic, gathering.nextRound(), gathering, untilNanos);
+            }
             return next.equals(from)
                     ? after(AGAIN_AFTER, () -> gather(topic, next, gathering, untilNanos))
                     : gather(topic, next, gathering, untilNanos);
@@ -184,7 +193,7 @@ final class MessageReader {
     }
 
     /** New records, from now on. The stream ends when it is cancelled or the topic is deleted. */
-    Source<ConsumerRecord<byte[], byte[]>, NotUsed> follow(TopicImage topic, int partition) {
+    Source<ReadRecord, NotUsed> follow(TopicImage topic, int partition) {
         return Source.completionStageSource(
                         extents(topic, chosen(topic, partition).led(), in(OFFSETS_WITHIN))
                                 .thenApply(extents -> {
@@ -197,14 +206,14 @@ final class MessageReader {
     }
 
     /** The records at these offsets, and where to continue. Empty if the topic does not exist any more. */
-    private CompletionStage<Optional<Pair<Map<Integer, Long>, Source<ConsumerRecord<byte[], byte[]>, NotUsed>>>> follow(
+    private CompletionStage<Optional<Pair<Map<Integer, Long>, Source<ReadRecord, NotUsed>>>> follow(
             TopicImage topic, Map<Integer, Long> from) {
         if (services.metadata().image().topic(topic.id()) == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return messages.read(topic, from).thenCompose(parts -> {
             Map<Integer, Long> next = next(from, parts);
-            Source<ConsumerRecord<byte[], byte[]>, NotUsed> records = Source.from(parts)
+            Source<ReadRecord, NotUsed> records = Source.from(parts)
                     .flatMapConcat(part -> Source.fromIterator(
                             () -> new PartRecords(topic.name(), part, from.getOrDefault(part.partition(), 0L))));
             var found = CompletableFuture.completedFuture(Optional.of(Pair.create(next, records)));

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ final class MessageViews {
 
     private MessageViews() {}
 
-    static Views.Message of(ConsumerRecord<byte[], byte[]> record, int bytes) {
+    static Views.Message of(ReadRecord read, int bytes) {
+        ConsumerRecord<byte[], byte[]> record = read.record();
         List<Views.Header> headers = new ArrayList<>();
         for (Header header : record.headers()) {
             if (headers.size() < HEADERS_MAX) {
@@ -34,7 +36,18 @@ final class MessageViews {
                 record.timestamp(),
                 data(record.key(), bytes),
                 data(record.value(), bytes),
-                headers);
+                headers,
+                read.transactionalProducer(),
+                read.transactionalProducer() == null ? null : "unknown");
+    }
+
+    /** About how many bytes of keys, values and headers a message has, if each is cut to {@code bytes}. */
+    static long size(Views.Message message, int bytes) {
+        return Stream.concat(
+                        Stream.of(message.key(), message.value()),
+                        message.headers().stream().map(Views.Header::value))
+                .mapToLong(data -> Math.max(0, Math.min(data.size(), bytes)))
+                .sum();
     }
 
     private static String cut(String name, int chars) {

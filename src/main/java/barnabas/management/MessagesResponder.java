@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,9 @@ public final class MessagesResponder {
 
     /** Brokers answer from this feature level on. */
     public static final int LEVEL = 2;
+
+    /** Brokers answer {@link FindOutcomes} from this feature level on. */
+    static final int OUTCOMES_LEVEL = 3;
 
     /** Limit for the batches in one answer. They have to fit into one message between brokers. */
     static final int BYTES_MAX = 1 << 20;
@@ -70,6 +74,15 @@ public final class MessagesResponder {
      */
     record Part(int partition, Errors error, long start, int size, ByteBuffer bytes) {}
 
+    /** A record of a transaction. */
+    record Transactional(int partition, long offset, long producerId) {}
+
+    /** Asks how the transactions of some records have ended. The response is {@link Outcomes}. */
+    record FindOutcomes(String topic, List<Transactional> records, ActorRef<Outcomes> replyTo) implements Command {}
+
+    /** In the order of the records, with the words of {@link Views.Message}. */
+    record Outcomes(List<String> outcomes) implements Answer {}
+
     /** Appends a batch to a partition that this broker leads. The response is {@link Written}. */
     record Write(String topic, int partition, ByteBuffer batch, ActorRef<Written> replyTo) implements Command {}
 
@@ -94,6 +107,16 @@ public final class MessagesResponder {
         Behavior<Command> door = Behaviors.receive(Command.class)
                 .onMessage(Read.class, read -> {
                     CompletableFuture.runAsync(() -> read.replyTo().tell(batches(parts, read)), parts.blocking());
+                    return Behaviors.same();
+                })
+                .onMessage(FindOutcomes.class, find -> {
+                    CompletableFuture.runAsync(
+                            () -> find.replyTo()
+                                    .tell(new Outcomes(find.records().stream()
+                                            .map(record ->
+                                                    outcome(parts.replica(find.topic(), record.partition()), record))
+                                            .toList())),
+                            parts.blocking());
                     return Behaviors.same();
                 })
                 .onMessage(Write.class, write -> {
@@ -127,6 +150,24 @@ public final class MessagesResponder {
             }
         }
         return new Batches(found);
+    }
+
+    /** What a consumer with {@code read_committed} would learn of the record's batch. */
+    private static String outcome(@Nullable Replica replica, Transactional record) {
+        if (replica != null && record.offset() >= replica.snapshot().lastStableOffset()) {
+            return "pending";
+        }
+        FetchResult batch = replica == null
+                ? null
+                : replica.fetchToSend(record.offset(), ANY_EPOCH, 1, true, IsolationLevel.READ_COMMITTED);
+        if (batch == null || batch.error() != Errors.NONE || batch.abortedTransactions() == null) {
+            return "unknown";
+        }
+        return batch.abortedTransactions().stream()
+                        .anyMatch(aborted ->
+                                aborted.producerId() == record.producerId() && aborted.firstOffset() <= record.offset())
+                ? "aborted"
+                : "committed";
     }
 
     private static void write(Parts parts, Write write) {

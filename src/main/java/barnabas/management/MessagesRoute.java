@@ -124,12 +124,13 @@ final class MessagesRoute extends AllDirectives {
     private Source<ServerSentEvent, NotUsed> told(TopicImage topic, MessagesQuery query) {
         String filter = query.filter().toLowerCase(Locale.ROOT);
         return reader.follow(topic, query.partition())
-                .filter(record -> MessageViews.matches(record, filter))
-                .map(record -> MessageViews.of(record, query.bytes()))
+                .filter(read -> MessageViews.matches(read.record(), filter))
+                .map(read -> MessageViews.of(read, query.bytes()))
                 .conflateWithSeed(Said::new, Said::and)
                 .throttle(1, TAIL_EVERY)
-                .map(said -> ServerSentEvent.create(
-                        Json.text(new Views.Tailed(List.copyOf(said.messages), said.passedOver)), "messages"))
+                .mapAsync(1, said -> reader.withOutcomes(topic, List.copyOf(said.messages))
+                        .thenApply(all -> new Views.Tailed(all, said.passedOver)))
+                .map(tailed -> ServerSentEvent.create(Json.text(tailed), "messages"))
                 .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat);
     }
 

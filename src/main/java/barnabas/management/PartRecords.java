@@ -17,9 +17,9 @@ import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one partition's batches, one at a time. A batch is decompressed when its first record is read. */
-final class PartRecords implements Iterator<ConsumerRecord<byte[], byte[]>> {
+final class PartRecords implements Iterator<ReadRecord> {
     /** A batch of some kilobytes can expand to any size. Several requests read at the same time. */
-    private static final int DECOMPRESSED_MAX =
+    static final int DECOMPRESSED_MAX =
             (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private final String topic;
@@ -56,7 +56,7 @@ final class PartRecords implements Iterator<ConsumerRecord<byte[], byte[]>> {
     }
 
     @Override
-    public ConsumerRecord<byte[], byte[]> next() {
+    public ReadRecord next() {
         LogRecord record = hasNext() ? next : null;
         if (record == null) {
             throw new NoSuchElementException();
@@ -64,18 +64,20 @@ final class PartRecords implements Iterator<ConsumerRecord<byte[], byte[]>> {
         next = null;
         byte[] key = bytes(record.key());
         byte[] value = bytes(record.value());
-        return new ConsumerRecord<>(
-                topic,
-                partition,
-                record.offset(),
-                record.timestamp(),
-                cursor.isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
-                key == null ? ConsumerRecord.NULL_SIZE : key.length,
-                value == null ? ConsumerRecord.NULL_SIZE : value.length,
-                key,
-                value,
-                new RecordHeaders(record.headers()),
-                Optional.empty());
+        return new ReadRecord(
+                new ConsumerRecord<>(
+                        topic,
+                        partition,
+                        record.offset(),
+                        record.timestamp(),
+                        cursor.isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
+                        key == null ? ConsumerRecord.NULL_SIZE : key.length,
+                        value == null ? ConsumerRecord.NULL_SIZE : value.length,
+                        key,
+                        value,
+                        new RecordHeaders(record.headers()),
+                        Optional.empty()),
+                cursor.transactionalProducer());
     }
 
     private static byte @Nullable [] bytes(@Nullable ByteBuffer data) {

@@ -136,7 +136,23 @@ final class Views {
      */
     record Reach(int partition, long start, long end, long from, long next) {}
 
-    record Message(int partition, long offset, long timestampMs, Data key, Data value, List<Header> headers) {}
+    /**
+     * {@code producerId} and {@code transaction} are null unless the record belongs to a transaction. That is
+     * "committed", "aborted", "pending" (consumers with {@code read_committed} wait before the record) or "unknown".
+     */
+    record Message(
+            int partition,
+            long offset,
+            long timestampMs,
+            Data key,
+            Data value,
+            List<Header> headers,
+            @Nullable Long producerId,
+            @Nullable String transaction) {
+        Message in(String outcome) {
+            return new Message(partition, offset, timestampMs, key, value, headers, producerId, outcome);
+        }
+    }
 
     /**
      * The first bytes of a key, a value or a header: {@code text} if they are UTF-8, otherwise {@code base64}.
@@ -201,8 +217,8 @@ final class Views {
 
     /**
      * {@code end} and the lags are from the partition's leader, and null while there is none. {@code lagSeconds} is the
-     * age of the first record that is not committed by the group. It is also null if that record does not exist any
-     * more.
+     * age of the first record that is not committed by the group, apart from aborted ones. It is also null if that
+     * record does not exist any more. {@code committed} is -1 if the group has no commit, and all records count then.
      */
     record GroupOffset(
             String topic,

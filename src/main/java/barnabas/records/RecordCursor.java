@@ -86,6 +86,11 @@ public final class RecordCursor {
         return header == null ? -1 : header.leaderEpoch();
     }
 
+    /** The producer of the last returned record if that belongs to a transaction; otherwise null. */
+    public @Nullable Long transactionalProducer() {
+        return header != null && header.isTransactional() ? header.producerId() : null;
+    }
+
     /** Whether the broker's clock gave the timestamp of the last returned record. */
     public boolean isLogAppendTime() {
         return header != null && header.isLogAppendTime();

@@ -150,7 +150,7 @@ class GroupSeekRouteTest {
         JsonNode moves = sought("{\"to\":\"end\"}");
 
         assertThat(moves.toString()).isEqualTo("[{\"topic\":\"orders\",\"partition\":1,\"from\":60,\"to\":70}]");
-        assertThat(committed()).containsExactly(70L);
+        assertThat(committed()).containsExactly(-1L, 70L);
     }
 
     @Test
@@ -171,7 +171,7 @@ class GroupSeekRouteTest {
 
         sought("{\"toGroup\":\"" + other + "\",\"partitions\":[{\"topic\":\"orders\",\"partition\":0}]}");
 
-        assertThat(committed()).containsExactly(100L);
+        assertThat(committed()).containsExactly(100L, -1L);
     }
 
     @Test

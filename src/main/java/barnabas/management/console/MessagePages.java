@@ -3,10 +3,12 @@ package barnabas.management.console;
 import akka.http.javadsl.model.HttpResponse;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
@@ -24,6 +26,7 @@ final class MessagePages {
     private static final int BYTES_LISTED = 512;
 
     private static final int LIMIT = 50;
+    private static final int UNSEARCHED_MAX = 20;
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private final Api api;
@@ -46,11 +49,18 @@ final class MessagePages {
         model.put("filter", filter);
         model.put("live", live);
         Map<String, String> asked = new HashMap<>(Map.of(
-                "partition", partition,
-                "offset", offset,
-                "filter", filter,
-                "limit", Integer.toString(LIMIT),
-                "bytes", Integer.toString(BYTES_LISTED)));
+                "partition",
+                partition,
+                "offset",
+                offset,
+                "before",
+                parameters.getOrDefault("before", ""),
+                "filter",
+                filter,
+                "limit",
+                Integer.toString(LIMIT),
+                "bytes",
+                Integer.toString(BYTES_LISTED)));
         return api.get(Api.uri(List.of("topics", topic, "messages"), asked)).thenCompose(answer -> {
             if (answer.status() == 503 || answer.status() == 429) {
                 // The page is still shown, with the reason, so that the user can look at other parts of the topic.
@@ -63,10 +73,40 @@ final class MessagePages {
                 return pages.failure(answer);
             }
             model.put("unreadable", null);
-            model.put("messages", rows(answer.body(), !NUMBER.matcher(offset).matches() && !offset.equals("earliest")));
+            boolean backwards = !NUMBER.matcher(offset).matches() && !offset.equals("earliest");
+            model.put("messages", rows(answer.body(), backwards));
+            boolean isCutShort = Set.of("bytes", "time")
+                    .contains(String.valueOf(answer.body().get("ended")));
+            List<Map<String, Object>> left =
+                    filter.isEmpty() && !isCutShort ? List.of() : unsearched(answer.body(), backwards);
+            model.put("unsearched", left.stream().limit(UNSEARCHED_MAX).toList());
+            model.put("unsearchedPartitions", left.size());
             model.put("result", answer.body());
             return pages.page("messages", links(model, partition));
         });
+    }
+
+    /** The offsets that a search has left out, each with the parameter that goes on there. The longest come first. */
+    private static List<Map<String, Object>> unsearched(Map<String, Object> result, boolean backwards) {
+        List<Map<String, Object>> left = new ArrayList<>();
+        for (Object each : (List<?>) result.getOrDefault("reached", List.of())) {
+            Map<?, ?> reach = (Map<?, ?>) each;
+            long first = offset(reach, backwards ? "start" : "next");
+            long end = offset(reach, backwards ? "from" : "end");
+            if (first < end) {
+                left.add(Map.of(
+                        "partition",
+                        offset(reach, "partition"),
+                        "first",
+                        first,
+                        "last",
+                        end - 1,
+                        "onward",
+                        backwards ? "before=" + end : "offset=" + first));
+            }
+        }
+        left.sort(Comparator.comparingLong(part -> offset(part, "first") - offset(part, "last")));
+        return left;
     }
 
     /** Adds links to older and newer messages if the page shows a single partition. */
@@ -101,12 +141,13 @@ final class MessagePages {
         for (Map<String, @Nullable Object> message :
                 (List<Map<String, @Nullable Object>>) body.getOrDefault("messages", List.of())) {
             Map<String, @Nullable Object> row = new HashMap<>(message);
-            Map<String, @Nullable Object> key = data(message, "key");
+            Map<String, @Nullable Object> key = RecordPreview.asKey(data(message, "key"));
             Map<String, @Nullable Object> value = data(message, "value");
             row.put("keyPreview", RecordPreview.preview(key));
             row.put("valuePreview", RecordPreview.preview(value));
             row.put("keySize", key.get("size"));
             row.put("valueSize", value.get("size"));
+            row.put("keyIsText", key.get("text") != null);
             row.put("valueIsText", value.get("text") != null);
             rows.add(row);
         }
@@ -136,7 +177,7 @@ final class MessagePages {
                         404, "There is no message at offset " + offset + " of '" + topic + "-" + partition + "'.");
             }
             Map<String, @Nullable Object> message = new HashMap<>(found.get(0));
-            message.put("key", RecordPreview.whole(data(message, "key"), BYTES_SHOWN));
+            message.put("key", RecordPreview.whole(RecordPreview.asKey(data(message, "key")), BYTES_SHOWN));
             message.put("value", RecordPreview.whole(data(message, "value"), BYTES_SHOWN));
             List<Map<String, @Nullable Object>> headers = new ArrayList<>();
             for (Map<String, @Nullable Object> header :

@@ -38,6 +38,17 @@ final class RecordPreview {
 
     private RecordPreview() {}
 
+    /** A key with control characters is no text. It is often a number, whose bytes happen to be valid UTF-8. */
+    static Map<String, @Nullable Object> asKey(Map<String, @Nullable Object> data) {
+        if (!(data.get("text") instanceof String text) || text.chars().noneMatch(Character::isISOControl)) {
+            return data;
+        }
+        Map<String, @Nullable Object> binary = new HashMap<>(data);
+        binary.put("text", null);
+        binary.put("base64", Base64.getEncoder().encodeToString(bytes(data)));
+        return binary;
+    }
+
     /** One line, for a list. */
     static String preview(Map<String, @Nullable Object> data) {
         if (size(data) < 0) {

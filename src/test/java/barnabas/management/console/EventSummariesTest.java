@@ -85,4 +85,10 @@ class EventSummariesTest {
                 "details",
                 Map.of("epoch", Integer.toString(partition)));
     }
+
+    @Test
+    void aLostElectionIsNoFailure() {
+        assertThat(EventSummaries.tone("election-lost")).isEqualTo("info");
+        assertThat(EventSummaries.OF_FAILOVERS).doesNotContain("election-lost");
+    }
 }
