@@ -677,7 +677,7 @@
                 </data>
                 <data>
                   <type>file</type>
-                  <src>${project.basedir}/deploy/distribution/conf/node.conf</src>
+                  <src>${package-files}/node.conf</src>
                   <conffile>true</conffile>
                   <mapper>
                     <type>perm</type>
@@ -810,6 +810,12 @@
                   <filterset>
                     <filter token="version" value="${project.version}"/>
                   </filterset>
+                </copy>
+                <!-- Commands that read the file, such as `cluster recover`, do not have the service's environment. -->
+                <copy file="${project.basedir}/deploy/distribution/conf/node.conf" todir="${package-files}" overwrite="true">
+                  <filterchain>
+                    <replacestring from="# data-dir = &quot;./barnabas-data&quot;" to="data-dir = &quot;/var/lib/barnabas/data&quot;${line.separator}  data-dir = $${?BARNABAS_DATA_DIR}"/>
+                  </filterchain>
                 </copy>
                 <copy file="${project.basedir}/deploy/systemd/barnabas.service" todir="${package-files}" overwrite="true">
                   <filterchain>

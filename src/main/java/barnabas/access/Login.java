@@ -2,6 +2,7 @@ package barnabas.access;
 
 import barnabas.access.KnownUsers.Proof;
 import barnabas.access.oauth.BearerSaslServer;
+import barnabas.access.oauth.KeysUnavailable;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
@@ -186,6 +187,7 @@ public final class Login {
      *
      * @throws SaslAuthenticationException if the client cannot prove who it is. Of passwords, the message does not say
      *     whether the user is unknown or the password is wrong
+     * @throws KeysUnavailable if a token cannot be checked at the moment
      */
     public byte[] answer(byte[] token) {
         SaslServer current = server;
@@ -205,6 +207,9 @@ public final class Login {
             throw current instanceof BearerSaslServer
                     ? fail(String.valueOf(wrong.getMessage()), null)
                     : fail("unknown user or wrong password", wrong);
+        } catch (KeysUnavailable noVerdict) {
+            state = State.FAILED;
+            throw noVerdict;
         } catch (RuntimeException malformed) { // such as a SCRAM proof of the wrong length
             throw fail("the client's message is malformed", malformed);
         }

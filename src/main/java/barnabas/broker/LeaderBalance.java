@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.broker.Transfers.Move;
 import barnabas.model.BrokerId;
+import barnabas.partition.Replica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Gives leaderships back to preferred leaders that have been away, as {@link PreferredLeaders} decides.
+ * Gives leaderships back to preferred leaders that have been away or too slow, as {@link PreferredLeaders} decides.
  *
  * <pre>
  * watching --some are due---------> moving
@@ -40,22 +41,26 @@ public final class LeaderBalance {
 
     private LeaderBalance(
             ActorContext<Command> context,
-            BrokerId self,
+            PreferredLeaders preferred,
             MetadataCache metadata,
             Leaders leaders,
             Transfers transfers) {
         this.context = context;
-        this.preferred = new PreferredLeaders(self);
+        this.preferred = preferred;
         this.metadata = metadata;
         this.leaders = leaders;
         this.transfers = transfers;
     }
 
     public static Behavior<Command> create(
-            BrokerId self, MetadataCache metadata, Leaders leaders, Transfers transfers) {
+            BrokerId self, MetadataCache metadata, ReplicaDirectory replicas, Leaders leaders, Transfers transfers) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             context.setLoggerName(LeaderBalance.class);
-            return new LeaderBalance(context, self, metadata, leaders, transfers).watching(timers);
+            PreferredLeaders preferred = new PreferredLeaders(self, id -> {
+                Replica replica = replicas.find(id);
+                return replica == null ? -1 : replica.firstLeaderEpoch();
+            });
+            return new LeaderBalance(context, preferred, metadata, leaders, transfers).watching(timers);
         }));
     }
 

@@ -15,6 +15,9 @@ public final class MetadataCache {
     /** Within this time, the partitions of a new topic elect their first leaders. */
     private static final Duration NEW_FOR = Duration.ofSeconds(1);
 
+    /** On a busy machine, a topic with many partitions can take longer. */
+    private static final Duration UNLED_FOR = Duration.ofSeconds(5);
+
     /** When the new topics were created. */
     private final Map<Uuid, Long> createdNanos = new ConcurrentHashMap<>();
 
@@ -32,7 +35,7 @@ public final class MetadataCache {
     /** Publishes a newer image, with the topics that were created since the previous one. */
     public void publish(MetadataImage newer, Collection<Uuid> created) {
         long now = System.nanoTime();
-        createdNanos.values().removeIf(at -> now - at > NEW_FOR.toNanos());
+        createdNanos.values().removeIf(at -> now - at > UNLED_FOR.toNanos());
         // This comes BEFORE the image, so that readers who find the topic there also find that it is new.
         created.forEach(topic -> createdNanos.put(topic, now));
         image = newer;
@@ -42,5 +45,20 @@ public final class MetadataCache {
     public boolean isNew(Uuid topic) {
         Long at = createdNanos.get(topic);
         return at != null && System.nanoTime() - at <= NEW_FOR.toNanos();
+    }
+
+    /**
+     * Whether a topic was created in the last seconds, and {@link #hasHadLeaders} was not called for it.
+     *
+     * @param sinceNanos a topic that this broker knew before then does not count. A start replays the creation of all
+     */
+    public boolean awaitsFirstLeaders(Uuid topic, long sinceNanos) {
+        Long at = createdNanos.get(topic);
+        return at != null && at - sinceNanos >= 0 && System.nanoTime() - at <= UNLED_FOR.toNanos();
+    }
+
+    /** All partitions of a new topic have leaders. */
+    public void hasHadLeaders(Uuid topic) {
+        createdNanos.remove(topic);
     }
 }

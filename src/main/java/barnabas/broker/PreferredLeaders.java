@@ -10,11 +10,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * Decides which leaderships this broker gives back to the partitions' preferred leaders. It gives one back if the
- * preferred replica was out of sync while this broker led, and has been in sync again for some time. If the replica was
- * in sync all the time, the leadership was moved on purpose, by a transfer or because a broker stopped, and it stays
+ * preferred replica lost the partition's first election or was out of sync while this broker led, and has been in sync
+ * for some time. Otherwise the leadership was moved on purpose, by a transfer or because a broker stopped, and it stays
  * where it is.
  *
  * <p>No actor or clock: one thread calls it about once a second.
@@ -32,7 +33,7 @@ final class PreferredLeaders {
     /**
      * The state of a partition's preferred replica since this broker became the leader.
      *
-     * @param missed whether the replica was out of sync for {@link #AWAY_MIN_MS}
+     * @param missed whether the replica lost the first election, or was out of sync for {@link #AWAY_MIN_MS}
      * @param sinceMs when the replica got in sync, or out of sync
      */
     private record Seen(int epoch, boolean missed, boolean inStep, long sinceMs) {
@@ -47,9 +48,12 @@ final class PreferredLeaders {
     }
 
     private final BrokerId self;
+    private final ToIntFunction<PartitionId> firstLeaderEpochs;
     private Map<PartitionId, Seen> seen = new HashMap<>();
 
-    PreferredLeaders(BrokerId self) {
+    /** @param firstLeaderEpochs see {@link barnabas.partition.Replica#firstLeaderEpoch} */
+    PreferredLeaders(BrokerId self, ToIntFunction<PartitionId> firstLeaderEpochs) {
+        this.firstLeaderEpochs = firstLeaderEpochs;
         this.self = self;
     }
 
@@ -91,7 +95,7 @@ final class PreferredLeaders {
     private Seen next(PartitionId id, int epoch, boolean inStep, long nowMs) {
         Seen before = seen.get(id);
         return before == null || before.epoch() != epoch
-                ? new Seen(epoch, false, inStep, nowMs)
+                ? new Seen(epoch, epoch == firstLeaderEpochs.applyAsInt(id), inStep, nowMs)
                 : before.next(inStep, nowMs);
     }
 }

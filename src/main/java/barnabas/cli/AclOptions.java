@@ -1,7 +1,10 @@
 package barnabas.cli;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -10,7 +13,9 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options that say who may do what with which resources. */
 final class AclOptions {
@@ -60,6 +65,7 @@ final class AclOptions {
             names = "--operation",
             split = ",",
             paramLabel = "OPERATION",
+            converter = OperationConverter.class,
             description = "Operations such as read, write, describe, create, delete, alter, two_phase_commit or all")
     private List<AclOperation> operations = new ArrayList<>();
 
@@ -178,5 +184,20 @@ final class AclOptions {
                 .map(operation -> new AclBinding(
                         resource, new AccessControlEntry(principal, names.host(), operation, permission)))
                 .toList();
+    }
+
+    /** Also reads Kafka's spelling, such as DescribeConfigs. UNKNOWN and ANY are no operations of an ACL. */
+    static final class OperationConverter implements ITypeConverter<AclOperation> {
+        private static final Set<AclOperation> POSSIBLE =
+                EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY));
+
+        @Override
+        public AclOperation convert(String text) {
+            return POSSIBLE.stream()
+                    .filter(known -> known.name().replace("_", "").equalsIgnoreCase(text.replaceAll("[-_ ]", "")))
+                    .findFirst()
+                    .orElseThrow(() -> new TypeConversionException(
+                            "'" + text + "' is none of " + POSSIBLE.toString().toLowerCase(Locale.ROOT)));
+        }
     }
 }

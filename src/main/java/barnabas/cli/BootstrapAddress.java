@@ -17,15 +17,18 @@ record BootstrapAddress(String host, int port) {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int LARGEST_PORT = 65_535;
 
+    /** Kafka's tools ignore the name of a listener before an address, as in {@code SSL://HOST:PORT}. */
+    private static final String LISTENER = "^[\\w-]+://";
+
     /** @throws CommandFailure (usage) if the text is not a comma-separated list of {@code HOST:PORT} */
     static List<BootstrapAddress> parse(String bootstrap) {
         return Arrays.stream(bootstrap.split(",", -1))
-                .map(address -> parseOne("--bootstrap", address.strip()))
+                .map(address -> parseOne("--bootstrap", address.strip().replaceFirst(LISTENER, "")))
                 .toList();
     }
 
     /**
-     * Reads {@code bootstrap.servers} as Kafka's clients do, which also accept {@code SSL://HOST:PORT}.
+     * Reads {@code bootstrap.servers} as Kafka's clients do.
      *
      * @throws CommandFailure (usage) if they would not accept it
      */
@@ -41,16 +44,17 @@ record BootstrapAddress(String host, int port) {
     }
 
     /**
-     * Tries to connect to each address until one accepts. Kafka clients would silently retry until they time out, so
+     * Returns the first address that accepts a connection. Kafka clients would silently retry until they time out, so
      * the command checks this first.
      *
      * @throws CommandFailure if none accepts a connection
      */
-    static void requireReachable(List<BootstrapAddress> addresses) {
-        if (addresses.stream().noneMatch(BootstrapAddress::accepts)) {
-            throw CommandFailure.failed("Nothing answers at " + join(addresses)
-                    + ": start a broker with `barnabas start --dev`, or name one with --bootstrap HOST:PORT.");
-        }
+    static BootstrapAddress requireReachable(List<BootstrapAddress> addresses) {
+        return addresses.stream()
+                .filter(BootstrapAddress::accepts)
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.failed("Nothing answers at " + join(addresses)
+                        + ": start a broker with `barnabas start --dev`, or name one with --bootstrap HOST:PORT."));
     }
 
     @Override
@@ -90,8 +94,17 @@ record BootstrapAddress(String host, int port) {
      * name.
      */
     void connect() throws IOException {
-        try (var socket = new Socket()) {
+        open().close();
+    }
+
+    Socket open() throws IOException {
+        Socket socket = new Socket();
+        try {
             socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MS);
+            return socket;
+        } catch (IOException failure) {
+            socket.close();
+            throw failure;
         }
     }
 

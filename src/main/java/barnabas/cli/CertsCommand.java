@@ -1,5 +1,6 @@
 package barnabas.cli;
 
+import barnabas.cli.certs.AllOrNothing;
 import barnabas.cli.certs.Authority;
 import barnabas.config.TlsRows;
 import java.io.IOException;
@@ -75,6 +76,14 @@ final class CertsCommand implements Callable<Integer> {
             throw CommandFailure.failed("'" + authority.folder()
                     + "' has a CA already. For more certificates, use `barnabas certs broker` or `user`.");
         }
+        List<String> hosts = brokers.stream().map(String::strip).toList();
+        hosts.forEach(Authority::valid);
+        terminal.print(AllOrNothing.in(authority.folder(), () -> create(authority, hosts)));
+        return 0;
+    }
+
+    /** Returns what the operator has to know. */
+    private static String create(Authority authority, List<String> brokers) throws IOException {
         authority.create();
         StringBuilder text = new StringBuilder("Created a CA in '" + authority.folder()
                 + "'. Keep ca-key.pem secret: whoever has it can join the cluster.\n");
@@ -84,8 +93,7 @@ final class CertsCommand implements Callable<Integer> {
         text.append("\nThe administrator's commands need --client-config ")
                 .append(authority.user(ADMINISTRATOR).resolve("client.properties"))
                 .append('\n');
-        terminal.print(text.toString());
-        return 0;
+        return text.toString();
     }
 
     /** Creates the certificate of a broker, and returns the lines for its configuration. */

@@ -1,19 +1,13 @@
 package barnabas.cli;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The client settings of the commands, under kafka-clients' names. The user's settings take precedence over the
@@ -30,20 +24,6 @@ final class ClientConfigs {
     private static final int LARGEST_REQUEST_BYTES = Lines.LONGEST_BYTES + 1024 * 1024;
 
     private ClientConfigs() {}
-
-    /** The content of {@code --client-config}; empty without a file. */
-    static Map<String, String> read(@Nullable Path file) {
-        if (file == null) {
-            return Map.of();
-        }
-        Properties read = new Properties();
-        try (Reader text = Files.newBufferedReader(file)) {
-            read.load(text);
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw CommandFailure.usage("Cannot read --client-config '" + file + "': " + unreadable);
-        }
-        return read.stringPropertyNames().stream().collect(Collectors.toMap(name -> name, read::getProperty));
-    }
 
     static Map<String, Object> admin(String bootstrap, Map<String, String> overrides) {
         var config = common(bootstrap, overrides);

@@ -19,7 +19,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code barnabas cluster recover}: recovers partitions that have lost their majority for good. It changes the data
@@ -47,6 +49,9 @@ final class ClusterRecoverCommand implements Callable<Integer> {
     record Shown(String partition, String verdict, List<Integer> voters, int epoch, long end, String why) {}
 
     private final Terminal terminal;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
 
     @Option(
             names = {"-c", "--config"},
@@ -84,7 +89,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Set<BrokerId> gone = lost.stream().map(BrokerId::new).collect(Collectors.toSet());
-        try (Recovery recovery = Recovery.open(NodeConfig.load(config), gone)) {
+        try (Recovery recovery = Recovery.open(ofThisUser(NodeConfig.load(config)), gone)) {
             List<Group> groups = recovery.groups();
             terminal.print(
                     format.of(groups.stream().map(ClusterRecoverCommand::shown).toList(), () -> text(groups)));
@@ -109,6 +114,18 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         } catch (ConfigException refused) {
             throw CommandFailure.failed("Nothing was changed: " + refused.getMessage() + ".", refused);
         }
+    }
+
+    private NodeConfig ofThisUser(NodeConfig node) {
+        Recovery.otherOwner(node).ifPresent(owner -> {
+            String line = command.root().commandLine().getParseResult().originalArgs().stream()
+                    .map(word -> word.matches("[\\w./=,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                    .collect(Collectors.joining(" "));
+            throw CommandFailure.failed("Nothing was changed: '" + node.dataDir() + "' belongs to the user " + owner
+                    + ", whose broker could not use files of another user. Run: sudo -u " + owner + " barnabas "
+                    + line);
+        });
+        return node;
     }
 
     private void warn(List<Group> groups) {

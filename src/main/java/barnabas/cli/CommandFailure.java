@@ -23,6 +23,11 @@ final class CommandFailure extends RuntimeException {
         return new CommandFailure(FAILED, sentence, cause);
     }
 
+    /** The command has printed what has failed: exit code 1. */
+    static CommandFailure reported(Throwable cause) {
+        return new CommandFailure(FAILED, "", cause);
+    }
+
     /** The command line is wrong: exit code 2. */
     static CommandFailure usage(String sentence) {
         return new CommandFailure(USAGE, sentence, null);

@@ -1,10 +1,14 @@
 package barnabas.cli;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -49,9 +53,12 @@ final class ConnectionOptions {
     /** The file is read once, because it can be a pipe. */
     private @Nullable Map<String, String> ofFile;
 
+    /** The settings with which a broker was reached. */
+    private @Nullable Map<String, String> checked;
+
     /** The bootstrap addresses, separated by commas. */
     String bootstrap() {
-        String servers = settings(Map.of()).getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "");
+        String servers = settings().getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "");
         return servers.isBlank() || command.commandLine().getParseResult().hasMatchedOption(BOOTSTRAP)
                 ? bootstrap
                 : BootstrapAddress.join(BootstrapAddress.parseSetting(servers));
@@ -59,7 +66,7 @@ final class ConnectionOptions {
 
     /** @throws CommandFailure if no broker can be reached */
     Admin admin() {
-        return Admin.create(ClientConfigs.admin(reachable(), settings(Map.of())));
+        return Admin.create(ClientConfigs.admin(bootstrap(), checked()));
     }
 
     /** @throws CommandFailure if no broker can be reached */
@@ -72,22 +79,34 @@ final class ConnectionOptions {
      * @throws CommandFailure if no broker can be reached
      */
     Streams streams(Map<String, String> ofOptions) {
-        return Streams.open(reachable(), settings(ofOptions));
-    }
-
-    private Map<String, String> settings(Map<String, String> ofOptions) {
-        if (ofFile == null) {
-            ofFile = ClientConfigs.read(clientConfig);
-        }
-        Map<String, String> settings = new LinkedHashMap<>(ofFile);
-        settings.putAll(overrides);
+        Map<String, String> settings = new HashMap<>(checked());
         settings.putAll(ofOptions);
-        return settings;
+        return Streams.open(bootstrap(), settings);
     }
 
-    private String reachable() {
-        String addresses = bootstrap();
-        BootstrapAddress.requireReachable(BootstrapAddress.parse(addresses));
-        return addresses;
+    /** @throws CommandFailure if no broker can be reached */
+    KafkaConsumer<byte[], byte[]> consumer(Map<String, String> ofCommand) {
+        Map<String, Object> settings = new HashMap<>(ClientConfigs.consumer(bootstrap(), checked()));
+        settings.remove(ConsumerConfig.GROUP_ID_CONFIG);
+        settings.putAll(ofCommand);
+        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    Map<String, String> settings() {
+        if (ofFile == null) {
+            ofFile = ClientSettings.read(clientConfig);
+        }
+        return ClientSettings.of(ofFile, overrides);
+    }
+
+    /** Finds the mistakes that clients would report late, or without their cause. */
+    private Map<String, String> checked() {
+        if (checked == null) {
+            Map<String, String> settings = settings();
+            new ProtocolCheck(BootstrapAddress.requireReachable(BootstrapAddress.parse(bootstrap())), settings)
+                    .require();
+            checked = TokenCheck.require(settings);
+        }
+        return checked;
     }
 }

@@ -66,7 +66,9 @@ final class DoctorCommand implements Callable<Integer> {
         if (reached) {
             try (Admin admin = connection.admin()) {
                 examine(admin, findings);
-            } catch (ExecutionException | CommandFailure broken) {
+            } catch (CommandFailure explained) {
+                findings.bad("metadata", ErrorMessages.sentence(explained), "correct the settings of the client");
+            } catch (ExecutionException broken) {
                 findings.bad(
                         "metadata",
                         ErrorMessages.sentence(broken),
@@ -91,7 +93,7 @@ final class DoctorCommand implements Callable<Integer> {
         try {
             findings.start(management.get("/api/cluster").body());
         } catch (CommandFailure unreachable) {
-            findings.ok("start", "unknown: " + unreachable.getMessage());
+            findings.unchecked("start", ErrorMessages.sentence(unreachable));
         }
     }
 
@@ -104,18 +106,20 @@ final class DoctorCommand implements Callable<Integer> {
             }
             findings.clocks(best);
         } catch (CommandFailure unreachable) {
-            findings.ok("clocks", "unknown: " + unreachable.getMessage());
+            findings.unchecked("clocks", ErrorMessages.sentence(unreachable));
         }
     }
 
     private void security(DoctorReport findings) throws InterruptedException {
         try {
             ManagementAddress.Answer answer = management.get("/api/security");
-            if (answer.error() == null) { // brokers of the first release do not know the request
+            if (answer.error() == null) {
                 findings.security(answer.body());
+            } else {
+                findings.unchecked("security", answer.error());
             }
         } catch (CommandFailure unreachable) {
-            findings.ok("security", "unknown: " + unreachable.getMessage());
+            findings.unchecked("security", ErrorMessages.sentence(unreachable));
         }
     }
 

@@ -29,17 +29,21 @@ final class DoctorReport {
     private static final double GIB = 1 << 30;
     private static final int NAMED_MAX = 5;
 
-    /** The result of one check; {@code advice} is null if all is well. */
-    record Finding(String what, boolean ok, String found, @Nullable String advice) {}
+    /** The result of one check. One that could not be made is not {@code ok}, and has no {@code advice}. */
+    record Finding(String what, boolean ok, boolean checked, String found, @Nullable String advice) {}
 
     private final List<Finding> findings = new ArrayList<>();
 
     void ok(String what, String found) {
-        findings.add(new Finding(what, true, found, null));
+        findings.add(new Finding(what, true, true, found, null));
     }
 
     void bad(String what, String found, String advice) {
-        findings.add(new Finding(what, false, found, advice));
+        findings.add(new Finding(what, false, true, found, advice));
+    }
+
+    void unchecked(String what, String why) {
+        findings.add(new Finding(what, false, false, "not checked: " + why, null));
     }
 
     List<Finding> all() {
@@ -47,13 +51,13 @@ final class DoctorReport {
     }
 
     boolean isWell() {
-        return findings.stream().allMatch(Finding::ok);
+        return findings.stream().allMatch(finding -> finding.ok() || !finding.checked());
     }
 
     String text() {
         StringBuilder text = new StringBuilder();
         for (Finding finding : findings) {
-            text.append(finding.ok() ? "ok   " : "BAD  ")
+            text.append(finding.ok() ? "ok   " : finding.checked() ? "BAD  " : "?    ")
                     .append(finding.what())
                     .append(": ")
                     .append(finding.found())
@@ -62,7 +66,13 @@ final class DoctorReport {
                 text.append("     -> ").append(finding.advice()).append('\n');
             }
         }
-        long bad = findings.stream().filter(finding -> !finding.ok()).count();
+        long bad = findings.stream()
+                .filter(finding -> finding.checked() && !finding.ok())
+                .count();
+        long unchecked = findings.stream().filter(finding -> !finding.checked()).count();
+        if (unchecked > 0) {
+            text.append(unchecked).append(unchecked == 1 ? " check" : " checks").append(" could not be made.\n");
+        }
         return text.append(bad == 0 ? "No" : Long.toString(bad))
                 .append(bad == 1 ? " problem found.\n" : " problems found.\n")
                 .toString();
@@ -114,7 +124,7 @@ final class DoctorReport {
     /** @param total bytes of the disk; -1 if unknown, as for {@code usable} */
     void disk(String what, String path, long total, long usable) {
         if (total <= 0 || usable < 0) {
-            ok(what, path + ", free space unknown");
+            unchecked(what, "the free space of " + path + " is unknown");
             return;
         }
         String room = String.format(Locale.ROOT, "%s has %.1f of %.1f GiB free", path, usable / GIB, total / GIB);

@@ -1,8 +1,10 @@
 package barnabas.cli;
 
 import barnabas.client.ClientException;
+import barnabas.input.UserFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -14,6 +16,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -26,6 +29,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Explains failures, and says what the user can do. */
@@ -62,9 +66,18 @@ final class ErrorMessages {
         KNOWN.put(KafkaStorageException.class, "the broker cannot use its disk; see the broker's log");
         KNOWN.put(
                 SslAuthenticationException.class,
-                "the broker or this client rejected the other's certificate; check the ssl settings given with -X");
-        KNOWN.put(AuthenticationException.class, "the broker did not accept the credentials; give them with -X");
-        KNOWN.put(AuthorizationException.class, "this user is not allowed to do that; ask for an ACL that allows it");
+                "the broker or this client rejected the other's certificate; check the ssl settings of"
+                        + " --client-config and -X");
+        KNOWN.put(
+                IllegalSaslStateException.class,
+                "the broker asks for no password on this port; set security.protocol=SSL or PLAINTEXT");
+        KNOWN.put(
+                UnsupportedSaslMechanismException.class,
+                "the broker does not offer this sasl.mechanism; set another one");
+        KNOWN.put(
+                AuthenticationException.class,
+                "the broker did not accept the credentials; give them with --client-config or -X");
+        KNOWN.put(AuthorizationException.class, "no ACL allows it");
         KNOWN.put(UnsupportedVersionException.class, "the broker does not support this request; upgrade the broker");
         KNOWN.put(
                 TimeoutException.class,
@@ -85,8 +98,14 @@ final class ErrorMessages {
         }
         for (var known : KNOWN.entrySet()) {
             if (known.getKey().isInstance(cause)) {
-                return known.getValue();
+                // Only the exception knows which certificate, mechanism or token was wrong.
+                return cause instanceof AuthenticationException
+                        ? known.getValue() + " (" + said(innermost(cause)) + ")"
+                        : known.getValue();
             }
+        }
+        if (cause instanceof FileSystemException file) {
+            return UserFiles.describe(file);
         }
         if (cause instanceof ConfigException) {
             return "a setting is invalid: " + said(cause);
@@ -141,6 +160,12 @@ final class ErrorMessages {
             current = current.getCause();
         }
         return current;
+    }
+
+    private static Throwable innermost(Throwable failure) {
+        return failure.getCause() == null || failure.getCause().getMessage() == null
+                ? failure
+                : innermost(failure.getCause());
     }
 
     private static boolean isWrapper(Throwable failure) {

@@ -60,16 +60,20 @@ final class GroupDeleteCommand implements Callable<Integer> {
 
     private int delete(Admin admin) throws Exception {
         var results = admin.deleteConsumerGroups(groups).deletedGroups();
-        int exitCode = 0;
+        ExecutionException failure = null;
         for (String group : groups) {
             try {
                 Objects.requireNonNull(results.get(group), group).get();
                 terminal.print("Group '" + group + "' was deleted.\n");
             } catch (ExecutionException e) {
-                exitCode = refused(group, ErrorMessages.notDone("deleted", e), e);
+                refused(group, ErrorMessages.notDone("deleted", e), e);
+                failure = e;
             }
         }
-        return exitCode;
+        if (failure != null) {
+            throw CommandFailure.reported(failure);
+        }
+        return 0;
     }
 
     private int refused(String group, String outcome, Exception reason) {

@@ -1,17 +1,15 @@
 package barnabas.cli;
 
-import akka.stream.javadsl.Sink;
-import barnabas.client.Consumer;
-import barnabas.client.Subscriptions;
-import java.time.Duration;
+import barnabas.model.StartPosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +28,9 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example:", "  barnabas group lag billing"})
 final class GroupLagCommand implements Callable<Integer> {
     /**
-     * Limit on the time to read the first uncommitted record of each partition. The lag in seconds stays unknown for
-     * partitions whose record has not arrived by then.
+     * One partition in JSON. {@code committed} is -1 if the group has no commit, and all records count then.
+     * {@code seconds} is null if the record did not arrive in time.
      */
-    private static final Duration READ_MAX = Duration.ofSeconds(5);
-
-    /** One partition in JSON; {@code seconds} is null if the record was deleted or did not arrive in time. */
     record Entry(String topic, int partition, long committed, long end, long records, @Nullable Double seconds) {}
 
     private final Terminal terminal;
@@ -59,51 +54,42 @@ final class GroupLagCommand implements Callable<Integer> {
                 Streams streams = connection.streams()) {
             Map<TopicPartition, Long> committed = GroupOffsets.committed(admin, group);
             GroupOffsets.requireSome(group, committed);
-            Map<TopicPartition, Long> ends = streams.metadata(Map.of()).ends(committed.keySet());
-            Map<TopicPartition, Long> behind = new HashMap<>();
-            committed.forEach((partition, offset) -> {
-                if (ends.getOrDefault(partition, 0L) > offset) {
-                    behind.put(partition, offset);
-                }
-            });
-            Map<TopicPartition, Long> times = times(streams, behind);
-            List<Entry> entries = entries(committed, ends, times, System.currentTimeMillis());
+            TopicMetadata metadata = streams.metadata(Map.of());
+            Set<TopicPartition> others = new HashSet<>();
+            for (String topic : committed.keySet().stream()
+                    .map(TopicPartition::topic)
+                    .distinct()
+                    .toList()) {
+                others.addAll(metadata.require(topic, null));
+            }
+            others.removeAll(committed.keySet());
+            Map<TopicPartition, Long> next = new HashMap<>(committed);
+            if (!others.isEmpty()) {
+                next.putAll(metadata.starts(others, new StartPosition.Beginning()));
+            }
+            Map<TopicPartition, Long> ends = metadata.ends(next.keySet());
+            List<Entry> entries = entries(committed, next, ends, FirstUnread.ages(connection, next, ends));
             terminal.print(format.of(entries, () -> table(entries)));
             return 0;
         }
     }
 
-    /** When the first record at or after each offset was written. */
-    private static Map<TopicPartition, Long> times(Streams streams, Map<TopicPartition, Long> offsets)
-            throws InterruptedException {
-        Map<TopicPartition, Long> times = new ConcurrentHashMap<>();
-        if (!offsets.isEmpty()) {
-            Streams.await(Consumer.plainSource(
-                            streams.consumerSettings(Map.of("max.partition.fetch.bytes", "65536")),
-                            Subscriptions.assignmentWithOffset(offsets))
-                    .takeWithin(READ_MAX)
-                    .takeWhile(record -> {
-                        times.putIfAbsent(new TopicPartition(record.topic(), record.partition()), record.timestamp());
-                        return times.size() < offsets.size();
-                    })
-                    .runWith(Sink.ignore(), streams.system()));
-        }
-        return times;
-    }
-
-    static List<Entry> entries(
+    /** @param next the committed offsets, and the starts of the other partitions */
+    private static List<Entry> entries(
             Map<TopicPartition, Long> committed,
+            Map<TopicPartition, Long> next,
             Map<TopicPartition, Long> ends,
-            Map<TopicPartition, Long> times,
-            long nowMs) {
+            Map<TopicPartition, Double> ages) {
         List<Entry> entries = new ArrayList<>();
-        committed.forEach((partition, offset) -> {
+        next.forEach((partition, offset) -> {
             long end = ends.getOrDefault(partition, offset);
-            long records = Math.max(0, end - offset);
-            Long time = times.get(partition);
-            Double seconds =
-                    records == 0 ? Double.valueOf(0) : time == null ? null : Math.max(0, nowMs - time) / 1000.0;
-            entries.add(new Entry(partition.topic(), partition.partition(), offset, end, records, seconds));
+            entries.add(new Entry(
+                    partition.topic(),
+                    partition.partition(),
+                    committed.getOrDefault(partition, -1L),
+                    end,
+                    Math.max(0, end - offset),
+                    ages.get(partition)));
         });
         entries.sort(Comparator.comparing(Entry::topic).thenComparing(Entry::partition));
         return entries;
@@ -115,7 +101,7 @@ final class GroupLagCommand implements Callable<Integer> {
             table.row(
                     entry.topic(),
                     entry.partition(),
-                    entry.committed(),
+                    entry.committed() < 0 ? "no commit" : entry.committed(),
                     entry.end(),
                     entry.records(),
                     entry.seconds() == null ? "-" : String.format(Locale.ROOT, "%.1f", entry.seconds()));

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -96,7 +97,11 @@ public final class Main implements Callable<Integer> {
         if (ErrorMessages.isClosedPipe(failure)) {
             return 0;
         }
-        command.getErr().println("barnabas: " + ErrorMessages.sentence(failure));
+        Stream.concat(
+                        Stream.of(ErrorMessages.sentence(failure)),
+                        MissingAcl.of(failure, command.getCommandSpec()).stream())
+                .filter(sentence -> !sentence.isEmpty())
+                .forEach(sentence -> command.getErr().println("barnabas: " + sentence));
         if (command.getParseResult().hasMatchedOption("--debug")) {
             failure.printStackTrace(command.getErr());
         }

@@ -17,11 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
-import org.apache.kafka.clients.CommonClientConfigs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -136,6 +134,9 @@ class ManagementAddress {
             }
             return client.build().send(request.build(), body);
         } catch (SSLException e) {
+            if (String.valueOf(e.getMessage()).contains("nrecognized SSL message")) {
+                throw CommandFailure.failed(address + " does not use TLS: write http:// before it.", e);
+            }
             if (String.valueOf(e.getMessage()).contains("Received fatal alert")) {
                 throw CommandFailure.failed(
                         address + " refuses the connection (" + e.getMessage() + "): give a certificate of its CA with "
@@ -186,25 +187,18 @@ class ManagementAddress {
 
     /** Whether an address without a scheme uses https. */
     private boolean isEncrypted() {
-        return ca != null
-                || clientConfig()
-                        .getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
-                        .endsWith("SSL");
+        return ca != null || ClientSettings.usesTls(ClientSettings.of(clientConfig(), Map.of()));
     }
 
     /** {@code -X} corrects the file. Without a file, it concerns Kafka ports only, which may have other certificates. */
     private Map<String, String> withOverrides(Map<String, String> ofFile) {
         OptionSpec option = command == null ? null : command.findOption(OVERRIDES);
-        Map<String, String> settings = new HashMap<>(ofFile);
-        if (option != null && !ofFile.isEmpty()) {
-            settings.putAll(option.<Map<String, String>>getValue());
-        }
-        return settings;
+        return ClientSettings.of(ofFile, option == null || ofFile.isEmpty() ? Map.of() : option.getValue());
     }
 
     /** The command has this option for its connections to Kafka ports, or from {@link Management}. */
     private Map<String, String> clientConfig() {
         OptionSpec option = command == null ? null : command.findOption(CLIENT_CONFIG);
-        return ClientConfigs.read(option == null ? null : option.getValue());
+        return ClientSettings.read(option == null ? null : option.getValue());
     }
 }

@@ -89,8 +89,10 @@ final class ProduceCommand implements Callable<Integer> {
                     streams.sender(), topic, acknowledgements, verbose ? inOrder() : (written, line) -> {});
             var chosen = new ChosenPartition(streams);
             var lines = new Lines(terminal.in());
+            var saved = new SavedLines(terminal.err());
             try {
                 for (byte[] line = lines.next(); line != null; line = lines.next()) {
+                    saved.look(line);
                     var keyed = separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator);
                     sender.send(keyed, chosen.of(keyed, sender.sent()));
                     progress.at(sender.written());
@@ -162,7 +164,7 @@ final class ProduceCommand implements Callable<Integer> {
         @Override
         public Partitioner convert(String text) {
             return Arrays.stream(Partitioner.values())
-                    .filter(known -> known.toString().equals(text))
+                    .filter(known -> known.toString().equalsIgnoreCase(text))
                     .findFirst()
                     .orElseThrow(
                             () -> new TypeConversionException("'" + text + "' is not sticky, random or round-robin"));

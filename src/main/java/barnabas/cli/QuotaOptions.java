@@ -1,5 +1,6 @@
 package barnabas.cli;
 
+import barnabas.config.ByteSizes;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ final class QuotaOptions {
         public Double convert(String text) {
             try {
                 return (double)
-                        ConfigValueFactory.fromAnyRef(text).atKey("bytes").getBytes("bytes");
+                        ByteSizes.read(ConfigValueFactory.fromAnyRef(text).atKey("bytes"), "bytes");
             } catch (ConfigException invalid) {
                 throw new TypeConversionException("'" + text + "' is no number of bytes, such as 10MB");
             }

@@ -13,11 +13,12 @@ final class TopicResults {
      * Waits for the result of each topic. A failure does not stop the report on the others.
      *
      * @param done what was done, such as {@code created}
-     * @return the exit code: 0 if all succeeded
+     * @return the exit code 0
+     * @throws CommandFailure if one has failed
      */
     static int report(Terminal terminal, List<String> topics, String done, Function<String, KafkaFuture<Void>> results)
             throws InterruptedException, java.io.IOException {
-        int exitCode = 0;
+        ExecutionException failure = null;
         for (String topic : topics) {
             try {
                 results.apply(topic).get();
@@ -26,9 +27,12 @@ final class TopicResults {
                 terminal.err()
                         .println("barnabas: Topic '" + topic + "' " + ErrorMessages.notDone(done, e) + ": "
                                 + ErrorMessages.of(e) + ".");
-                exitCode = CommandFailure.FAILED;
+                failure = e;
             }
         }
-        return exitCode;
+        if (failure != null) {
+            throw CommandFailure.reported(failure);
+        }
+        return 0;
     }
 }

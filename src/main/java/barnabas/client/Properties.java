@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
@@ -120,6 +121,7 @@ final class Properties {
         unknown.removeAll(used);
         unknown.removeAll(USED_BY_ALL);
         unknown.removeIf(SecuritySettings::isUsed);
+        unknown.removeIf(name -> name.startsWith(AbstractConfig.CONFIG_PROVIDERS_CONFIG));
         unknown.removeAll(plugins);
         if (plugins.stream().anyMatch(name -> !get(name).isBlank())) {
             // A plugin gets all properties, so a name that Kafka does not define may be one of the plugin's.
@@ -156,10 +158,17 @@ final class Properties {
             throw ClientException.giveUp("bootstrap.servers is not set", null);
         }
         try {
-            return new Parsed(definitions.parse(raw));
+            return new Parsed(definitions.parse(withProvided(raw)));
         } catch (ConfigException bad) {
             throw ClientException.giveUp(String.valueOf(bad.getMessage()), bad);
         }
+    }
+
+    /** Replaces references such as {@code ${file:PATH:KEY}} (KIP-421). */
+    private Map<String, Object> withProvided(Map<String, Object> raw) {
+        return has(AbstractConfig.CONFIG_PROVIDERS_CONFIG)
+                ? new AbstractConfig(new ConfigDef(), raw, false).originals()
+                : raw;
     }
 
     /** The values, with the types of Kafka's definitions. */

@@ -2,6 +2,7 @@ package barnabas.client;
 
 import barnabas.client.net.Security;
 import barnabas.client.net.TokenLogin;
+import barnabas.client.net.TokenSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,6 +72,14 @@ final class SecuritySettings {
             throw ClientException.giveUp(
                     "sasl.mechanism=" + mechanism
                             + " is not supported: use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER",
+                    null);
+        }
+        if (values.get(SaslConfigs.SASL_JAAS_CONFIG) == null
+                && System.getProperty("java.security.auth.login.config") == null
+                && !byToken) {
+            throw ClientException.giveUp(
+                    "sasl.jaas.config is not set: it has the user's name and password, which librdkafka"
+                            + " calls sasl.username and sasl.password",
                     null);
         }
         List<AppConfigurationEntry> entries;

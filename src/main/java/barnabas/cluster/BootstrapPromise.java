@@ -100,6 +100,11 @@ class BootstrapPromise {
         seeds.refused(seed);
     }
 
+    /** See {@link SeedStates#failed}. */
+    synchronized void failed(String seed, String why) {
+        seeds.failed(seed, why);
+    }
+
     /** The seeds whose ports must be tested. This broker need not wait for a seed whose port refuses connections. */
     synchronized List<String> doubtful(long nowMs) {
         return seeds.doubtful(nowMs);

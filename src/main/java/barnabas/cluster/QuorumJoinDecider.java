@@ -10,8 +10,6 @@ import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.discovery.ServiceDiscovery.ResolvedTarget;
-import akka.http.javadsl.Http;
-import akka.http.javadsl.model.HttpRequest;
 import akka.management.cluster.bootstrap.ClusterBootstrapSettings;
 import akka.management.cluster.bootstrap.JoinDecider;
 import akka.management.cluster.bootstrap.JoinDecision;
@@ -25,18 +23,17 @@ import barnabas.cluster.BootstrapPromise.Ask;
 import barnabas.cluster.BootstrapPromise.Reply;
 import barnabas.cluster.BootstrapPromise.Request;
 import barnabas.cluster.BootstrapPromise.Step;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,8 +64,8 @@ public final class QuorumJoinDecider implements JoinDecider {
     public record Leaves(String why) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorumJoinDecider.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String BLOCKING_DISPATCHER = "barnabas.blocking-dispatcher";
+
+    static final String BLOCKING_DISPATCHER = "barnabas.blocking-dispatcher";
     private static final Duration LOOK_OUTSIDE_EVERY = Duration.ofSeconds(5);
     private static final int OUTSIDE_MAX_MS = 2000;
     private static final int CONNECT_MAX_MS = 500;
@@ -83,9 +80,15 @@ public final class QuorumJoinDecider implements JoinDecider {
     private final int fallbackPort;
     private final StartStatus status;
     private final BootstrapPromise promise;
+    private final SeedRequests requests;
+    /** The seeds that are being asked why they do not answer. */
+    private final Set<String> examined = ConcurrentHashMap.newKeySet();
+
     private final long began = System.nanoTime();
-    private long tellAt = began + TELL_AFTER_NANOS;
+    private long toldNanos = began;
+    private String told = "";
     private Set<Address> present = Set.of();
+    private volatile boolean hasSeeds;
 
     /** Called by Cluster Bootstrap. */
     public QuorumJoinDecider(ActorSystem system, ClusterBootstrapSettings settings) {
@@ -94,9 +97,8 @@ public final class QuorumJoinDecider implements JoinDecider {
         this.self = cluster.selfAddress();
         this.fallbackPort = settings.getContactPointFallbackPort();
         this.status = StartStatus.of(system);
-        int required = system.settings()
-                .config()
-                .getInt("akka.management.cluster.bootstrap.contact-point-discovery.required-contact-point-nr");
+        this.requests = new SeedRequests(system);
+        int required = system.settings().config().getInt(DiscoveryWatch.SETTINGS + "required-contact-point-nr");
         this.promise = new BootstrapPromise(self.toString(), required, (low, high) -> ThreadLocalRandom.current()
                 .nextLong(low, high + 1));
         Adapter.toTyped(system)
@@ -104,6 +106,7 @@ public final class QuorumJoinDecider implements JoinDecider {
                         BootstrapPromiseResponder.create(promise, this::members, this::nowMs),
                         BootstrapPromiseResponder.NAME,
                         Props.empty());
+        new DiscoveryWatch(system, () -> !hasSeeds && !status.isServing(), this::tell).lookLater();
     }
 
     /**
@@ -112,6 +115,7 @@ public final class QuorumJoinDecider implements JoinDecider {
      */
     @Override
     public Future<JoinDecision> decide(SeedNodesInformation information) {
+        hasSeeds = true;
         tellPresent(information);
         Map<String, ResolvedTarget> seeds = new HashMap<>();
         information.getContactPoints().forEach(seed -> seeds.put(name(seed), seed));
@@ -197,31 +201,7 @@ public final class QuorumJoinDecider implements JoinDecider {
 
     /** Asks a seed for its broker's address. Cluster Bootstrap does this only as long as there is no cluster. */
     private void identify(String seed) {
-        Http.get(system)
-                .singleRequest(HttpRequest.create(scheme() + seed + "/bootstrap/seed-nodes"))
-                .thenCompose(response -> response.entity().toStrict(OUTSIDE_MAX_MS, system))
-                .thenAccept(body -> node(body.getData().utf8String()).ifPresent(promise::found))
-                .exceptionally(silent -> {
-                    LOG.debug("seed={} does not answer: {}", seed, silent.toString());
-                    return null;
-                });
-    }
-
-    /** Either all brokers have a certificate, or none. */
-    private String scheme() {
-        boolean plain = system.settings()
-                .config()
-                .getString("barnabas.management.tls.certificate")
-                .isEmpty();
-        return plain ? "http://" : "https://";
-    }
-
-    private static Optional<String> node(String answer) {
-        try {
-            return Optional.of(JSON.readTree(answer).path("selfNode").asText()).filter(node -> !node.isEmpty());
-        } catch (IOException noJson) {
-            return Optional.empty();
-        }
+        requests.node(seed).thenAccept(node -> node.ifPresent(promise::found));
     }
 
     /** Distinguishes a process that has ended from a slow one: if it has ended, its port refuses connections. */
@@ -233,12 +213,25 @@ public final class QuorumJoinDecider implements JoinDecider {
                                 .map(address -> new InetSocketAddress(address, port(seed)))
                                 .orElseGet(() -> new InetSocketAddress(seed.host(), port(seed))),
                         CONNECT_MAX_MS);
+                examine(name);
+            } catch (UnknownHostException unknown) {
+                promise.failed(name, "is an unknown host name");
             } catch (ConnectException refused) {
                 promise.refused(name);
             } catch (IOException silent) {
                 LOG.debug("seed={} does not answer: {}", name, silent.toString());
             }
         });
+    }
+
+    /** In the first seconds, seeds are just busy with their own start. */
+    private void examine(String seed) {
+        if (nowMs() >= SeedStates.SILENT_MS && examined.add(seed)) {
+            requests.obstacle(seed).thenAccept(obstacle -> {
+                obstacle.ifPresent(why -> promise.failed(seed, why));
+                examined.remove(seed);
+            });
+        }
     }
 
     private void tellPresent(SeedNodesInformation information) {
@@ -283,10 +276,12 @@ public final class QuorumJoinDecider implements JoinDecider {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
     }
 
-    private void tell(String why) {
+    /** Logs a new reason soon, and the same one rarely. */
+    private synchronized void tell(String why) {
         status.waitsFor(why);
-        if (System.nanoTime() - tellAt > 0) {
-            tellAt = System.nanoTime() + TELL_EVERY_NANOS;
+        if (System.nanoTime() - toldNanos > (why.equals(told) ? TELL_EVERY_NANOS : TELL_AFTER_NANOS)) {
+            toldNanos = System.nanoTime();
+            told = why;
             LOG.info("this broker {}", why);
         }
     }

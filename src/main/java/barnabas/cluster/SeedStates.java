@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class SeedStates {
         private long triedMs = Long.MIN_VALUE / 2;
         private boolean refuses;
         private @Nullable Answer answer;
+        private @Nullable String failure;
 
         Seed(long nowMs) {
             this.sinceMs = nowMs;
@@ -79,6 +81,7 @@ final class SeedStates {
             if (answer != null && (seed.answer == null || !answer.stamp().equals(seed.answer.stamp()))) {
                 seed.answer = answer;
                 seed.refuses = false;
+                seed.failure = null;
                 seed.sinceMs = nowMs;
             }
         });
@@ -93,6 +96,19 @@ final class SeedStates {
         Seed seed = seeds.get(name);
         if (seed != null) {
             seed.refuses = true;
+            seed.failure = null;
+        }
+    }
+
+    /**
+     * A request to the seed has failed although its port is not closed. This only changes what {@link #missing} says.
+     *
+     * @param why follows the seed's name in a sentence
+     */
+    void failed(String name, String why) {
+        Seed seed = seeds.get(name);
+        if (seed != null) {
+            seed.failure = why;
         }
     }
 
@@ -138,7 +154,7 @@ final class SeedStates {
         List<String> doubtful = new ArrayList<>();
         seeds.forEach((name, seed) -> {
             boolean quiet = seed.answer == null || nowMs - seed.sinceMs >= DOUBT_MS;
-            if (quiet && !seed.refuses && nowMs - seed.triedMs >= TRY_EVERY_MS) {
+            if (quiet && nowMs - seed.triedMs >= TRY_EVERY_MS) {
                 seed.triedMs = nowMs;
                 doubtful.add(name);
             }
@@ -162,7 +178,8 @@ final class SeedStates {
         List<String> missing = new ArrayList<>();
         seeds.forEach((name, seed) -> {
             if (seed.heard(nowMs) == null) {
-                missing.add(name + (seed.refuses ? " refuses connections" : " does not answer"));
+                String silence = seed.refuses ? "refuses connections" : "does not answer";
+                missing.add(name + " " + Objects.requireNonNullElse(seed.failure, silence));
             }
         });
         return missing;

@@ -11,7 +11,7 @@ import java.util.List;
 public final class AccessRows {
     private static final Section ROWS = new Section();
 
-    public static final Setting<String> PROTOCOL = ROWS.text("kafka.protocol", "PLAINTEXT")
+    public static final Setting<String> PROTOCOL = ROWS.setting("kafka.protocol", ValueType.CAPITALS, "PLAINTEXT")
             .limits(oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"))
             .variable("BARNABAS_KAFKA_PROTOCOL")
             .says("Whether Kafka clients use TLS (`SSL`) and a password or token (`SASL`): `PLAINTEXT`, `SSL`,"
@@ -51,7 +51,7 @@ public final class AccessRows {
             .variable("BARNABAS_SECURITY_OAUTH_PRINCIPAL_CLAIM")
             .says("The claim with the name of the user.");
 
-    public static final Setting<String> AUTHORIZATION = ROWS.text("security.authorization", "")
+    public static final Setting<String> AUTHORIZATION = ROWS.setting("security.authorization", ValueType.WORD, "")
             .limits(oneOf("", "on", "observe", "off"))
             .variable("BARNABAS_SECURITY_AUTHORIZATION")
             .says(
@@ -71,7 +71,8 @@ public final class AccessRows {
             .says("How the name in a certificate becomes the name of a user, as in Kafka's"
                     + " `ssl.principal.mapping.rules`.");
 
-    public static final Setting<String> CLIENT_CERTIFICATES = ROWS.text("kafka.client-certificates", "none")
+    public static final Setting<String> CLIENT_CERTIFICATES = ROWS.setting(
+                    "kafka.client-certificates", ValueType.WORD, "none")
             .limits(oneOf("none", "requested", "required"))
             .variable("BARNABAS_KAFKA_CLIENT_CERTIFICATES")
             .says("Whether Kafka clients present certificates: `none`, `requested` or `required`.");
@@ -85,7 +86,7 @@ public final class AccessRows {
             .variable("BARNABAS_CLUSTER_INSECURE")
             .says("Says the same of `cluster.port` and `replication.port`.");
 
-    public static final Setting<String> EXPOSED = ROWS.text("security.exposed", "warn")
+    public static final Setting<String> EXPOSED = ROWS.setting("security.exposed", ValueType.WORD, "warn")
             .limits(oneOf("warn", "refuse"))
             .variable("BARNABAS_SECURITY_EXPOSED")
             .says("Whether the broker starts if a port serves everyone who can reach it: `warn` or `refuse`.");

@@ -64,7 +64,7 @@ public final class BrokerConfigs {
                     return invalid(Objects.requireNonNullElse(e.getMessage(), name));
                 }
             } else if (setting != null || FixedBrokerKeys.contains(name)) {
-                return invalid("Cannot update these configs dynamically: [" + name + "]");
+                return invalid(name + " cannot be changed while the broker runs");
             } else if (TopicConfigs.names().contains(name)) {
                 String ofAll = TopicConfigs.brokerKey(name);
                 return invalid(name + " can only be set for a topic"

@@ -28,7 +28,7 @@ public final class GroupConfigs {
         for (Map.Entry<String, String> config : configs.entrySet()) {
             ConfigKey key = key(config.getKey());
             if (key == null) {
-                return invalid("Unknown group config name: " + config.getKey());
+                return invalid("Groups have no setting " + config.getKey());
             }
             try {
                 KafkaValues.parse(key, config.getValue());
@@ -61,7 +61,7 @@ public final class GroupConfigs {
         Duration timeout = time(configs, session.setting(), broker.value(session.setting()));
         return timeout.compareTo(interval) > 0
                 ? Outcome.DONE
-                : invalid(session.name() + " must be greater than " + heartbeat.name());
+                : invalid(session.name() + " must be above " + heartbeat.name());
     }
 
     /** A time of a group, and the broker's settings for its bounds. */
@@ -73,10 +73,10 @@ public final class GroupConfigs {
         Outcome validateBounds(Map<String, String> configs, BrokerConfigLayers broker) {
             Duration own = own(configs, setting);
             if (own != null && own.compareTo(broker.value(least)) < 0) {
-                return invalid(name() + " must be greater than or equal to " + least.brokerName());
+                return invalid(name() + " must not be below " + least.brokerName());
             }
             return own != null && own.compareTo(broker.value(most)) > 0
-                    ? invalid(name() + " must be less than or equal to " + most.brokerName())
+                    ? invalid(name() + " must not be above " + most.brokerName())
                     : Outcome.DONE;
         }
     }

@@ -43,8 +43,8 @@ public final class GroupRows {
 
     public static final Setting<Duration> INITIAL_DELAY = time(
                     "groups.initial-delay", ofSeconds(3), "group.initial.rebalance.delay.ms")
-            .says(
-                    "How long a new group waits for further members at most. A group with a single member does not wait.");
+            .says("How long a new group waits for further members. Unless it is set, this is only the upper limit, and"
+                    + " a single member does not wait.");
 
     public static final Setting<Duration> HEARTBEAT_WAIT = ROWS.time("groups.heartbeat-wait", ofMillis(2500))
             .says("How long the response to a classic member's heartbeat waits for news");

@@ -87,7 +87,8 @@ public final class KnownKeys {
                 + nearest(entry.getKey(), known) + "'?";
     }
 
-    private static String nearest(String key, Collection<String> known) {
+    /** The known name that needs the fewest changes of letters. */
+    public static String nearest(String key, Collection<String> known) {
         return known.stream()
                 .min((a, b) -> Integer.compare(distance(key, a), distance(key, b)))
                 .orElse(key);

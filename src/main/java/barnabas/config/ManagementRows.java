@@ -36,7 +36,7 @@ public final class ManagementRows {
 
     public static final Setting<String> KEY = ROWS.text("management.tls.key", "")
             .variable("BARNABAS_MANAGEMENT_TLS_KEY")
-            .says("Its key, a PEM file in PKCS#8.");
+            .says("Its key, in PEM or DER.");
 
     public static final Setting<String> KEY_PASSWORD = ROWS.text("management.tls.key-password", "")
             .variable("BARNABAS_MANAGEMENT_TLS_KEY_PASSWORD")

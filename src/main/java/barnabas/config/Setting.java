@@ -70,6 +70,11 @@ public record Setting<T>(
         return values;
     }
 
+    /** Whether the value is the user's, even if it equals the default. */
+    public boolean isSet(Config node) {
+        return node.getValue(name).origin().resource() == null;
+    }
+
     /** Whether the setting could have this value. */
     public boolean allows(T value) {
         return limits.fault(value) == null;
@@ -78,7 +83,12 @@ public record Setting<T>(
     /** The error for a value that the setting cannot have beside the others. It names the place in the file. */
     public ConfigException bad(Config node, String why) {
         return new ConfigException("bad value of 'barnabas." + name + "' ("
-                + node.getValue(name).origin().description() + "): " + why);
+                + node.getValue(name).origin().description() + "): " + why + encodingHint(node));
+    }
+
+    private String encodingHint(Config node) {
+        boolean isGarbled = String.valueOf(node.getValue(name).unwrapped()).contains("\uFFFD");
+        return isGarbled ? "; the value has a character that is not UTF-8, so save the file as UTF-8" : "";
     }
 
     /** A setting of the same kind at another place of the file. */

@@ -32,8 +32,8 @@ public final class TlsRows {
     public static final Files BROKER = files(
             "tls",
             "BARNABAS_TLS",
-            "A PEM file with the broker's certificate and those between it and the CA, or a key store (`.p12`, `.jks`).",
-            "Its key, a PEM file in PKCS#8, if it is not in the same file.",
+            "A file with the broker's certificate and those between it and the CA: PEM, DER or a key store.",
+            "Its key, in PEM or DER, if it is not in the same file.",
             "The password of the key or of the key store.",
             "Who signs the certificates of brokers and clients: a PEM file or a key store.",
             "Its password, if it is a key store.");

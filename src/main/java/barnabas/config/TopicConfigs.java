@@ -71,7 +71,7 @@ public final class TopicConfigs {
             String name = config.getKey();
             ConfigKey key = key(name);
             if (key == null) {
-                return Outcome.refused(Errors.INVALID_CONFIG, "Unknown topic config name: " + name + meant(name));
+                return Outcome.refused(Errors.INVALID_CONFIG, "Topics have no setting " + name + meant(name));
             }
             int lengthMax = lengthMax(name);
             if (config.getValue().length() > lengthMax) {
@@ -130,7 +130,7 @@ public final class TopicConfigs {
         if (least instanceof Long min && most instanceof Long max && min > max) {
             return Outcome.refused(
                     Errors.INVALID_CONFIG,
-                    "conflict topic config setting " + TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG + " (" + min + ") > "
+                    TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG + " (" + min + ") must not be above "
                             + TopicConfig.MAX_COMPACTION_LAG_MS_CONFIG + " (" + max + ")");
         }
         return Outcome.DONE;

@@ -15,7 +15,7 @@ final class TopicValidators {
         public void ensureValid(String name, Object value) {
             int level = (Integer) value;
             if (level != -1 && (level < 1 || level > 9)) {
-                throw new ConfigException(name, value, "Value must be between 1 and 9 or equal to -1");
+                throw new ConfigException(name, value, "use a level from 1 to 9, or -1 for the default");
             }
         }
 
@@ -36,10 +36,7 @@ final class TopicValidators {
             if (!all
                     && !replicas.stream().allMatch(replica -> REPLICA.matcher(replica.toString())
                             .matches())) {
-                throw new ConfigException(
-                        name,
-                        value,
-                        name + " must be the literal '*' or a list of replicas in the following format: " + this);
+                throw new ConfigException(name, value, name + " takes '*' for all replicas, or a list such as " + this);
             }
         }
 

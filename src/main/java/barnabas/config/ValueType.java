@@ -29,18 +29,18 @@ record ValueType<T>(ConfigDef.Type ofKafka, BiFunction<Config, String, T> reader
             new ValueType<>(ConfigDef.Type.LONG, Config::getLong, parsed -> ((Number) parsed).longValue());
 
     static final ValueType<Long> BYTES =
-            new ValueType<>(ConfigDef.Type.LONG, Config::getBytes, parsed -> ((Number) parsed).longValue());
+            new ValueType<>(ConfigDef.Type.LONG, ByteSizes::read, parsed -> ((Number) parsed).longValue());
 
     /** Bytes that have to fit into one array. A larger number counts as the largest possible one. */
     static final ValueType<Integer> BUFFER_BYTES = new ValueType<>(
             ConfigDef.Type.INT,
-            (node, path) -> (int) Math.min(Integer.MAX_VALUE - 64L, node.getBytes(path)),
+            (node, path) -> (int) Math.min(Integer.MAX_VALUE - 64L, ByteSizes.read(node, path)),
             parsed -> ((Number) parsed).intValue());
 
     /** -1 if there is no limit. */
     static final ValueType<Long> BYTES_OR_UNLIMITED = new ValueType<>(
             ConfigDef.Type.LONG,
-            (node, path) -> isUnlimited(node, path) ? -1 : node.getBytes(path),
+            (node, path) -> isUnlimited(node, path) ? -1 : ByteSizes.read(node, path),
             parsed -> ((Number) parsed).longValue());
 
     /** If Kafka's tools can change the time, they write it in milliseconds. */
@@ -68,6 +68,10 @@ record ValueType<T>(ConfigDef.Type ofKafka, BiFunction<Config, String, T> reader
     static final ValueType<String> WORD = new ValueType<>(
             ConfigDef.Type.STRING, (node, path) -> node.getString(path).toLowerCase(Locale.ROOT), parsed ->
                     (String) parsed);
+
+    /** The same for a word that Kafka writes in capitals. */
+    static final ValueType<String> CAPITALS = new ValueType<>(
+            ConfigDef.Type.STRING, (node, path) -> node.getString(path).toUpperCase(Locale.ROOT), TEXT.converter());
 
     static final ValueType<List<String>> LIST =
             new ValueType<>(ConfigDef.Type.LIST, Config::getStringList, parsed -> ((List<?>) parsed)

@@ -306,7 +306,11 @@ public final class Controller {
             case NOT_ENOUGH_REPLICAS -> nothingWritten
                     ? refused(Errors.NOT_CONTROLLER, message)
                     : refused(Errors.REQUEST_TIMED_OUT, message);
-            case KAFKA_STORAGE_ERROR, UNKNOWN_SERVER_ERROR -> refused(result.error(), message);
+                // Followers may have the batch. Paths and exceptions are for the log, not for clients.
+            case KAFKA_STORAGE_ERROR -> refused(
+                    Errors.REQUEST_TIMED_OUT,
+                    "The controller cannot write to its disk, and its log says why. The change may still take effect.");
+            case UNKNOWN_SERVER_ERROR -> refused(result.error(), "The controller has failed, and its log says why.");
             default -> refused(Errors.REQUEST_TIMED_OUT, message);
         };
     }

@@ -147,6 +147,11 @@ final class MetadataEvents {
 
     /** One event for each part of {@code request} that was refused. */
     static List<Event> refused(ControllerRequest request, ControllerAnswer answer, long nowMs) {
+        if (request instanceof ControllerRequest.CreatePartitions question
+                && question.validateOnly()
+                && question.topics().stream().anyMatch(topic -> topic.totalCount() == 0)) {
+            return List.of(); // coordinators ask in this way whether a topic exists
+        }
         List<Event> events = new ArrayList<>();
         if (answer instanceof ControllerAnswer.CreatedTopics created) {
             for (CreatedTopic topic : created.topics()) {

@@ -1,6 +1,7 @@
 package barnabas.gateway;
 
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
 
 /** The operations that exist for each kind of resource, as a bit field (KIP-430). A client may perform some of them. */
 public final class AuthorizedOperations {
@@ -34,6 +35,11 @@ public final class AuthorizedOperations {
     public static final int NOT_ASKED = Integer.MIN_VALUE;
 
     private AuthorizedOperations() {}
+
+    /** The operations of a described group. As in Kafka, a group with an error has none. */
+    public static int ofGroup(boolean asked, short errorCode) {
+        return asked && errorCode == Errors.NONE.code() ? GROUP : NOT_ASKED;
+    }
 
     private static int bits(AclOperation... operations) {
         int bits = 0;

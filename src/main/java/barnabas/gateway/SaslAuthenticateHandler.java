@@ -1,6 +1,7 @@
 package barnabas.gateway;
 
 import barnabas.access.Login;
+import barnabas.access.oauth.KeysUnavailable;
 import barnabas.events.Events;
 import barnabas.events.FailedLogin;
 import barnabas.sockets.LoginTasks;
@@ -72,6 +73,9 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
             String reason = String.valueOf(wrong.getMessage());
             events.tell(FailedLogin.event("kafka", request.peer(), reason));
             AFTER_FAILURE.execute(() -> refuse(reply, Errors.SASL_AUTHENTICATION_FAILED, reason));
+        } catch (KeysUnavailable noVerdict) {
+            // Clients give up after a refusal, and try again after a closed connection.
+            reply.disconnect(String.valueOf(noVerdict.getMessage()));
         } catch (RuntimeException e) {
             reply.fail(e);
         }

@@ -44,11 +44,6 @@ final class ClassicGroup {
         }
     }
 
-    /**
-     * In a new group with more than one member, the first rebalance waits this long after each join for another member.
-     */
-    private static final long QUIET_MS = 100;
-
     /** A member that was never in a generation has this long to get into one, as in Kafka. */
     static final long FRESH_MS = 5 * 60 * 1000;
 
@@ -250,20 +245,17 @@ final class ClassicGroup {
         rebalances.began(cause, by, nowMs);
         refuseAllSyncing(Errors.REBALANCE_IN_PROGRESS, nowMs, out);
         beginningMs = state == State.EMPTY ? nowMs : 0;
-        quietUntilMs = 0;
+        quietUntilMs = state == State.EMPTY ? settings.initialDelay().untilMs(members.size(), nowMs, nowMs) : 0;
         become(State.PREPARING, nowMs);
         heartbeats.answerAll(Errors.REBALANCE_IN_PROGRESS, out);
         phaseEndsMs = nowMs + rebalanceTimeoutMs();
         completeIfAllJoined(nowMs, out);
     }
 
-    /**
-     * A new group waits a little for members that start at the same time. A group with a single member does not wait.
-     */
+    /** A new group waits for members that start at the same time. */
     void oneMoreBegins(long nowMs) {
-        if (state == State.PREPARING && beginningMs > 0 && members.size() > 1) {
-            long latest = beginningMs + settings.initialDelayMax().toMillis();
-            quietUntilMs = Math.min(nowMs + QUIET_MS, latest);
+        if (state == State.PREPARING && beginningMs > 0) {
+            quietUntilMs = settings.initialDelay().untilMs(members.size(), beginningMs, nowMs);
         }
     }
 

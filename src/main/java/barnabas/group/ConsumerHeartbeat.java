@@ -105,14 +105,13 @@ final class ConsumerHeartbeat {
      */
     static Refusal withoutGroup(ConsumerGroupHeartbeatRequestData body) {
         return body.memberEpoch() < HeartbeatForm.JOINS
-                ? new Refusal(Errors.GROUP_ID_NOT_FOUND, "Consumer group " + body.groupId() + " not found.")
+                ? new Refusal(Errors.GROUP_ID_NOT_FOUND, "There is no consumer group " + body.groupId() + ".")
                 : unknown(body);
     }
 
     private static Refusal unknown(ConsumerGroupHeartbeatRequestData body) {
         return new Refusal(
-                Errors.UNKNOWN_MEMBER_ID,
-                "Member " + body.memberId() + " is not a member of group " + body.groupId() + ".");
+                Errors.UNKNOWN_MEMBER_ID, "The group " + body.groupId() + " has no member " + body.memberId() + ".");
     }
 
     // Identity
@@ -121,9 +120,7 @@ final class ConsumerHeartbeat {
         ConsumerState state = draft.state();
         int most = group.settings().consumer().maxSize();
         if (state.members().size() >= most && state.member(memberId) == null) {
-            return new Refusal(
-                    Errors.GROUP_MAX_SIZE_REACHED,
-                    "The consumer group has reached its maximum capacity of " + most + " members.");
+            return new Refusal(Errors.GROUP_MAX_SIZE_REACHED, "The group is full: it may have " + most + " members.");
         }
         return body.instanceId() == null ? identifyDynamic() : identifyStatic(body.instanceId());
     }
@@ -150,9 +147,8 @@ final class ConsumerHeartbeat {
         if (holder.classic() == null && draft.state().current(holder.id()).epoch() != CurrentAssignment.AWAY) {
             return new Refusal(
                     Errors.UNRELEASED_INSTANCE_ID,
-                    "Static member " + memberId + " with instance id " + instanceId
-                            + " cannot join the group because the instance id is owned by " + holder.id()
-                            + " member.");
+                    "The instance id " + instanceId + " belongs to the member " + holder.id() + ", so " + memberId
+                            + " cannot join with it.");
         }
         before = holder.renamed(memberId);
         draft.replace(holder, before);
@@ -162,14 +158,14 @@ final class ConsumerHeartbeat {
     /** Null if the instance id belongs to the member. */
     static @Nullable Refusal notHeld(@Nullable ConsumerMember holder, String instanceId, String memberId) {
         if (holder == null) {
-            return new Refusal(Errors.UNKNOWN_MEMBER_ID, "Instance id " + instanceId + " is unknown.");
+            return new Refusal(Errors.UNKNOWN_MEMBER_ID, "No member has the instance id " + instanceId + ".");
         }
         return holder.id().equals(memberId)
                 ? null
                 : new Refusal(
                         Errors.FENCED_INSTANCE_ID,
-                        "Static member " + memberId + " with instance id " + instanceId + " was fenced by member "
-                                + holder.id() + ".");
+                        "The member " + holder.id() + " has taken over the instance id " + instanceId + " from "
+                                + memberId + ".");
     }
 
     /**
@@ -180,7 +176,8 @@ final class ConsumerHeartbeat {
             return null;
         }
         if (before != null && before.classic() != null) {
-            return new Refusal(Errors.UNKNOWN_MEMBER_ID, "Member " + memberId + " does not use the consumer protocol.");
+            return new Refusal(
+                    Errors.UNKNOWN_MEMBER_ID, "The member " + memberId + " has joined with the classic protocol.");
         }
         CurrentAssignment current = draft.state().current(memberId);
         int epoch = body.memberEpoch();
@@ -191,9 +188,8 @@ final class ConsumerHeartbeat {
         if (epoch != current.epoch() && !(epoch < current.epoch() && answerWasLost)) {
             return new Refusal(
                     Errors.FENCED_MEMBER_EPOCH,
-                    "The consumer group member has a " + (epoch > current.epoch() ? "greater" : "smaller")
-                            + " member epoch (" + epoch + ") than the one known by the group coordinator ("
-                            + current.epoch() + "). The member must abandon all its partitions and rejoin.");
+                    "The member has sent epoch " + epoch + ", but its epoch is " + current.epoch()
+                            + ". It has lost its partitions, and has to join again.");
         }
         from = current;
         return null;

@@ -50,8 +50,7 @@ final class ConsumerRemoval {
         }
         return consumer.state().member(memberId) != null
                 ? null
-                : new Refusal(
-                        Errors.UNKNOWN_MEMBER_ID, "Member " + memberId + " is not a member of group " + group.id + ".");
+                : new Refusal(Errors.UNKNOWN_MEMBER_ID, "The group " + group.id + " has no member " + memberId + ".");
     }
 
     /** Removes the first member that has missed a deadline. */

@@ -46,7 +46,8 @@ final class Conversion {
                 && settings.consumer().migrationPolicy().upgrades
                 && classic.members.size() <= settings.consumer().maxSize();
         if (!empty && !fits) {
-            return new Refusal(Errors.GROUP_ID_NOT_FOUND, "Group " + classic.id + " is not a consumer group.");
+            return new Refusal(
+                    Errors.GROUP_ID_NOT_FOUND, "The members of the group " + classic.id + " are no consumers.");
         }
         draft.add(new ClassicGroupForgotten(classic.id));
         String protocol = classic.protocol() != null ? classic.protocol() : classic.selectedProtocol();
@@ -55,8 +56,9 @@ final class Conversion {
             if (told == null) {
                 return new Refusal(
                         Errors.GROUP_ID_NOT_FOUND,
-                        "Cannot upgrade the classic group " + classic.id
-                                + " to consumer group because the embedded consumer protocol is malformed.");
+                        "The group " + classic.id
+                                + " cannot change to the consumer protocol, because the subscription or"
+                                + " assignment of a member cannot be read.");
             }
             draft.add(new MemberSubscribed(classic.id, memberOf(member, told)));
         }

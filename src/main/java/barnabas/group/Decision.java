@@ -138,7 +138,7 @@ final class Decision {
     private Message described() {
         return group.consumer == null
                 ? ClassicRequests.described(group.classic)
-                : GroupChecks.dead(group.id, "Group " + group.id + " is not a classic group.");
+                : GroupChecks.dead(group.id, "The group " + group.id + " does not use the classic protocol.");
     }
 
     /** @param untilMs how long the response may wait for transactions */

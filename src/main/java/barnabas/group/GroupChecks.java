@@ -111,7 +111,7 @@ final class GroupChecks {
                             .toList());
         }
         if (request instanceof GroupRequest.Describe describe) {
-            return dead(describe.group(), "Group " + describe.group() + " not found.");
+            return dead(describe.group(), "There is no group " + describe.group() + ".");
         }
         if (request instanceof GroupRequest.DescribeConsumer describe) {
             return notAConsumerGroup(describe);
@@ -138,7 +138,7 @@ final class GroupChecks {
 
     static ConsumerGroupDescribeResponseData.DescribedGroup notAConsumerGroup(GroupRequest.DescribeConsumer describe) {
         return describe.refused(Errors.GROUP_ID_NOT_FOUND)
-                .setErrorMessage("Group " + describe.group() + " is not a consumer group.");
+                .setErrorMessage("The group " + describe.group() + " does not use the consumer protocol.");
     }
 
     private static MemberResponse unknown(MemberIdentity identity) {

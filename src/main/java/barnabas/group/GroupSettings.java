@@ -6,8 +6,6 @@ import java.time.Duration;
  * Limits and times of groups. The configuration has them under Kafka's names ({@code group.*},
  * {@code offsets.retention.minutes}, {@code offset.metadata.max.bytes}).
  *
- * @param initialDelayMax how long a new group waits for further members at most. A group with a single member does not
- *     wait
  * @param heartbeatWait how long the response to a classic member's heartbeat may wait for news, if the client tolerates
  *     that. With zero it never waits, as in Kafka
  * @param maxSize the largest number of members in a group
@@ -16,7 +14,7 @@ import java.time.Duration;
 public record GroupSettings(
         Duration sessionTimeoutMin,
         Duration sessionTimeoutMax,
-        Duration initialDelayMax,
+        InitialDelay initialDelay,
         Duration heartbeatWait,
         int maxSize,
         int offsetMetadataMax,
@@ -25,7 +23,7 @@ public record GroupSettings(
     public static final GroupSettings DEFAULTS = new GroupSettings(
             Duration.ofSeconds(6),
             Duration.ofMinutes(30),
-            Duration.ofSeconds(3),
+            InitialDelay.DEFAULT,
             Duration.ofMillis(2500),
             Integer.MAX_VALUE,
             4096,

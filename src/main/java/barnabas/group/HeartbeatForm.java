@@ -28,8 +28,8 @@ final class HeartbeatForm {
         if (assignor != null && !settings.assignors().contains(assignor)) {
             return new Refusal(
                     Errors.UNSUPPORTED_ASSIGNOR,
-                    "ServerAssignor " + assignor + " is not supported. Supported assignors: "
-                            + String.join(", ", settings.assignors()) + ".");
+                    "There is no assignor '" + assignor + "'. Use one of " + String.join(", ", settings.assignors())
+                            + ".");
         }
         String regex = body.subscribedTopicRegex();
         String badRegex = regex == null || regex.isEmpty() ? "" : TopicRegex.wrongWith(regex);
@@ -39,28 +39,30 @@ final class HeartbeatForm {
     private static String wrongWith(ConsumerGroupHeartbeatRequestData body, short version) {
         int epoch = body.memberEpoch();
         if (isBlank(body.instanceId())) {
-            return "InstanceId can't be empty.";
+            return "The instance id is blank.";
         } else if (isBlank(body.rackId())) {
-            return "RackId can't be empty.";
+            return "The rack is blank.";
         } else if (isBlank(body.memberId()) && (epoch != JOINS || version >= OWN_ID_SINCE)) {
-            return "MemberId can't be empty.";
+            return "The member id is blank.";
         } else if (isTooLong(body)) {
             return "An id or a name in the request is too long.";
         }
         return switch (epoch) {
             case JOINS -> wrongWithJoin(body);
-            case CurrentAssignment.AWAY -> body.instanceId() == null ? "InstanceId can't be null." : "";
-            default -> epoch < CurrentAssignment.AWAY ? "MemberEpoch is invalid." : "";
+            case CurrentAssignment.AWAY -> body.instanceId() == null
+                    ? "Only a member with an instance id can leave for a while."
+                    : "";
+            default -> epoch < CurrentAssignment.AWAY ? "A member cannot have the epoch " + epoch + "." : "";
         };
     }
 
     private static String wrongWithJoin(ConsumerGroupHeartbeatRequestData body) {
         if (body.rebalanceTimeoutMs() <= NOT_SAID) {
-            return "RebalanceTimeoutMs must be provided in first request.";
+            return "A member that joins must send its rebalance timeout.";
         } else if (body.topicPartitions() == null || !body.topicPartitions().isEmpty()) {
-            return "TopicPartitions must be empty when (re-)joining.";
+            return "A member that joins must send an empty list of partitions.";
         } else if (body.subscribedTopicNames() == null && body.subscribedTopicRegex() == null) {
-            return "Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining.";
+            return "A member that joins must subscribe to topics or to a pattern.";
         }
         return "";
     }

@@ -46,8 +46,7 @@ public final class TopicRegex {
             }
             return "SubscribedTopicRegex has too many repetitions.";
         } catch (PatternSyntaxException wrong) {
-            return "SubscribedTopicRegex `" + regex + "` is not a valid regular expression: " + wrong.getDescription()
-                    + ".";
+            return "The pattern '" + regex + "' cannot be read: " + wrong.getDescription() + ".";
         } catch (StackOverflowError tooDeep) {
             // RE2/J is recursive for nested groups, and for steps that consume no character.
             return "SubscribedTopicRegex is nested too deeply.";

@@ -11,6 +11,7 @@ import akka.http.javadsl.model.headers.Host;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.function.Function;
 import akka.pattern.Patterns;
+import barnabas.access.oauth.KeysUnavailable;
 import barnabas.management.console.Console;
 import barnabas.management.console.SameOrigin;
 import java.net.InetAddress;
@@ -167,6 +168,13 @@ final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpRe
             visitors.refused(request, wrong);
             return Patterns.after(
                     FAILURE_DELAY, system, () -> unauthorized(request, String.valueOf(wrong.getMessage())));
+        }
+        if (cause instanceof KeysUnavailable) {
+            return refused(
+                    request,
+                    Json.failure(
+                            StatusCodes.SERVICE_UNAVAILABLE,
+                            "The token cannot be checked: " + cause.getMessage() + ". Try again."));
         }
         return cause instanceof TimeoutException
                 ? refused(

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.input.SavedText;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -35,10 +36,14 @@ record JsonBody(JsonNode value, List<String> ignored) {
      * @throws Refusal if the body is anything but one JSON value
      */
     static JsonBody parse(byte[] body, Set<String> known) {
-        try (JsonParser tokens = MAPPER.createParser(body)) {
+        SavedText saved = SavedText.of(body);
+        if (saved.fault() != null) {
+            throw Refusal.badRequest("The body is not valid JSON: " + saved.fault() + ".");
+        }
+        try (JsonParser tokens = MAPPER.createParser(saved.text())) {
             List<String> ignored = checkFirstValue(tokens, known);
             requireEnd(tokens);
-            return new JsonBody(MAPPER.readTree(body), ignored);
+            return new JsonBody(MAPPER.readTree(saved.text()), ignored);
         } catch (JsonProcessingException invalid) {
             // Jackson's message may end with the place of the opening bracket, in terms that mean nothing to a client.
             String why =

@@ -90,10 +90,11 @@ public final class AccessUpdates {
 
     private Outcome set(AccessChange.SetCredential set) {
         if (set.user().isEmpty()) {
-            return Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "Username must not be empty");
+            return Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "The name of the user is empty.");
         }
         if (ScramMechanism.forMechanismName(set.mechanism()) == null) {
-            return Outcome.refused(Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
+            return Outcome.refused(
+                    Errors.UNSUPPORTED_SASL_MECHANISM, "The mechanism is neither SCRAM-SHA-256 nor SCRAM-SHA-512.");
         }
         try {
             Credentials.read(set.credential());
@@ -110,11 +111,11 @@ public final class AccessUpdates {
     private Outcome delete(AccessChange.DeleteCredential delete) {
         ScramMechanism mechanism = ScramMechanism.forMechanismName(delete.mechanism());
         if (mechanism == null) {
-            return Outcome.refused(Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
+            return Outcome.refused(
+                    Errors.UNSUPPORTED_SASL_MECHANISM, "The mechanism is neither SCRAM-SHA-256 nor SCRAM-SHA-512.");
         }
         if (!image.users().credentials(delete.user()).containsKey(mechanism)) {
-            return Outcome.refused(
-                    Errors.RESOURCE_NOT_FOUND, "Attempt to delete a user credential that does not exist");
+            return Outcome.refused(Errors.RESOURCE_NOT_FOUND, "The user has no password for this mechanism.");
         }
         record(new UserCredentialDeleted(delete.user(), delete.mechanism()));
         return Outcome.DONE;
@@ -122,27 +123,26 @@ public final class AccessUpdates {
 
     private static Outcome validate(Acl acl) {
         if (acl.type() == ResourceType.UNKNOWN || acl.type() == ResourceType.ANY) {
-            return invalid("Invalid resourceType " + acl.type());
+            return invalid("An ACL cannot have the resource type " + acl.type() + ".");
         }
         if (acl.pattern() != PatternType.LITERAL && acl.pattern() != PatternType.PREFIXED) {
-            return invalid("Invalid patternType " + acl.pattern());
+            return invalid("An ACL cannot have the pattern type " + acl.pattern() + ".");
         }
         if (acl.operation() == AclOperation.UNKNOWN || acl.operation() == AclOperation.ANY) {
-            return invalid("Invalid operation " + acl.operation());
+            return invalid("An ACL cannot have the operation " + acl.operation() + ".");
         }
         if (acl.permission() == AclPermissionType.UNKNOWN || acl.permission() == AclPermissionType.ANY) {
-            return invalid("Invalid permissionType " + acl.permission());
+            return invalid("An ACL cannot have the permission " + acl.permission() + ".");
         }
         if (acl.name().isEmpty()) {
-            return invalid("Resource name should not be empty");
+            return invalid("The name of the resource is empty.");
         }
         if (acl.type() == ResourceType.CLUSTER && !acl.name().equals(Permissions.CLUSTER)) {
-            return invalid("The only valid name for the CLUSTER resource is " + Permissions.CLUSTER);
+            return invalid("In an ACL, the cluster is called " + Permissions.CLUSTER + ".");
         }
         return acl.principal().indexOf(':') > 0
                 ? Outcome.DONE
-                : invalid("Could not parse principal from `" + acl.principal() + "` (no colon is present separating the"
-                        + " principal type from the principal name)");
+                : invalid("The principal '" + acl.principal() + "' lacks its type: write User:NAME.");
     }
 
     private static Outcome invalid(String message) {

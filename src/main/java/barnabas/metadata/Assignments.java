@@ -23,8 +23,7 @@ final class Assignments {
         for (List<BrokerId> brokers : partitions) {
             String fault = fault(brokers, replicationFactor, registered);
             if (!fault.isEmpty()) {
-                return Outcome.refused(
-                        Errors.INVALID_REPLICA_ASSIGNMENT, "The manual partition assignment includes " + fault);
+                return Outcome.refused(Errors.INVALID_REPLICA_ASSIGNMENT, "The assignment has " + fault);
             }
         }
         return Outcome.DONE;
@@ -32,21 +31,19 @@ final class Assignments {
 
     private static String fault(List<BrokerId> brokers, int replicationFactor, Set<BrokerId> registered) {
         if (brokers.isEmpty()) {
-            return "an empty replica list.";
+            return "a partition without replicas.";
         }
         Set<BrokerId> seen = new HashSet<>();
         for (BrokerId broker : brokers) {
             if (!registered.contains(broker)) {
-                return "broker " + broker + ", but no such broker is registered.";
+                return "a replica on broker " + broker + ", which is not in the cluster.";
             }
             if (!seen.add(broker)) {
-                return "the broker " + broker + " more than once.";
+                return "two replicas of a partition on broker " + broker + ".";
             }
         }
         if (brokers.size() != replicationFactor) {
-            return "a partition with " + brokers.size()
-                    + " replica(s), but this is not consistent with previous partitions, which have "
-                    + replicationFactor + " replica(s).";
+            return brokers.size() + " replicas for one partition and " + replicationFactor + " for others.";
         }
         return "";
     }

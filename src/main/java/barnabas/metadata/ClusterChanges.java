@@ -31,7 +31,7 @@ public final class ClusterChanges {
         } else if (!image.clusterId().equals(clusterId)) {
             return Decision.nothing(Outcome.refused(
                     Errors.INCONSISTENT_CLUSTER_ID,
-                    "Expected cluster ID " + image.clusterId() + ", but got cluster ID " + clusterId));
+                    "The broker belongs to the cluster " + clusterId + ", and this is " + image.clusterId() + "."));
         }
         if (!broker.equals(image.brokers().get(broker.id()))) {
             records.add(BrokerRegistered.of(broker));
@@ -57,7 +57,7 @@ public final class ClusterChanges {
         Set<Uuid> seen = new HashSet<>();
         for (Uuid topicId : topicIds) {
             if (!seen.add(topicId)) {
-                outcomes.add(Outcome.refused(Errors.INVALID_REQUEST, "Duplicate topic id."));
+                outcomes.add(Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once."));
             } else if (image.topic(topicId) == null) {
                 outcomes.add(Outcome.refused(Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID.message()));
             } else {

@@ -65,7 +65,7 @@ public final class ConfigUpdates {
         for (ConfigChanges change : changes) {
             outcomes.add(
                     repeated.contains(List.of(change.target(), change.name()))
-                            ? Outcome.refused(Errors.INVALID_REQUEST, "Each resource must appear at most once.")
+                            ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this resource more than once.")
                             : change(change));
         }
         return new Decision<>(validateOnly ? List.of() : records, outcomes);
@@ -87,10 +87,10 @@ public final class ConfigUpdates {
         Set<String> keys = new HashSet<>();
         for (Change change : changes) {
             if (!keys.add(change.key())) {
-                return Outcome.refused(Errors.INVALID_REQUEST, "Error due to duplicate config keys");
+                return Outcome.refused(Errors.INVALID_REQUEST, "The request changes one setting more than once.");
             }
             if (change.value() == null && change.op() != ConfigChanges.Op.DELETE) {
-                return Outcome.refused(Errors.INVALID_REQUEST, "Null value not supported for : " + change.key());
+                return Outcome.refused(Errors.INVALID_REQUEST, "The setting " + change.key() + " needs a value.");
             }
         }
         return Outcome.DONE;
@@ -103,8 +103,7 @@ public final class ConfigUpdates {
         }
         TopicImage topic = image.topic(changes.name());
         if (topic == null) {
-            return Outcome.refused(
-                    Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + changes.name() + "' does not exist.");
+            return Outcome.refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + changes.name() + "'.");
         }
         Result result = apply(changes, topic.configs(), TopicConfigs::key);
         Outcome outcome = result.fault().done() ? TopicConfigs.validate(result.after()) : result.fault();
@@ -121,14 +120,14 @@ public final class ConfigUpdates {
         if (!changes.name().isEmpty()) {
             Integer number = number(changes.name());
             if (number == null) {
-                return Outcome.refused(Errors.INVALID_REQUEST, "Unable to parse broker name as a base 10 number.");
+                return Outcome.refused(Errors.INVALID_REQUEST, "A broker is named by its id, which is a number.");
             }
             if (number < 0) {
-                return Outcome.refused(Errors.INVALID_REQUEST, "Invalid negative broker ID.");
+                return Outcome.refused(Errors.INVALID_REQUEST, "A broker's id cannot be negative.");
             }
             broker = new BrokerId(number);
             if (!image.brokers().containsKey(broker)) {
-                return Outcome.refused(Errors.BROKER_ID_NOT_REGISTERED, "No broker with id " + broker + " found.");
+                return Outcome.refused(Errors.BROKER_ID_NOT_REGISTERED, "There is no broker " + broker + ".");
             }
         }
         Map<String, String> before = broker == null ? image.clusterConfigs() : image.brokerConfigs(broker);
@@ -164,7 +163,7 @@ public final class ConfigUpdates {
     private Outcome changeGroup(ConfigChanges changes) {
         String group = changes.name();
         if (group.isEmpty()) {
-            return Outcome.refused(Errors.INVALID_REQUEST, "Default group resources are not allowed.");
+            return Outcome.refused(Errors.INVALID_REQUEST, "Name a group: there are no settings for all groups.");
         }
         if (group.length() > GROUP_LENGTH_MAX) {
             return Outcome.refused(Errors.INVALID_GROUP_ID, "The group id is too long.");
@@ -219,9 +218,7 @@ public final class ConfigUpdates {
     }
 
     private static Outcome notAList(Change change) {
-        return Outcome.refused(
-                Errors.INVALID_CONFIG,
-                "Can't " + change.op() + " to key " + change.key() + " because its type is not LIST.");
+        return Outcome.refused(Errors.INVALID_CONFIG, change.op() + " needs a list, and " + change.key() + " is none.");
     }
 
     private static List<String> elements(@Nullable String value, ConfigKey key) {

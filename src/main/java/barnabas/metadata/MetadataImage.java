@@ -331,4 +331,11 @@ public final class MetadataImage {
         return with(draft ->
                 draft.groupConfigs = configs.isEmpty() ? groupConfigs.minus(group) : groupConfigs.plus(group, configs));
     }
+
+    /** Whether the partition exists and has more than one replica. */
+    public boolean isReplicated(String topic, int partition) {
+        TopicImage known = topic(topic);
+        PartitionImage places = known == null ? null : known.partition(partition);
+        return places != null && places.replicas().size() > 1;
+    }
 }

@@ -38,7 +38,7 @@ public final class PartitionAddition {
         for (MorePartitions more : topics) {
             outcomes.add(
                     timesNamed.getOrDefault(more.topic(), 0L) > 1
-                            ? Outcome.refused(Errors.INVALID_REQUEST, "Duplicate topic name.")
+                            ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once.")
                             : add(more));
         }
         return new Decision<>(validateOnly ? List.of() : records, outcomes);
@@ -69,27 +69,27 @@ public final class PartitionAddition {
 
     private Outcome validateCount(MorePartitions more, int present) {
         if (more.totalCount() == present) {
-            return Outcome.refused(Errors.INVALID_PARTITIONS, "Topic already has " + present + " partition(s).");
+            return Outcome.refused(
+                    Errors.INVALID_PARTITIONS, "The topic has these " + present + " partitions already.");
         }
         if (more.totalCount() < present) {
             return Outcome.refused(
                     Errors.INVALID_PARTITIONS,
-                    "The topic " + more.topic() + " currently has " + present + " partition(s); " + more.totalCount()
-                            + " would not be an increase.");
+                    "The topic has " + present + " partitions, and cannot shrink to " + more.totalCount() + ".");
         }
         int additional = more.totalCount() - present;
         if (!more.assignment().isEmpty() && more.assignment().size() != additional) {
             return Outcome.refused(
                     Errors.INVALID_REPLICA_ASSIGNMENT,
-                    "Attempted to add " + additional + " additional partition(s), but only "
-                            + more.assignment().size() + " assignment(s) were specified.");
+                    "The request adds " + additional + " partitions, and assigns replicas to "
+                            + more.assignment().size() + ".");
         }
         if (additional > TopicCreation.PARTITIONS_PER_REQUEST_MAX - partitionsMade
                 || additional > TopicCreation.PARTITIONS_PER_CLUSTER_MAX - partitionsMade - partitionsThere) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,
-                    "Excessively large number of partitions: at most " + TopicCreation.PARTITIONS_PER_REQUEST_MAX
-                            + " in a request and " + TopicCreation.PARTITIONS_PER_CLUSTER_MAX + " in the cluster.");
+                    "One request can add at most " + TopicCreation.PARTITIONS_PER_REQUEST_MAX
+                            + " partitions, and a cluster can have " + TopicCreation.PARTITIONS_PER_CLUSTER_MAX + ".");
         }
         return Outcome.DONE;
     }
@@ -101,8 +101,7 @@ public final class PartitionAddition {
         }
         return Outcome.refused(
                 Errors.INVALID_REPLICATION_FACTOR,
-                "The target replication factor of " + replicationFactor + " cannot be reached because only " + brokers
-                        + " broker(s) are registered.");
+                replicationFactor + " replicas need as many brokers, and the cluster has " + brokers + ".");
     }
 
     private List<PartitionImage> placed(TopicImage topic, MorePartitions more, int replicationFactor) {

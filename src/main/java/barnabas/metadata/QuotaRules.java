@@ -16,10 +16,10 @@ public final class QuotaRules {
         QuotaEntity entity = set.entity();
         boolean ofClients = entity.user() != null || entity.clientId() != null;
         if (!ofClients && entity.ip() == null) {
-            return invalid("Invalid empty client quota entity");
+            return invalid("A quota needs a user, a client id or an address.");
         }
         if (ofClients && entity.ip() != null) {
-            return invalid("Invalid quota entity combination, IP entity should not be combined with User or ClientId");
+            return invalid("A quota for an address cannot name a user or a client id.");
         }
         for (Map.Entry<String, @Nullable Double> limit : set.limits().entrySet()) {
             Outcome valid = validate(limit.getKey(), limit.getValue(), !ofClients);
@@ -33,16 +33,16 @@ public final class QuotaRules {
     private static Outcome validate(String key, @Nullable Double limit, boolean ofAddress) {
         Optional<QuotaType> type = QuotaType.of(key).filter(known -> known.isOfAddresses() == ofAddress);
         if (type.isEmpty()) {
-            return invalid("Invalid configuration key " + key);
+            return invalid("There is no quota " + key + " for this kind of entity.");
         }
         if (limit == null) {
             return Outcome.DONE;
         }
         if (!(limit > 0)) {
-            return invalid("Quota " + key + " must be greater than 0");
+            return invalid("The quota " + key + " must be above 0.");
         }
         return type.get().isInteger() && limit != Math.rint(limit)
-                ? invalid(key + " cannot be a fractional value.")
+                ? invalid("The quota " + key + " must be a whole number.")
                 : Outcome.DONE;
     }
 

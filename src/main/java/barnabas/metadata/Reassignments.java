@@ -43,14 +43,13 @@ public final class Reassignments {
     private Outcome alter(Reassignment wanted, boolean mayChangeCount) {
         TopicImage topic = image.topic(wanted.topic());
         if (topic == null) {
-            return Outcome.refused(
-                    Errors.UNKNOWN_TOPIC_OR_PARTITION, "Unable to find a topic named " + wanted.topic() + ".");
+            return Outcome.refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + wanted.topic() + "'.");
         }
         PartitionImage places = places(topic, wanted.partition());
         if (places == null) {
             return Outcome.refused(
                     Errors.UNKNOWN_TOPIC_OR_PARTITION,
-                    "Unable to find partition " + wanted.topic() + ":" + wanted.partition() + ".");
+                    "There is no partition '" + wanted.topic() + "-" + wanted.partition() + "'.");
         }
         List<BrokerId> target = wanted.replicas();
         if (target == null) {
@@ -65,7 +64,8 @@ public final class Reassignments {
         if (!mayChangeCount && target.size() != count) {
             return Outcome.refused(
                     Errors.INVALID_REPLICATION_FACTOR,
-                    "The replication factor is changed from " + count + " to " + target.size());
+                    "The partition has " + count + " replicas, and the request does not allow a change to "
+                            + target.size() + ".");
         }
         move(topic, places, target);
         return Outcome.DONE;

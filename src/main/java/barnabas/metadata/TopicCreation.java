@@ -57,7 +57,7 @@ public final class TopicCreation {
         for (NewTopic topic : topics) {
             results.add(
                     timesNamed.getOrDefault(topic.name(), 0L) > 1
-                            ? refused(topic, Errors.INVALID_REQUEST, "Duplicate topic name.")
+                            ? refused(topic, Errors.INVALID_REQUEST, "The request names this topic more than once.")
                             : create(topic, validateOnly));
         }
         return new Decision<>(validateOnly ? List.of() : records, results);
@@ -99,12 +99,11 @@ public final class TopicCreation {
     private Outcome validateCounts(NewTopic topic) {
         if (topic.replicationFactor() < -1 || topic.replicationFactor() == 0) {
             return Outcome.refused(
-                    Errors.INVALID_REPLICATION_FACTOR,
-                    "Replication factor must be larger than 0, or -1 to use the default value.");
+                    Errors.INVALID_REPLICATION_FACTOR, "A topic needs at least one replica; -1 chooses the default.");
         }
         if (topic.partitions() < -1 || topic.partitions() == 0) {
             return Outcome.refused(
-                    Errors.INVALID_PARTITIONS, "Number of partitions was set to an invalid non-positive value.");
+                    Errors.INVALID_PARTITIONS, "A topic needs at least one partition; -1 chooses the default.");
         }
         int asked = replicationFactor(topic);
         int brokers = image.brokers().size();
@@ -113,26 +112,24 @@ public final class TopicCreation {
         }
         return Outcome.refused(
                 Errors.INVALID_REPLICATION_FACTOR,
-                "Unable to replicate the partition " + asked + " time(s): The target replication factor of " + asked
-                        + " cannot be reached because only " + brokers + " broker(s) are registered.");
+                asked + " replicas need as many brokers, and the cluster has " + brokers + ".");
     }
 
     private Outcome validateAssignment(NewTopic topic) {
         if (topic.replicationFactor() != -1) {
             return Outcome.refused(
-                    Errors.INVALID_REQUEST,
-                    "A manual partition assignment was specified, but replication factor was not set to -1.");
+                    Errors.INVALID_REQUEST, "With an assignment of replicas, the replication factor must be -1.");
         }
         if (topic.partitions() != -1) {
             return Outcome.refused(
-                    Errors.INVALID_REQUEST,
-                    "A manual partition assignment was specified, but numPartitions was not set to -1.");
+                    Errors.INVALID_REQUEST, "With an assignment of replicas, the number of partitions must be -1.");
         }
         Map<Integer, List<BrokerId>> assignment = topic.assignment();
         List<BrokerId> first = assignment.get(0);
         if (first == null || !IntStream.range(0, assignment.size()).allMatch(assignment::containsKey)) {
             return Outcome.refused(
-                    Errors.INVALID_REPLICA_ASSIGNMENT, "partitions should be a consecutive 0-based integer sequence");
+                    Errors.INVALID_REPLICA_ASSIGNMENT,
+                    "The assignment must number the partitions from 0 on, without gaps.");
         }
         return Assignments.validate(
                 assignment.values(), first.size(), image.brokers().keySet());
@@ -142,7 +139,7 @@ public final class TopicCreation {
         if (partitions > PARTITIONS_PER_REQUEST_MAX - partitionsMade) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,
-                    "Excessively large number of partitions per request: at most " + PARTITIONS_PER_REQUEST_MAX + ".");
+                    "One request can create at most " + PARTITIONS_PER_REQUEST_MAX + " partitions.");
         }
         if (partitions > PARTITIONS_PER_CLUSTER_MAX - partitionsMade - partitionsThere) {
             return Outcome.refused(

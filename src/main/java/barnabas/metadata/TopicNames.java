@@ -32,7 +32,7 @@ final class TopicNames {
     /** Returns {@link Outcome#DONE}, or the error. An existing topic of exactly this name is no collision here. */
     Outcome validate(String name) {
         if (name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
-            return Outcome.refused(Errors.INVALID_REQUEST, "Creation of internal topic " + name + " is prohibited.");
+            return Outcome.refused(Errors.INVALID_REQUEST, "Only brokers can create the topic " + name + ".");
         }
         Outcome legal = validateLegal(name);
         if (!legal.done()) {
@@ -41,7 +41,9 @@ final class TopicNames {
         String other = nameByUnified.get(Topic.unifyCollisionChars(name));
         if (other != null && !other.equals(name) && Topic.hasCollisionChars(name)) {
             return Outcome.refused(
-                    Errors.INVALID_TOPIC_EXCEPTION, "Topic '" + name + "' collides with existing topic: " + other);
+                    Errors.INVALID_TOPIC_EXCEPTION,
+                    "The name '" + name + "' collides with '" + other
+                            + "', because metrics treat dots and underscores alike.");
         }
         return Outcome.DONE;
     }

@@ -62,6 +62,7 @@ final class LocalReplica implements Replica {
     private volatile boolean closed;
     private volatile boolean damaged;
     private volatile long producedMs;
+    private volatile int firstLeaderEpoch = -1;
 
     LocalReplica(PartitionId id, ActorRef<PartitionReplica.Command> actor, ReplicaContext shared, Published first) {
         this.id = id;
@@ -77,6 +78,9 @@ final class LocalReplica implements Replica {
      */
     void publish(Published newer) {
         Published older = published;
+        if (older.leaderEpoch() < 0) {
+            firstLeaderEpoch = newer.leaderEpoch();
+        }
         published = newer;
         boolean otherLeader =
                 newer.leaderEpoch() != older.leaderEpoch() || !Objects.equals(newer.lease(), older.lease());
@@ -253,6 +257,17 @@ final class LocalReplica implements Replica {
     public boolean isHot(long offset, IsolationLevel isolation) {
         Published now = published;
         return offset >= now.end(isolation) || now.log().isHot(offset);
+    }
+
+    @Override
+    public boolean lacksLease() {
+        Published now = published;
+        return !closed && now.leads() && !serves(now);
+    }
+
+    @Override
+    public int firstLeaderEpoch() {
+        return firstLeaderEpoch;
     }
 
     /** Uses the leader's last announcement on a link that is alive. */

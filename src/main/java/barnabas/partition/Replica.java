@@ -129,6 +129,16 @@ public interface Replica {
         return false;
     }
 
+    /** Whether this replica leads, but may not answer as the leader at this moment (rule T2). */
+    default boolean lacksLease() {
+        return false;
+    }
+
+    /** The epoch of the partition's first leader, if this replica has seen its election; otherwise -1. */
+    default int firstLeaderEpoch() {
+        return -1;
+    }
+
     /**
      * Whether a fetch from this offset probably needs no disk access. Other fetches belong on a thread that may block.
      */

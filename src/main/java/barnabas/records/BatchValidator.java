@@ -121,7 +121,7 @@ public final class BatchValidator {
                     + header.lastOffsetDelta());
         }
         if (header.isControl()) {
-            return invalid("clients are not allowed to write control records");
+            return invalid("only brokers write control batches");
         }
         if (header.hasDeleteHorizon()) {
             return invalid("clients are not allowed to set a delete horizon");

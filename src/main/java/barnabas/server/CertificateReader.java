@@ -11,6 +11,7 @@ import barnabas.tls.CertificateFiles;
 import barnabas.tls.ClientCertificates;
 import barnabas.tls.LiveCertificates;
 import barnabas.tls.PortCertificates;
+import barnabas.tls.UnusableFile;
 import com.typesafe.config.Config;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -96,6 +97,16 @@ record CertificateReader(Config node, CertificateCache certificates) {
                     read(files.keyPassword()),
                     file(ca.ca()),
                     read(ca.caPassword())));
+        } catch (UnusableFile unusable) {
+            Setting<String> setting =
+                    switch (unusable.part()) {
+                        case CERTIFICATE -> files.certificate();
+                        case KEY -> files.key();
+                        case PASSWORD -> files.keyPassword();
+                        case CA -> ca.ca();
+                        case CA_PASSWORD -> ca.caPassword();
+                    };
+            throw setting.bad(node, String.valueOf(unusable.getMessage()));
         } catch (IllegalArgumentException unusable) {
             throw files.certificate().bad(node, String.valueOf(unusable.getMessage()));
         }

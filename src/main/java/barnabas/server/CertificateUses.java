@@ -7,6 +7,8 @@ import barnabas.server.NodeConfig.Protection;
 import barnabas.tls.BrokerCertificates;
 import barnabas.tls.LiveCertificates;
 import barnabas.tls.PortCertificates;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Declares what each certificate of a broker is used for, so that none is replaced by one that is unfit for that. */
@@ -34,6 +36,32 @@ record CertificateUses(NodeConfig config) {
                 requireCa("tls", brokers.files());
             }
         }
+    }
+
+    /** Why the other brokers would refuse this one, one sentence each. It says what to do. */
+    List<String> warnings() {
+        List<String> faults = new ArrayList<>();
+        BrokerCertificates brokers = config.brokerCertificates();
+        Tls management = config.tls();
+        if (config.isAlone()) {
+            return faults;
+        }
+        if (brokers != null) {
+            brokers.files().faultAsBroker().ifPresent(faults::add);
+        }
+        if (management != null && management.verifyNames()) {
+            config.seeds().stream()
+                    .filter(seed -> seed.port() == config.management().port())
+                    .map(Endpoint::host)
+                    .filter(host -> host.equals(config.cluster().host())
+                            || host.equals(config.management().host()))
+                    .forEach(
+                            host -> management.port().files().faultForHost(host).ifPresent(faults::add));
+        }
+        return faults.stream()
+                .map(fault ->
+                        "other brokers refuse " + fault + ": replace it, such as with one from `barnabas certs broker`")
+                .toList();
     }
 
     private void listener(String section, Protection protection, Endpoint advertised) {

@@ -25,9 +25,10 @@ record EnvironmentVariables(Map<String, String> values, Set<String> defaulted) i
                 .resolve(ConfigResolveOptions.noSystem().appendResolver(new EnvironmentVariables(values, defaulted)));
     }
 
-    private static Set<String> references(Config defaults) {
+    /** The variables to which a configuration refers. */
+    static Set<String> references(Config config) {
         Set<String> names = new HashSet<>();
-        defaults.resolve(ConfigResolveOptions.noSystem().appendResolver(new ConfigResolver() {
+        config.resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true).appendResolver(new ConfigResolver() {
             @Override
             public @Nullable ConfigValue lookup(String path) {
                 names.add(path);

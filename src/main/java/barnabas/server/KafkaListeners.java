@@ -88,7 +88,8 @@ final class KafkaListeners {
                                 config.transactions().version(),
                                 config.transactions().twoPhaseCommit()),
                         handlers(room, coordinators, transactions),
-                        PermissionTable.create(() -> room.metadata().image()))
+                        PermissionTable.create(
+                                () -> room.metadata().image(), config.topics().autoCreate()))
                 .thenCompose(main ->
                         further(main, new ArrayList<>(config.listeners().entrySet()), new ArrayList<>(List.of(main))));
     }

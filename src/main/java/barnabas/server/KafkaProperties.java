@@ -8,9 +8,8 @@ import barnabas.config.LogRows;
 import barnabas.config.NodeRows;
 import barnabas.config.Setting;
 import barnabas.config.Settings;
+import barnabas.input.SavedText;
 import barnabas.server.KafkaFile.Entry;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +40,7 @@ final class KafkaProperties {
     /** @param ownHost the name of this machine */
     static Optional<String> explain(byte[] content, Supplier<String> ownHost) {
         Map<String, String> given = read(content);
-        // Our section can follow a byte order mark, a quote or the brace of JSON.
+        // Our section can follow a quote or the brace of JSON.
         boolean ours = given.keySet().stream().anyMatch(key -> key.matches("\\W*(barnabas.*|\\{.*)"));
         if (ours || UNMISTAKABLE.stream().noneMatch(given::containsKey)) {
             return Optional.empty();
@@ -66,18 +64,15 @@ final class KafkaProperties {
                 + String.join("\n", file.lines()) + "\n}\n\n" + String.join("\n", file.notes()));
     }
 
-    /** As Kafka reads the file: in Latin-1, and without spaces around the values. Empty if Kafka could not. */
+    /** As Kafka reads the file, without spaces around the values. Empty if Kafka could not. */
     private static Map<String, String> read(byte[] content) {
-        Properties properties = new Properties();
         try {
-            properties.load(new ByteArrayInputStream(content));
-        } catch (IOException | IllegalArgumentException noProperties) {
+            Map<String, String> given = new HashMap<>(SavedText.properties(content));
+            given.replaceAll((key, value) -> value.trim());
+            return given;
+        } catch (IllegalArgumentException noProperties) {
             return Map.of();
         }
-        Map<String, String> given = new HashMap<>();
-        properties.forEach(
-                (key, value) -> given.put(key.toString(), value.toString().trim()));
-        return given;
     }
 
     /** A row lists Kafka's names in the order of their precedence: milliseconds, then minutes, then hours. */

@@ -8,6 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.Security;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -77,8 +78,8 @@ public final class Launcher {
      * stop the broker cleanly, and the process ends with code 0.
      *
      * @param configFile overrides the defaults; null for the defaults alone
-     * @return the exit code: 2 if the broker cannot start with this configuration, 1 if it ended without being stopped.
-     *     In both cases, {@code err} gets a message of one sentence
+     * @return the exit code: 2 if the broker cannot start with this configuration; 1 if a later start may succeed, or
+     *     if it ended without being stopped. In each case, {@code err} gets a message of one sentence
      */
     public static int run(@Nullable Path configFile, PrintStream out, PrintStream err) {
         // Reading the logging configuration takes as long as reading the broker's. In parallel, both together take half
@@ -88,7 +89,11 @@ public final class Launcher {
         Thread onSignal = new Thread(() -> stop(launched.get()), "barnabas-stop");
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
-            NodeConfig config = configFile == null ? NodeConfig.development() : NodeConfig.load(configFile);
+            Consumer<String> warn = warning -> {
+                awaitLogging(logging);
+                LoggerFactory.getLogger(Launcher.class).warn(warning);
+            };
+            NodeConfig config = configFile == null ? NodeConfig.development(warn) : NodeConfig.load(configFile, warn);
             // Not earlier: until here all processors have work, and from here on one thread creates the actor system.
             inBackground("barnabas-tls", Launcher::prepareTls);
             Node node = Node.launch(config);
@@ -97,6 +102,7 @@ public final class Launcher {
             out.println("Barnabas started kafka=" + node.kafka() + " management="
                     + (config.tls() == null ? "http://" : "https://") + node.management());
             out.flush();
+            inBackground("barnabas-libraries", Libraries::keepOpen);
             ClassArchive.createIfUnused(config.dataDir());
             return await(node, onSignal, err);
         } catch (ConfigException refused) {
@@ -105,11 +111,11 @@ public final class Launcher {
             }
             awaitLogging(logging);
             err.println("barnabas: " + refused.getMessage());
-            return CANNOT_START;
+            return refused.mayHeal() ? ENDED_BY_ITSELF : CANNOT_START;
         }
     }
 
-    /** If a process ends while logging is being set up, the logging library prints long messages. */
+    /** If a process logs or ends while logging is being set up, the logging library prints long messages. */
     private static void awaitLogging(Thread logging) {
         try {
             logging.join(LOGGING_MAX.toMillis());

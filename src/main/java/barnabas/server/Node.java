@@ -65,6 +65,12 @@ public final class Node {
                 .forEach((name, listener) ->
                         wanted.add(new Ports.Wanted("barnabas.kafka.listeners." + name, listener.bind())));
         Ports.requireFree(wanted);
+        DataOwner.other(config.dataDir())
+                .ifPresent(owner -> LOG.warn(
+                        "data-dir={} belongs to the user {}, who may not be able to use the files that"
+                                + " this broker writes",
+                        config.dataDir(),
+                        owner));
         return new Node(config);
     }
 
@@ -78,7 +84,7 @@ public final class Node {
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof ConfigException known
                     ? known
-                    : new ConfigException("the broker could not start: " + failed.getCause(), failed);
+                    : ConfigException.temporary("the broker could not start: " + failed.getCause(), failed);
         } catch (InterruptedException stopped) {
             stop();
             Thread.currentThread().interrupt();
@@ -161,7 +167,7 @@ public final class Node {
                 return;
             }
         }
-        started.completeExceptionally(new ConfigException("the broker ended before it had started"));
+        started.completeExceptionally(ConfigException.temporary("the broker ended before it had started", null));
         ended.complete(Done.getInstance());
     }
 

@@ -10,6 +10,7 @@ import barnabas.config.ConfigException;
 import barnabas.config.KnownKeys;
 import barnabas.config.TopicSettings.Flush;
 import barnabas.group.ConsumerSettings;
+import barnabas.group.InitialDelay;
 import barnabas.log.CleanerSettings;
 import barnabas.management.Access;
 import barnabas.management.Tls;
@@ -20,15 +21,13 @@ import barnabas.tls.PortCertificates;
 import barnabas.transaction.TransactionSettings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValueFactory;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,7 +121,7 @@ public record NodeConfig(
     public record Groups(
             int offsetsPartitions,
             int offsetsReplicationFactor,
-            Duration initialDelay,
+            InitialDelay initialDelay,
             Duration heartbeatWait,
             Set<String> heartbeatWaitClients,
             Duration sessionTimeoutMin,
@@ -176,31 +175,23 @@ public record NodeConfig(
 
     /** Reads {@code file} over the defaults, or the defaults alone if it is null. Throws a {@link ConfigException}. */
     public static NodeConfig load(@Nullable Path file) {
-        if (file != null && !Files.isReadable(file)) {
-            throw new ConfigException("cannot read the configuration file '" + file + "'");
-        }
+        return load(file, warning -> {});
+    }
+
+    /** @param warn learns of unused variables BEFORE the values are checked, because they may explain an error */
+    static NodeConfig load(@Nullable Path file, Consumer<String> warn) {
         try {
-            return of(file == null ? ConfigFactory.empty() : parse(file));
+            Config given = file == null ? ConfigFactory.empty() : ConfigFile.parse(file);
+            UnusedVariables.warning(System.getenv(), given).ifPresent(warn);
+            return of(given);
         } catch (com.typesafe.config.ConfigException broken) {
             throw new ConfigException("bad configuration: " + broken.getMessage(), broken);
         }
     }
 
-    private static Config parse(Path file) {
-        try {
-            KafkaProperties.explain(Files.readAllBytes(file)).ifPresent(instead -> {
-                throw new ConfigException("cannot use '" + file + "': " + instead);
-            });
-        } catch (IOException unreadable) {
-            // The parser reports what is wrong with the file.
-        }
-        return ConfigFactory.parseFile(
-                file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false));
-    }
-
     /** The defaults, for experiments on one machine: everything may be changed over HTTP. */
-    static NodeConfig development() {
-        return load(null).with("barnabas.management.writable", true);
+    static NodeConfig development(Consumer<String> warn) {
+        return load(null, warn).with("barnabas.management.writable", true);
     }
 
     /** Reads a parsed configuration that is not resolved yet. */

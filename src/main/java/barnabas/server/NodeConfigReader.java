@@ -18,6 +18,7 @@ import barnabas.config.TopicSettings.Flush;
 import barnabas.config.TransactionRows;
 import barnabas.group.ConsumerSettings;
 import barnabas.group.ConsumerSettings.MigrationPolicy;
+import barnabas.group.InitialDelay;
 import barnabas.log.CleanerSettings;
 import barnabas.management.Access;
 import barnabas.management.PasswordHash;
@@ -272,7 +273,7 @@ record NodeConfigReader(Config node) {
         return new Groups(
                 read(GroupRows.OFFSETS_PARTITIONS),
                 read(GroupRows.OFFSETS_REPLICATION_FACTOR),
-                read(GroupRows.INITIAL_DELAY),
+                new InitialDelay(read(GroupRows.INITIAL_DELAY), GroupRows.INITIAL_DELAY.isSet(node)),
                 read(GroupRows.HEARTBEAT_WAIT),
                 Set.copyOf(read(GroupRows.HEARTBEAT_WAIT_CLIENTS)),
                 read(GroupRows.SESSION_TIMEOUT_MIN),

@@ -2,6 +2,7 @@ package barnabas.server;
 
 import akka.actor.typed.Behavior;
 import barnabas.broker.ClockWatch;
+import barnabas.broker.DeletedTopics;
 import barnabas.broker.Leaders;
 import barnabas.broker.LocalMarkers;
 import barnabas.broker.MeasuredCoordination;
@@ -22,11 +23,14 @@ import barnabas.events.EventLog;
 import barnabas.group.GroupSettings;
 import barnabas.metrics.Meters;
 import barnabas.model.PartitionId;
+import barnabas.model.TopicPartition;
 import barnabas.partition.TransactionCoordination;
 import barnabas.replication.ReplicationLinks;
+import barnabas.transaction.EndRequest;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,7 @@ final class NodeCoordinators {
     private final TransactionRequests requests;
     private volatile @Nullable ProducerIds producerIds;
     private volatile @Nullable StateTopic stateTopic;
+    private volatile @Nullable DeletedTopics deletedTopics;
 
     NodeCoordinators(
             NodeConfig config,
@@ -106,8 +111,9 @@ final class NodeCoordinators {
         producerIds = ids;
     }
 
-    /** Until this call, the repair of hanging transactions cannot create {@code __transaction_state}. */
-    void createStateTopicThrough(ControllerApi controller) {
+    /** Until this call, nobody can create {@code __transaction_state} again, or confirm that a topic is deleted. */
+    void use(ControllerApi controller) {
+        deletedTopics = new DeletedTopics(controller);
         stateTopic = new StateTopic(
                 controller,
                 config.transactions().partitions(),
@@ -134,11 +140,17 @@ final class NodeCoordinators {
                         living,
                         config.transactions().settings(),
                         this::nextProducerId,
-                        requests::end,
+                        this::end,
                         clockWatch,
                         System::nanoTime,
                         events,
                         meters.transactions()));
+    }
+
+    private CompletionStage<Errors> end(TopicPartition partition, EndRequest request, BooleanSupplier holdsLease) {
+        DeletedTopics deleted = deletedTopics;
+        CompletionStage<Errors> ended = requests.end(partition, request, holdsLease);
+        return deleted == null ? ended : ended.thenCompose(result -> deleted.confirm(partition.topic(), result));
     }
 
     private CompletionStage<OptionalLong> nextProducerId() {

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.http.javadsl.HttpsConnectionContext;
+import barnabas.access.oauth.BearerTokens;
 import barnabas.broker.BrokerActors;
 import barnabas.broker.BrokerEntity;
 import barnabas.broker.ClockResponder;
@@ -317,7 +318,7 @@ final class NodeParts {
                         () -> features.others(config.brokerId(), ClockResponder.LEVEL),
                         broker -> actors.find(broker, ClockResponder.NAME))),
                 ClockResponder.NAME);
-        context.spawn(LeaderBalance.create(config.brokerId(), cache, leaders, transfers), LEADER_BALANCE);
+        context.spawn(LeaderBalance.create(config.brokerId(), cache, directory, leaders, transfers), LEADER_BALANCE);
         context.spawn(ReplicaMoves.create(cache, directory, client), "replica-moves");
         context.spawn(
                 TransactionRepair.create(
@@ -463,7 +464,7 @@ final class NodeParts {
                     new ClusterEvents(this::brokers, this::eventDoor, system.scheduler()),
                     topic -> settings.of(topic).minInsyncReplicas(),
                     config.transactions().settings().timeoutMax(),
-                    () -> serving && catchUp().isDone(),
+                    () -> serving && canCheckTokens() && catchUp().isDone(),
                     start::waitsFor,
                     () -> SecurityWarnings.of(config, clock.instant()));
             started = ManagementServer.start(
@@ -486,6 +487,11 @@ final class NodeParts {
     }
 
     /** Created at the first call after the broker serves clients, because its time limits begin there. */
+    private boolean canCheckTokens() {
+        BearerTokens tokens = config.security().tokens();
+        return tokens == null || tokens.hasKeys();
+    }
+
     private synchronized CatchUp catchUp() {
         CatchUp begun = catchUp;
         if (begun == null) {
@@ -521,7 +527,7 @@ final class NodeParts {
         ProducerIds ids = new ProducerIds(config.brokerId(), controller);
         ids.prepare();
         coordinators.takeProducerIdsFrom(ids);
-        coordinators.createStateTopicThrough(controller);
+        coordinators.use(controller);
         // Kafka first, because HTTP takes longer to start.
         return new KafkaListeners(system, config, produceGate, meters, storage.events(), access)
                 .start(

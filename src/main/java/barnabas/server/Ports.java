@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,10 +45,7 @@ final class Ports {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(endpoint.host()))) {
             return chosen.add(socket.getLocalPort()) ? socket.getLocalPort() : free(setting, endpoint, chosen);
         } catch (IOException refused) {
-            throw new ConfigException(
-                    "'" + setting + "': there is no free port on '" + endpoint.host() + "' (" + refused.getMessage()
-                            + ")",
-                    refused);
+            throw refusal(setting, endpoint, refused);
         }
     }
 
@@ -70,14 +66,29 @@ final class Ports {
             // Servers on this system bind in the same way. A port that only lingers from an earlier process is free.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port()));
-        } catch (UnknownHostException unknown) {
-            throw new ConfigException(
-                    "'" + wanted.setting() + "': there is no host '" + endpoint.host() + "'", unknown);
-        } catch (IOException taken) {
-            throw new ConfigException(
-                    "'" + wanted.setting() + "': cannot listen on " + endpoint + " (" + taken.getMessage()
-                            + "); stop what uses it, or set another port",
-                    taken);
+        } catch (IOException refused) {
+            throw refusal(wanted.setting(), endpoint, refused);
         }
+    }
+
+    /** After a power cut, a broker can start before the name server answers, or before its address is assigned. */
+    private static ConfigException refusal(String setting, Endpoint endpoint, IOException cause) {
+        String where = "'" + setting + "': ";
+        try {
+            InetAddress address = InetAddress.getByName(endpoint.host());
+            if (!address.isAnyLocalAddress() && !Hosts.isOfThisMachine(address)) {
+                return ConfigException.temporary(
+                        where + "cannot listen on " + endpoint + ", because this machine does not have the address "
+                                + address.getHostAddress() + ", or not yet",
+                        cause);
+            }
+        } catch (IOException unknown) {
+            return ConfigException.temporary(
+                    where + "there is no host '" + endpoint.host() + "', or no name server knows it yet", cause);
+        }
+        return new ConfigException(
+                where + "cannot listen on " + endpoint + " (" + cause.getMessage()
+                        + "); stop what uses it, or set another port",
+                cause);
     }
 }

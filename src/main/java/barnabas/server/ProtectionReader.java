@@ -7,6 +7,7 @@ import barnabas.server.NodeConfig.Protection;
 import barnabas.tls.CertificateCache;
 import com.typesafe.config.Config;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -32,7 +33,9 @@ record ProtectionReader(Config node, CertificateCache certificates) {
             return List.of();
         }
         Setting<List<String>> setting = AccessRows.MECHANISMS.at(section + ".mechanisms");
-        List<String> mechanisms = setting.read(node);
+        List<String> mechanisms = setting.read(node).stream()
+                .map(name -> name.toUpperCase(Locale.ROOT))
+                .toList();
         if (mechanisms.isEmpty() || !MECHANISMS.containsAll(mechanisms)) {
             throw setting.bad(node, "possible are " + MECHANISMS);
         }

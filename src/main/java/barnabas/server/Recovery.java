@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -127,7 +128,8 @@ public final class Recovery implements AutoCloseable {
                     "broker " + config.brokerId() + " cannot be among the lost brokers: this is its data-dir");
         }
         if (!Files.exists(config.dataDir())) {
-            throw new ConfigException("data-dir=" + config.dataDir() + " does not exist");
+            throw new ConfigException("data-dir=" + config.dataDir()
+                    + " does not exist: set barnabas.data-dir or BARNABAS_DATA_DIR as the broker has it");
         }
         Recovery recovery = new Recovery(NodeStorage.openToRecover(config), lost);
         try {
@@ -144,6 +146,11 @@ public final class Recovery implements AutoCloseable {
      */
     public List<Group> groups() {
         return List.copyOf(groups);
+    }
+
+    /** The user who has to run a recovery, because even {@link #open} writes. Empty for the user of this process. */
+    public static Optional<String> otherOwner(NodeConfig config) {
+        return DataOwner.other(config.dataDir());
     }
 
     private DataDirectory directory() {

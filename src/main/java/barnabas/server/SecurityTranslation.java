@@ -5,7 +5,6 @@ import barnabas.config.AccessRows;
 import barnabas.config.KafkaUnit;
 import barnabas.config.Setting;
 import barnabas.server.KafkaFile.Entry;
-import barnabas.tls.CertificateFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -80,8 +79,8 @@ final class SecurityTranslation {
     }
 
     private void keyStore(String tls, String prefix) {
-        String type = type(prefix, "ssl.keystore.type");
-        take(prefix, "ssl.keystore.location").ifPresent(store -> location(tls + ".certificate", store, type));
+        take(prefix, "ssl.keystore.type"); // the content of a file shows its type
+        take(prefix, "ssl.keystore.location").ifPresent(store -> location(tls + ".certificate", store));
         take(prefix, "ssl.keystore.certificate.chain").ifPresent(text -> inline(tls + ".certificate", text));
         take(prefix, "ssl.keystore.key").ifPresent(text -> inline(tls + ".key", text));
         Optional<Entry> ofStore = take(prefix, "ssl.keystore.password");
@@ -96,23 +95,14 @@ final class SecurityTranslation {
     }
 
     private void trustStore(String tls, String prefix) {
-        String type = type(prefix, "ssl.truststore.type");
-        take(prefix, "ssl.truststore.location").ifPresent(store -> location(tls + ".ca", store, type));
+        take(prefix, "ssl.truststore.type");
+        take(prefix, "ssl.truststore.location").ifPresent(store -> location(tls + ".ca", store));
         take(prefix, "ssl.truststore.certificates").ifPresent(text -> inline(tls + ".ca", text));
         take(prefix, "ssl.truststore.password").ifPresent(password -> file.writeSecret(tls + ".ca-password", password));
     }
 
-    private String type(String prefix, String key) {
-        return take(prefix, key).map(Entry::value).orElse("JKS").toUpperCase(Locale.ROOT);
-    }
-
-    private void location(String setting, Entry store, String type) {
+    private void location(String setting, Entry store) {
         file.write(setting, KafkaFile.quoted(store.value()), store.key());
-        if (type.equals("PEM") != CertificateFiles.type(store.value()).equals("PEM")) {
-            file.note(
-                    "Barnabas knows a key store by the ending .p12, .pfx or .jks, and reads other files as PEM. Rename '"
-                            + store.value() + "', which is " + type + ".");
-        }
     }
 
     private void inline(String setting, Entry text) {

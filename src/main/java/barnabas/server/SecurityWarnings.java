@@ -23,6 +23,9 @@ final class SecurityWarnings {
                 .distinct()
                 .sorted()
                 .forEach(warnings::add);
+        warnings.addAll(new CertificateUses(config).warnings());
+        warnings.addAll(Hosts.warnings(config));
+        warnings.addAll(ConfigFile.warnings(config.config().withOnlyPath("barnabas")));
         warnings.addAll(SuperUsers.warnings(config.security().superUsers()));
         warnings.addAll(DoubtfulTimes.warnings(config.config().getConfig("barnabas")));
         return warnings;

@@ -1,22 +1,18 @@
 package barnabas.tls;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import barnabas.tls.UnusableFile.Part;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files with a port's certificate, and with the CAs that sign those of its clients. Each is PEM, or a key store if
- * its name ends with {@code .p12}, {@code .pfx} or {@code .jks}.
+ * The files with a port's certificate, and with the CAs that sign those of its clients. Each is PEM, DER or a key
+ * store.
  *
- * @param certificate the port's own certificate first, then the intermediate ones
- * @param key in PKCS#8; null if it is in the same file as the certificate
+ * @param certificate the port's own certificate and the intermediate ones, in any order
+ * @param key null if it is in the same file as the certificate
  * @param password of the key or of the key store; empty if there is none
  * @param ca null for the CAs that Java trusts
  * @param caPassword empty if there is none
@@ -24,19 +20,16 @@ import org.jspecify.annotations.Nullable;
 public record CertificateFiles(
         Path certificate, @Nullable Path key, String password, @Nullable Path ca, String caPassword) {
 
-    /** {@code PKCS12}, {@code JKS} or {@code PEM}. */
-    public static String type(String file) {
-        String name = file.toLowerCase(Locale.ROOT);
-        return name.endsWith(".p12") || name.endsWith(".pfx") ? "PKCS12" : name.endsWith(".jks") ? "JKS" : "PEM";
-    }
-
     /** Changes if the content of a file changes. Times of files say less: Kubernetes replaces a symbolic link. */
-    String fingerprint() throws IOException {
+    String fingerprint() {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (Path file :
-                    Stream.of(certificate, key, ca).filter(Objects::nonNull).toList()) {
-                digest.update(Files.readAllBytes(file));
+            digest.update(KeyFile.read(certificate, Part.CERTIFICATE).content());
+            if (key != null) {
+                digest.update(KeyFile.read(key, Part.KEY).content());
+            }
+            if (ca != null) {
+                digest.update(KeyFile.read(ca, Part.CA).content());
             }
             return HexFormat.of().formatHex(digest.digest());
         } catch (GeneralSecurityException everyJavaHasIt) {

@@ -1,8 +1,5 @@
 package barnabas.tls;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -11,9 +8,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -23,11 +18,6 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.SslConfigs;
-import org.apache.kafka.common.config.types.Password;
-import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
 /** The content of {@link CertificateFiles} at one moment. It has been tried in a handshake. */
@@ -47,24 +37,22 @@ final class Certificates {
     /** What Java tells a trust manager in a handshake of TLS 1.3. */
     private static final String TLS_13_KEY_EXCHANGE = "UNKNOWN";
 
-    private static final ConfigDef WITH_DEFAULTS = new ConfigDef();
+    private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
-    static {
-        SslConfigs.addClientSslSupport(WITH_DEFAULTS);
-    }
-
-    private final DefaultSslEngineFactory engines;
+    private final SSLContext verifying;
     private final SSLContext unverified;
     private final SSLContext toItself;
     private final X509TrustManager trusted;
     private final List<List<X509Certificate>> chains;
 
-    private Certificates(DefaultSslEngineFactory engines, String password) throws GeneralSecurityException {
-        this.engines = engines;
-        this.trusted = trusted(engines.truststore());
-        this.chains = chains(engines.keystore());
+    private Certificates(KeyStore own, String password, @Nullable KeyStore authorities)
+            throws GeneralSecurityException {
+        this.trusted = trusted(authorities);
+        this.chains = chains(own);
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(engines.keystore(), password.isEmpty() ? null : password.toCharArray());
+        keys.init(own, password.toCharArray());
+        this.verifying = SSLContext.getInstance("TLS");
+        verifying.init(keys.getKeyManagers(), new TrustManager[] {trusted}, null);
         this.unverified = SSLContext.getInstance("TLS");
         unverified.init(
                 keys.getKeyManagers(), new TrustManager[] {new TrustEverything(trusted.getAcceptedIssuers())}, null);
@@ -107,52 +95,17 @@ final class Certificates {
     /**
      * Reads the files.
      *
-     * @throws IllegalArgumentException if a file cannot be used; the message says which one, and why
+     * @throws UnusableFile if a file cannot be used
      */
     static Certificates read(CertificateFiles files) {
-        Map<String, Object> ssl = new HashMap<>();
-        ssl.put(SslConfigs.SSL_CIPHER_SUITES_CONFIG, CIPHERS);
-        String type = CertificateFiles.type(files.certificate().toString());
-        ssl.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, type);
-        if (type.equals("PEM")) {
-            ssl.put(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG, text(files.certificate()));
-            ssl.put(SslConfigs.SSL_KEYSTORE_KEY_CONFIG, text(files.key() == null ? files.certificate() : files.key()));
-        } else {
-            ssl.put(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG, files.certificate().toString());
-            ssl.put(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG, new Password(files.password()));
-        }
-        if (!files.password().isEmpty()) {
-            ssl.put(SslConfigs.SSL_KEY_PASSWORD_CONFIG, new Password(files.password()));
-        }
-        Path ca = files.ca();
-        if (ca != null) {
-            String caType = CertificateFiles.type(ca.toString());
-            ssl.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, caType);
-            if (caType.equals("PEM")) {
-                ssl.put(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, text(ca));
-            } else {
-                ssl.put(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, ca.toString());
-                ssl.put(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG, new Password(files.caPassword()));
-            }
-        }
-        DefaultSslEngineFactory engines = new DefaultSslEngineFactory();
         try {
-            engines.configure(WITH_DEFAULTS.parse(ssl));
-            Certificates read = new Certificates(engines, files.password());
+            Certificates read = new Certificates(KeyStores.own(files), files.password(), KeyStores.trusted(files));
             Rehearsal.run(read.server(ClientCertificates.NONE));
             return read;
-        } catch (KafkaException | GeneralSecurityException | SSLException unusable) {
-            Throwable cause = unusable.getCause() == null ? unusable : unusable.getCause();
-            throw new IllegalArgumentException(
-                    "the certificate '" + files.certificate() + "' cannot be used: " + cause.getMessage(), unusable);
-        }
-    }
-
-    private static Password text(Path file) {
-        try {
-            return new Password(Files.readString(file));
-        } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read '" + file + "': " + e.getMessage(), e);
+        } catch (GeneralSecurityException | SSLException unusable) {
+            throw new UnusableFile(
+                    UnusableFile.Part.CERTIFICATE,
+                    "the certificate '" + files.certificate() + "' cannot be used: " + unusable.getMessage());
         }
     }
 
@@ -192,13 +145,9 @@ final class Certificates {
     }
 
     SSLEngine server(ClientCertificates ofClients) {
-        SSLEngine engine = engines.createServerSslEngine("", -1);
-        if (ofClients == ClientCertificates.REQUESTED_UNVERIFIED) {
-            SSLParameters same = engine.getSSLParameters();
-            engine = unverified.createSSLEngine();
-            engine.setUseClientMode(false);
-            engine.setSSLParameters(same);
-        }
+        SSLEngine engine = restricted((ofClients == ClientCertificates.REQUESTED_UNVERIFIED ? unverified : verifying)
+                .createSSLEngine("", -1));
+        engine.setUseClientMode(false);
         engine.setWantClientAuth(ofClients != ClientCertificates.NONE);
         if (ofClients == ClientCertificates.REQUIRED) {
             engine.setNeedClientAuth(true);
@@ -221,7 +170,17 @@ final class Certificates {
     }
 
     SSLEngine client(String host, int port, boolean verifyName) {
-        return engines.createClientSslEngine(
-                host, port, verifyName ? SslConfigs.DEFAULT_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM : "");
+        SSLEngine engine = restricted(verifying.createSSLEngine(host, port));
+        engine.setUseClientMode(true);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(verifyName ? "HTTPS" : "");
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    private static SSLEngine restricted(SSLEngine engine) {
+        engine.setEnabledProtocols(PROTOCOLS.toArray(String[]::new));
+        engine.setEnabledCipherSuites(CIPHERS.toArray(String[]::new));
+        return engine;
     }
 }

@@ -1,7 +1,5 @@
 package barnabas.tls;
 
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -39,7 +37,7 @@ public final class LiveCertificates {
     LiveCertificates(CertificateFiles files, Supplier<List<LiveCertificates>> ofAllPorts) {
         this.files = files;
         this.ofAllPorts = ofAllPorts;
-        this.used = fingerprint();
+        this.used = files.fingerprint();
         this.current = Certificates.read(files);
     }
 
@@ -99,6 +97,24 @@ public final class LiveCertificates {
         current.verify(chain);
     }
 
+    /** Why other brokers would refuse the certificate in use; empty if they would not. */
+    public synchronized Optional<String> faultAsBroker() {
+        return new Replacement(List.of(), broker, List.of(), Instant.now())
+                .fault(current)
+                .map(this::naming);
+    }
+
+    /** The same for clients that connect to this host and compare it with the certificate. */
+    public Optional<String> faultForHost(String host) {
+        return current.leaves().stream().anyMatch(leaf -> HostNames.contain(leaf, host))
+                ? Optional.empty()
+                : Optional.of(naming("it is not valid for the host '" + host + "'"));
+    }
+
+    private String naming(String fault) {
+        return "the certificate '" + files.certificate() + "', because " + fault;
+    }
+
     /** A sentence if the file of the CA is of no use. It says what to do. */
     public Optional<String> lackOfCa() {
         return files.ca() != null && current.authorities().isEmpty()
@@ -140,7 +156,7 @@ public final class LiveCertificates {
     public synchronized void refresh() {
         String found = "";
         try {
-            found = fingerprint();
+            found = files.fingerprint();
             if (!found.equals(used)) {
                 current = checked(Certificates.read(files));
                 used = found;
@@ -169,15 +185,5 @@ public final class LiveCertificates {
                     + objection.get());
         }
         return next;
-    }
-
-    private String fingerprint() {
-        try {
-            return files.fingerprint();
-        } catch (NoSuchFileException missing) {
-            throw new IllegalArgumentException("'" + missing.getFile() + "' does not exist", missing);
-        } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read " + e.getMessage(), e);
-        }
     }
 }

@@ -39,6 +39,14 @@ record Replacement(Collection<String> hosts, @Nullable Broker broker, List<Certi
                 .findFirst();
     }
 
+    /** The first check that these certificates fail. */
+    Optional<String> fault(Certificates files) {
+        return checks(files).stream()
+                .filter(check -> !check.passes().test(files))
+                .map(Check::fault)
+                .findFirst();
+    }
+
     /** A wrong date or purpose also breaks the chain, so these checks come first, with their more exact reasons. */
     private List<Check> checks(Certificates next) {
         List<Check> checks = new ArrayList<>();

@@ -38,8 +38,9 @@ public final class Rooms {
             Map.entry("group", pure(1)),
             Map.entry("transaction", pure(1)),
             Map.entry("sockets", level(0)),
-            Map.entry("tls", level(0)),
-            Map.entry("access", level(0, "model")),
+            Map.entry("tls", level(0, "input")),
+            Map.entry("access", level(0, "model", "input")),
+            Map.entry("input", level(0)),
             Map.entry("quota", level(0)),
             Map.entry("logging", level(0)),
             Map.entry("model", pure(0)));

@@ -23,7 +23,7 @@ class PreferredLeadersTest {
     private static final Move BACK = new Move(ORDERS, TWO);
 
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
-    private final PreferredLeaders preferred = new PreferredLeaders(ONE);
+    private final PreferredLeaders preferred = new PreferredLeaders(ONE, partition -> 2);
 
     @Test
     void aReturningBrokerLeadsAgainAfterItHasBeenInSyncForAWhile() {
@@ -43,6 +43,13 @@ class PreferredLeadersTest {
 
         assertThat(decide(0)).isEmpty();
         assertThat(decide(1_000_000)).isEmpty();
+    }
+
+    @Test
+    void aPreferredLeaderThatLostTheFirstElectionLeadsOnceItIsSteady() {
+        leaders.leads(ORDERS, 1, 2, 1, 2);
+        assertThat(decide(0)).isEmpty();
+        assertThat(decide(PreferredLeaders.STEADY_MS)).containsExactly(BACK);
     }
 
     @Test

@@ -76,6 +76,12 @@ class DistributionTest {
     }
 
     @Test
+    void optionsThatOnlyTuneTheCollectorKeepOurs() throws Exception {
+        assertThat(run(Map.of("JAVA_OPTS", "-XX:+UseStringDeduplication -XX:MaxGCPauseMillis=20"), "start"))
+                .contains("-XX:+UseG1GC");
+    }
+
+    @Test
     void theMemoryOutsideTheHeapOfABrokerIsLimited() throws Exception {
         assertThat(run(Map.of(), "start"))
                 .contains("-XX:MaxDirectMemorySize=256m", "-Djdk.nio.maxCachedBufferSize=262144");

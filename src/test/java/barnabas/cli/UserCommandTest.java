@@ -109,7 +109,7 @@ class UserCommandTest {
     void anInvalidCredentialKeepsTheOtherOneOfItsUserFromBeingSet() {
         assertThatThrownBy(() -> alter(
                         old("lee", ScramMechanism.SCRAM_SHA_256, 4096), old("lee", ScramMechanism.SCRAM_SHA_512, 1)))
-                .hasMessageContaining("Too few iterations");
+                .hasMessageContaining("needs more iterations");
         assertThat(broker.image().users().names()).doesNotContain("lee");
     }
 
@@ -120,7 +120,7 @@ class UserCommandTest {
         assertThatThrownBy(() -> alter(
                         new UserScramCredentialDeletion("max", ScramMechanism.SCRAM_SHA_256),
                         new UserScramCredentialDeletion("max", ScramMechanism.SCRAM_SHA_512)))
-                .hasMessageContaining("does not exist");
+                .hasMessageContaining("has no password");
     }
 
     @Test

@@ -160,14 +160,14 @@ class TopicConfigsTest {
                 "message.timestamp.type | Whenever | CreateTime, LogAppendTime",
                 "min.insync.replicas | 0 | at least 1",
                 "min.cleanable.dirty.ratio | 2 | no more than 1",
-                "compression.gzip.level | 0 | between 1 and 9 or equal to -1",
-                "leader.replication.throttled.replicas | 0 | literal '*' or a list",
+                "compression.gzip.level | 0 | from 1 to 9, or -1",
+                "leader.replication.throttled.replicas | 0 | for all replicas, or a list",
                 "unclean.leader.election.enable | maybe | Expected value to be either true or false",
                 "barnabas.flush | never | acked, os",
-                "flavour | plum | Unknown topic config name: flavour",
-                "log.retention.hours | 24 | Unknown topic config name: log.retention.hours (for a topic, set retention.ms)",
-                "log.retention-age | 1d | Unknown topic config name: log.retention-age (for a topic, set retention.ms)",
-                "log.segment.bytes | 9 | Unknown topic config name: log.segment.bytes (for a topic, set segment.bytes)"
+                "flavour | plum | Topics have no setting flavour",
+                "log.retention.hours | 24 | Topics have no setting log.retention.hours (for a topic, set retention.ms)",
+                "log.retention-age | 1d | Topics have no setting log.retention-age (for a topic, set retention.ms)",
+                "log.segment.bytes | 9 | Topics have no setting log.segment.bytes (for a topic, set segment.bytes)"
             })
     void valuesThatKafkaRefusesAreRefusedWithTheReason(String key, String value, String reason) {
         Outcome outcome = TopicConfigs.validate(Map.of(key, value));
@@ -211,6 +211,6 @@ class TopicConfigsTest {
     void theMinimumCompactionLagMustNotExceedTheMaximum() {
         assertThat(TopicConfigs.validate(Map.of("min.compaction.lag.ms", "5", "max.compaction.lag.ms", "4"))
                         .message())
-                .isEqualTo("conflict topic config setting min.compaction.lag.ms (5) > max.compaction.lag.ms (4)");
+                .isEqualTo("min.compaction.lag.ms (5) must not be above max.compaction.lag.ms (4)");
     }
 }

@@ -169,7 +169,9 @@ class ControllerTest {
     void aTopicWhoseAppendFailedCanBeCreatedAgain() {
         ControllerApi controller = startRegistered();
         replica.get().refuseWith(Errors.KAFKA_STORAGE_ERROR);
-        assertThat(get(create(controller, "orders")).get(0).outcome().error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
+        Outcome failed = get(create(controller, "orders")).get(0).outcome();
+        assertThat(failed.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
+        assertThat(failed.message()).startsWith("The controller cannot write to its disk");
 
         replica.get().mode(MemoryReplica.Mode.COMMIT);
 

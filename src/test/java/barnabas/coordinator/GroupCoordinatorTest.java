@@ -343,7 +343,7 @@ class GroupCoordinatorTest {
         start(new GroupSettings(
                 given.sessionTimeoutMin(),
                 given.sessionTimeoutMax(),
-                given.initialDelayMax(),
+                given.initialDelay(),
                 given.heartbeatWait(),
                 given.maxSize(),
                 100_000,

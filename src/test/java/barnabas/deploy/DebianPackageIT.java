@@ -3,6 +3,7 @@ package barnabas.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -36,9 +37,20 @@ class DebianPackageIT {
             machine.must("echo '# mine' >>/etc/barnabas/node.conf");
             machine.must(INSTALL_ONLY);
             assertThat(machine.must("tail -n 1 /etc/barnabas/node.conf")).isEqualTo("# mine\n");
-            machine.must("echo 1 loaf | barnabas produce orders");
-            assertThat(machine.must("barnabas consume orders --from beginning --exit-at-end"))
-                    .isEqualTo("1 loaf\n");
+            // The jars of a later version have other names. Commands use a copy with the present ones.
+            machine.must("cp -r /usr/share/barnabas /opt/copy; cd /usr/share/barnabas/lib; for jar in *.jar; do"
+                    + " cp $jar next-$jar; rm $jar; done");
+            for (String codec : List.of("none", "snappy", "lz4", "zstd", "gzip")) {
+                machine.must("echo $0 | /opt/copy/bin/barnabas produce orders -X compression.type=$0", codec);
+            }
+            assertThat(machine.must("/opt/copy/bin/barnabas consume orders --from beginning --exit-at-end"))
+                    .isEqualTo("none\nsnappy\nlz4\nzstd\ngzip\n");
+            for (String page : List.of("/", "/metrics", "/api/openapi.json", "/topics/orders/messages")) {
+                machine.must(
+                        "exec 3<>/dev/tcp/127.0.0.1/8558; printf 'GET %s HTTP/1.0\\r\\nHost:"
+                                + " localhost\\r\\n\\r\\n' $0 >&3; head -n 1 <&3 | grep 200",
+                        page);
+            }
             assertThat(broker.stop()).as(broker.log()).isZero();
             assertThat(broker.log()).doesNotContain("ERROR", "Exception");
         }

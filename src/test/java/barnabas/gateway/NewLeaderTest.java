@@ -3,6 +3,7 @@ package barnabas.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.model.PartitionId;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -230,5 +231,26 @@ class NewLeaderTest {
                 new MetadataRequestData()
                         .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(topic))));
         return client.receive(12, 1, new MetadataResponseData());
+    }
+
+    /** The client would be referred to this broker again, and fetch without a pause. */
+    @Test
+    void aLeaderWithoutALeasePausesBeforeItRefusesAFetch() {
+        Uuid id = broker.createTopic("leaseless", 1);
+        broker.replica("leaseless", 0).lead(4).loseLease();
+        try (RawClient client = broker.connect()) {
+            long began = System.nanoTime();
+            for (int fetch = 0; fetch < 5; fetch++) {
+                assertThat(client.send(ApiKeys.FETCH, 16, fetch, fetch(id))
+                                .receive(16, fetch, new FetchResponseData())
+                                .responses()
+                                .get(0)
+                                .partitions()
+                                .get(0)
+                                .errorCode())
+                        .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(450));
+        }
     }
 }

@@ -271,7 +271,7 @@ class ClassicGroupTest {
         GroupSettings two = new GroupSettings(
                 Duration.ofSeconds(6),
                 Duration.ofMinutes(30),
-                Duration.ofSeconds(3),
+                InitialDelay.DEFAULT,
                 Duration.ZERO,
                 2,
                 4096,
@@ -326,5 +326,26 @@ class ClassicGroupTest {
 
         assertThat(group.heartbeat(one, 2)).isEqualTo(Errors.ILLEGAL_GENERATION);
         assertThat(group.heartbeat(one, 1)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void aDelayThatWasSetHoldsUpTheFirstMemberAndBeginsAgainWithTheNext() {
+        GroupSettings all = GroupSettings.DEFAULTS;
+        GroupsFixture patient = new GroupsFixture(new GroupSettings(
+                all.sessionTimeoutMin(),
+                all.sessionTimeoutMax(),
+                new InitialDelay(Duration.ofSeconds(3), true),
+                all.heartbeatWait(),
+                all.maxSize(),
+                all.offsetMetadataMax(),
+                all.offsetsRetention(),
+                all.consumer()));
+        Asked first = patient.join(patient.newId());
+        patient.pass(2_000);
+        patient.join(patient.newId());
+        patient.pass(2_999);
+        assertThat(first.isAnswered()).isFalse();
+        patient.pass(1);
+        assertThat(first.joined().members()).hasSize(2);
     }
 }

@@ -460,7 +460,7 @@ class ConsumerGroupTest {
         GroupsFixture full = new GroupsFixture(new GroupSettings(
                         all.sessionTimeoutMin(),
                         all.sessionTimeoutMax(),
-                        all.initialDelayMax(),
+                        all.initialDelay(),
                         all.heartbeatWait(),
                         all.maxSize(),
                         all.offsetMetadataMax(),

@@ -72,8 +72,7 @@ class ConsumerRequestsTest {
                         new GroupRequest.ConsumerHeartbeat(one.joining().setServerAssignor("sticky")))
                 .answer(ConsumerGroupHeartbeatResponseData.class);
 
-        assertThat(refused.errorMessage())
-                .isEqualTo("ServerAssignor sticky is not supported. Supported assignors: uniform, range.");
+        assertThat(refused.errorMessage()).isEqualTo("There is no assignor 'sticky'. Use one of uniform, range.");
         assertThat(group.state()).isEqualTo("Dead");
     }
 

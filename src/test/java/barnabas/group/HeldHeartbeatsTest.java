@@ -19,7 +19,7 @@ class HeldHeartbeatsTest {
         return new GroupSettings(
                 all.sessionTimeoutMin(),
                 all.sessionTimeoutMax(),
-                all.initialDelayMax(),
+                all.initialDelay(),
                 most,
                 all.maxSize(),
                 all.offsetMetadataMax(),

@@ -7,6 +7,7 @@ import akka.Done;
 import akka.actor.ActorSystem;
 import akka.stream.javadsl.Source;
 import barnabas.access.oauth.SigningKeys;
+import barnabas.cli.CommandRun;
 import barnabas.client.ClientException;
 import barnabas.client.ProducerSettings;
 import com.typesafe.config.ConfigFactory;
@@ -40,6 +41,7 @@ class OAuthIT {
     private static Path folder;
 
     private static TokenProvider provider;
+    private static Path trusted;
     private static BrokerProcess broker;
     private static Clients clients;
     private static ActorSystem system;
@@ -49,15 +51,8 @@ class OAuthIT {
         Certificates certificates = new Certificates(folder);
         Path key = certificates.key("provider", "IP:127.0.0.1");
         provider = new TokenProvider(Certificates.serving(key));
-        String trust = "JAVA_OPTS=" + System.getenv().getOrDefault("JAVA_OPTS", "")
-                + " -Djavax.net.ssl.trustStore=" + key
-                + " -Djavax.net.ssl.trustStorePassword=" + Certificates.PASSWORD;
-        broker = BrokerProcess.create()
-                .through(List.of("env", trust))
-                .with("kafka { protocol = SASL_PLAINTEXT, mechanisms = [OAUTHBEARER], insecure = true }")
-                .with("security.oauth { jwks-url = \"%s\", issuer = \"%s\", audience = \"%s\" }"
-                        .formatted(provider.keysUrl(), SigningKeys.ISSUER, SigningKeys.AUDIENCE))
-                .with("security.super-users = [\"User:anna\"]")
+        trusted = key;
+        broker = broker(SigningKeys.AUDIENCE)
                 .with("management.password = \"no one knows\"")
                 .start();
         clients = Clients.of(broker);
@@ -65,6 +60,17 @@ class OAuthIT {
                 "tokens",
                 ConfigFactory.parseString("akka.loglevel = WARNING")
                         .withFallback(ConfigFactory.load("reference.conf")));
+    }
+
+    private static BrokerProcess broker(String audience) {
+        String trust = "JAVA_OPTS=" + System.getenv().getOrDefault("JAVA_OPTS", "") + " -Djavax.net.ssl.trustStore="
+                + trusted + " -Djavax.net.ssl.trustStorePassword=" + Certificates.PASSWORD;
+        return BrokerProcess.create()
+                .through(List.of("env", trust))
+                .with("kafka { protocol = SASL_PLAINTEXT, mechanisms = [OAUTHBEARER], insecure = true }")
+                .with("security.oauth { jwks-url = \"%s\", issuer = \"%s\", audience = \"%s\" }"
+                        .formatted(provider.keysUrl(), SigningKeys.ISSUER, audience))
+                .with("security.super-users = [\"User:anna\"]");
     }
 
     @AfterAll
@@ -101,6 +107,36 @@ class OAuthIT {
         assertThat(statusOfBrokers(provider.token("anna"))).isEqualTo(200);
         assertThat(statusOfBrokers(provider.token("bert"))).isEqualTo(403);
         assertThat(statusOfBrokers("nonsense")).isEqualTo(401);
+    }
+
+    @Test
+    void aBrokerWithoutKeysGivesNoVerdictAndThenLogsTheValuesOfAWrongToken() throws Exception {
+        provider.busy(true);
+        try (BrokerProcess early = broker("another").start();
+                Admin admin = Clients.of(early).admin(client("anna"))) {
+            var nodes = admin.describeCluster().nodes();
+            early.awaitLog("could not read the keys of the OAuth provider yet");
+            assertThat(early.get("/ready")).contains("Not Healthy");
+            provider.busy(false);
+            assertThatThrownBy(nodes::get).hasMessageContaining("another audience");
+            early.awaitLog("aud=" + SigningKeys.AUDIENCE, "audience=another");
+            assertThat(early.get("/ready")).doesNotContain("Not Healthy");
+        } finally {
+            provider.busy(false);
+        }
+    }
+
+    /** As in the manual, the settings name no class. */
+    @Test
+    void aCommandGetsItsTokenOrSaysWhatTheProviderHasAnswered() {
+        String list = "topic list -b " + broker.bootstrap()
+                + " -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=OAUTHBEARER -X"
+                + " sasl.oauthbearer.token.endpoint.url="
+                + provider.tokenUrl()
+                + " -X sasl.oauthbearer.client.credentials.client.id=anna -X"
+                + " sasl.oauthbearer.client.credentials.client.secret=";
+        assertThat(CommandRun.of(list + "pears").err()).isEmpty();
+        assertThat(CommandRun.of(list + "plums").err()).contains("401", "wrong secret");
     }
 
     private static int statusOfBrokers(String token) throws Exception {

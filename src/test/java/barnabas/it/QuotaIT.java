@@ -163,7 +163,7 @@ class QuotaIT {
         assertThatThrownBy(() -> set(entity("user", "anna"), "producer_byte_rate", -1.0))
                 .cause()
                 .isInstanceOf(InvalidRequestException.class)
-                .hasMessageContaining("greater than 0");
+                .hasMessageContaining("must be above 0");
     }
 
     @Test

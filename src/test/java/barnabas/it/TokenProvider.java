@@ -27,9 +27,11 @@ public final class TokenProvider implements AutoCloseable {
     private final HttpServer tokens = HttpServer.create(anyPort(), 0);
     private final HttpsServer published = HttpsServer.create(anyPort(), 0);
 
+    private volatile boolean busy;
+
     public TokenProvider(SSLContext tls) throws IOException {
         published.setHttpsConfigurator(new HttpsConfigurator(tls));
-        published.createContext("/keys", exchange -> answer(exchange, 200, keys.jwks()));
+        published.createContext("/keys", exchange -> answer(exchange, busy ? 503 : 200, keys.jwks()));
         tokens.createContext("/token", this::onRequest);
         published.start();
         tokens.start();
@@ -60,6 +62,11 @@ public final class TokenProvider implements AutoCloseable {
         try (OutputStream out = exchange.getResponseBody()) {
             out.write(bytes);
         }
+    }
+
+    /** While it is busy, the provider does not give out its keys. */
+    public void busy(boolean now) {
+        busy = now;
     }
 
     public String token(String user) {

@@ -36,7 +36,8 @@ class ClusterChangesTest {
     void aBrokerOfAnotherClusterIsRefused() {
         assertThat(ClusterChanges.registerBroker(Clusters.of(1), "castle", SELF))
                 .isEqualTo(Decision.nothing(Outcome.refused(
-                        Errors.INCONSISTENT_CLUSTER_ID, "Expected cluster ID cluster, but got cluster ID castle")));
+                        Errors.INCONSISTENT_CLUSTER_ID,
+                        "The broker belongs to the cluster castle, and this is cluster.")));
     }
 
     @Test

@@ -102,13 +102,13 @@ class ConfigUpdatesTest {
 
         assertThat(new ConfigUpdates(IMAGE, Map.of(), ALL_NEW).decide(List.of(once, once), false))
                 .isEqualTo(Decision.nothing(List.of(
-                        Outcome.refused(Errors.INVALID_REQUEST, "Each resource must appear at most once."),
-                        Outcome.refused(Errors.INVALID_REQUEST, "Each resource must appear at most once."))));
+                        Outcome.refused(Errors.INVALID_REQUEST, "The request names this resource more than once."),
+                        Outcome.refused(Errors.INVALID_REQUEST, "The request names this resource more than once."))));
     }
 
     @ParameterizedTest
     @MethodSource("refusals")
-    void invalidChangesAreRefusedWithKafkasMessages(ConfigChanges changes, Errors error, String message) {
+    void invalidChangesAreRefusedWithTheReason(ConfigChanges changes, Errors error, String message) {
         Decision<List<Outcome>> decision = decide(changes);
 
         assertThat(decision.records()).isEmpty();
@@ -119,36 +119,36 @@ class ConfigUpdatesTest {
     static Stream<Arguments> refusals() {
         Change fine = new Change("retention.ms", SET, "8");
         return Stream.of(
-                arguments(topic("none", fine), Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic 'none' does not exist."),
+                arguments(topic("none", fine), Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic 'none'."),
                 arguments(topic("", fine), Errors.INVALID_TOPIC_EXCEPTION, "empty"),
                 arguments(
                         incremental(fine, new Change("retention.bytes", SET, "lots")),
                         Errors.INVALID_CONFIG,
                         "retention.bytes"),
                 arguments(incremental(new Change("flavour", SET, "plum")), Errors.INVALID_CONFIG, "flavour"),
-                arguments(incremental(new Change("flavour", APPEND, "plum")), Errors.INVALID_CONFIG, "not LIST"),
+                arguments(incremental(new Change("flavour", APPEND, "plum")), Errors.INVALID_CONFIG, "needs a list"),
                 arguments(
                         incremental(new Change("retention.ms", APPEND, "1")),
                         Errors.INVALID_CONFIG,
-                        "Can't APPEND to key retention.ms because its type is not LIST."),
-                arguments(incremental(new Change("retention.ms", SET, null)), Errors.INVALID_REQUEST, "Null value"),
-                arguments(incremental(fine, fine), Errors.INVALID_REQUEST, "duplicate config keys"),
-                arguments(broker("9", fine), Errors.BROKER_ID_NOT_REGISTERED, "No broker with id 9 found."),
+                        "APPEND needs a list, and retention.ms is none."),
+                arguments(incremental(new Change("retention.ms", SET, null)), Errors.INVALID_REQUEST, "needs a value"),
+                arguments(incremental(fine, fine), Errors.INVALID_REQUEST, "one setting more than once"),
+                arguments(broker("9", fine), Errors.BROKER_ID_NOT_REGISTERED, "There is no broker 9."),
                 arguments(broker("-1", fine), Errors.INVALID_REQUEST, "negative"),
-                arguments(broker("one", fine), Errors.INVALID_REQUEST, "base 10"),
+                arguments(broker("one", fine), Errors.INVALID_REQUEST, "which is a number"),
                 arguments(broker("1", fine), Errors.INVALID_CONFIG, "use log.retention.ms for all topics"),
                 arguments(
                         broker("1", new Change("broker.id", SET, "2")),
                         Errors.INVALID_CONFIG,
-                        "Cannot update these configs dynamically: [broker.id]"),
+                        "broker.id cannot be changed"),
                 arguments(
                         broker("1", new Change("log.retention.hours", SET, "2")),
                         Errors.INVALID_CONFIG,
-                        "Cannot update these configs dynamically: [log.retention.hours]"),
+                        "log.retention.hours cannot be changed"),
                 arguments(
                         broker("1", new Change("listener.name.plaintext.ssl.keystore.location", SET, "/k")),
                         Errors.INVALID_CONFIG,
-                        "Cannot update these configs dynamically"),
+                        "cannot be changed while the broker runs"),
                 arguments(broker("1", new Change("max.connections", SET, "0")), Errors.INVALID_CONFIG, "at least 1"),
                 arguments(
                         broker("1", new Change("log.cleaner.threads", SET, "many")),
@@ -203,12 +203,12 @@ class ConfigUpdatesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "consumer.session.timeout.ms, 44999, must be greater than or equal to group.consumer.min.session.timeout.ms",
-        "consumer.session.timeout.ms, 60001, must be less than or equal to group.consumer.max.session.timeout.ms",
-        "consumer.heartbeat.interval.ms, 4999, must be greater than or equal to group.consumer.min.heartbeat.interval.ms",
-        "consumer.heartbeat.interval.ms, 15001, must be less than or equal to group.consumer.max.heartbeat.interval.ms",
+        "consumer.session.timeout.ms, 44999, must not be below group.consumer.min.session.timeout.ms",
+        "consumer.session.timeout.ms, 60001, must not be above group.consumer.max.session.timeout.ms",
+        "consumer.heartbeat.interval.ms, 4999, must not be below group.consumer.min.heartbeat.interval.ms",
+        "consumer.heartbeat.interval.ms, 15001, must not be above group.consumer.max.heartbeat.interval.ms",
         "consumer.heartbeat.interval.ms, soon, Not a number of type INT",
-        "share.session.timeout.ms, 50000, Unknown group config name: share.session.timeout.ms"
+        "share.session.timeout.ms, 50000, Groups have no setting share.session.timeout.ms"
     })
     void timeoutsOfAGroupMustBeWithinTheNodesLimits(String key, String value, String message) {
         Decision<List<Outcome>> decision = decide(group("billing", new Change(key, SET, value)));
@@ -230,14 +230,15 @@ class ConfigUpdatesTest {
                         false);
 
         assertThat(decision.answer().get(0).message())
-                .isEqualTo("consumer.session.timeout.ms must be greater than consumer.heartbeat.interval.ms");
+                .isEqualTo("consumer.session.timeout.ms must be above consumer.heartbeat.interval.ms");
     }
 
     @Test
     void timeoutsCannotBeSetForAllGroupsTogether() {
         assertThat(decide(group("", new Change("consumer.session.timeout.ms", SET, "50000")))
                         .answer())
-                .containsExactly(Outcome.refused(Errors.INVALID_REQUEST, "Default group resources are not allowed."));
+                .containsExactly(
+                        Outcome.refused(Errors.INVALID_REQUEST, "Name a group: there are no settings for all groups."));
     }
 
     private static Map<String, String> topicAfter(ConfigChanges changes) {

@@ -48,21 +48,24 @@ class PartitionAdditionTest {
     static Stream<Arguments> refusals() {
         return Stream.of(
                 arguments(more("none", 3), Errors.UNKNOWN_TOPIC_OR_PARTITION, "does not host"),
-                arguments(more("orders", 2), Errors.INVALID_PARTITIONS, "Topic already has 2 partition(s)."),
+                arguments(more("orders", 2), Errors.INVALID_PARTITIONS, "The topic has these 2 partitions already."),
                 arguments(
                         more("orders", 1),
                         Errors.INVALID_PARTITIONS,
-                        "The topic orders currently has 2 partition(s); 1 would not be an increase."),
+                        "The topic has 2 partitions, and cannot shrink to 1."),
                 arguments(more("orders", Integer.MAX_VALUE), Errors.POLICY_VIOLATION, "at most 10000"),
                 arguments(
                         more("orders", 4, Clusters.brokers(1)),
                         Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "Attempted to add 2 additional partition(s), but only 1 assignment(s) were specified."),
-                arguments(more("orders", 3, Clusters.brokers(7)), Errors.INVALID_REPLICA_ASSIGNMENT, "no such broker"),
+                        "The request adds 2 partitions, and assigns replicas to 1."),
+                arguments(
+                        more("orders", 3, Clusters.brokers(7)),
+                        Errors.INVALID_REPLICA_ASSIGNMENT,
+                        "not in the cluster"),
                 arguments(
                         more("orders", 3, Clusters.brokers(1, 2)),
                         Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "not consistent with previous partitions, which have 1 replica(s)"));
+                        "for one partition and 1 for others"));
     }
 
     private static MorePartitions more(String topic, int count) {

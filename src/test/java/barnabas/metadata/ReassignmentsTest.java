@@ -84,7 +84,8 @@ class ReassignmentsTest {
     void theNumberOfReplicasCanChangeUnlessTheRequestForbidsIt() {
         assertThat(alter(new Reassignment("orders", 0, brokers(1, 2, 3, 4)), false))
                 .isEqualTo(Outcome.refused(
-                        Errors.INVALID_REPLICATION_FACTOR, "The replication factor is changed from 3 to 4"));
+                        Errors.INVALID_REPLICATION_FACTOR,
+                        "The partition has 3 replicas, and the request does not allow a change to 4."));
         assertThat(alter(0, brokers(1, 2, 3, 4))).isEqualTo(Outcome.DONE);
         assertPlaces(brokers(1, 2, 3, 4), brokers(4), List.of());
         complete(1, 1, 2, 3, 4);
@@ -129,11 +130,11 @@ class ReassignmentsTest {
         assertThat(alter(0, brokers(1, 1)))
                 .isEqualTo(Outcome.refused(
                         Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "The manual partition assignment includes the broker 1 more than once."));
+                        "The assignment has two replicas of a partition on broker 1."));
         assertThat(alter(0, brokers(1, 9)))
                 .isEqualTo(Outcome.refused(
                         Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "The manual partition assignment includes broker 9, but no such broker is registered."));
+                        "The assignment has a replica on broker 9, which is not in the cluster."));
         assertThat(alter(2, brokers(1)).error()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(alter(-1, brokers(1)).error()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(alter(new Reassignment("none", 0, brokers(1)), true).error())

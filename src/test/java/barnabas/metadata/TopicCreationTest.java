@@ -114,7 +114,7 @@ class TopicCreationTest {
                         .decide(List.of(NewTopic.withDefaults("a"), NewTopic.withDefaults("a")), false)
                         .answer())
                 .extracting(CreatedTopic::outcome)
-                .containsOnly(Outcome.refused(INVALID_REQUEST, "Duplicate topic name."));
+                .containsOnly(Outcome.refused(INVALID_REQUEST, "The request names this topic more than once."));
     }
 
     @Test
@@ -124,7 +124,9 @@ class TopicCreationTest {
                 .answer();
 
         assertThat(answer.get(1).outcome())
-                .isEqualTo(Outcome.refused(INVALID_TOPIC_EXCEPTION, "Topic 'a_b' collides with existing topic: a.b"));
+                .isEqualTo(Outcome.refused(
+                        INVALID_TOPIC_EXCEPTION,
+                        "The name 'a_b' collides with 'a.b', because metrics treat dots and underscores alike."));
     }
 
     @Test
@@ -151,40 +153,41 @@ class TopicCreationTest {
     static Stream<Arguments> refusals() {
         return Stream.of(
                 arguments(topic("there.is", 1, 1, Map.of()), TOPIC_ALREADY_EXISTS, "Topic 'there.is' already exists."),
-                arguments(topic("there_is", 1, 1, Map.of()), INVALID_TOPIC_EXCEPTION, "collides with existing topic"),
+                arguments(topic("there_is", 1, 1, Map.of()), INVALID_TOPIC_EXCEPTION, "collides with"),
                 arguments(topic("", 1, 1, Map.of()), INVALID_TOPIC_EXCEPTION, "empty"),
                 arguments(topic("..", 1, 1, Map.of()), INVALID_TOPIC_EXCEPTION, ".."),
                 arguments(topic("a/b", 1, 1, Map.of()), INVALID_TOPIC_EXCEPTION, "contains one or more characters"),
                 arguments(topic("a b", 1, 1, Map.of()), INVALID_TOPIC_EXCEPTION, "contains one or more characters"),
                 arguments(topic("x".repeat(250), 1, 1, Map.of()), INVALID_TOPIC_EXCEPTION, "249"),
-                arguments(topic("__cluster_metadata", 1, 1, Map.of()), INVALID_REQUEST, "prohibited"),
-                arguments(topic("a", 0, 1, Map.of()), INVALID_PARTITIONS, "non-positive"),
-                arguments(topic("a", -2, 1, Map.of()), INVALID_PARTITIONS, "non-positive"),
+                arguments(topic("__cluster_metadata", 1, 1, Map.of()), INVALID_REQUEST, "Only brokers"),
+                arguments(topic("a", 0, 1, Map.of()), INVALID_PARTITIONS, "at least one partition"),
+                arguments(topic("a", -2, 1, Map.of()), INVALID_PARTITIONS, "at least one partition"),
                 arguments(topic("a", 10_001, 1, Map.of()), POLICY_VIOLATION, "at most 10000"),
                 arguments(topic("a", Integer.MAX_VALUE, 1, Map.of()), POLICY_VIOLATION, "at most 10000"),
-                arguments(topic("a", 1, 0, Map.of()), INVALID_REPLICATION_FACTOR, "larger than 0"),
-                arguments(topic("a", 1, -2, Map.of()), INVALID_REPLICATION_FACTOR, "larger than 0"),
+                arguments(topic("a", 1, 0, Map.of()), INVALID_REPLICATION_FACTOR, "at least one replica"),
+                arguments(topic("a", 1, -2, Map.of()), INVALID_REPLICATION_FACTOR, "at least one replica"),
                 arguments(
                         topic("a", 1, 4, Map.of()),
                         INVALID_REPLICATION_FACTOR,
-                        "target replication factor of 4 cannot be reached because only 3 broker(s) are registered."),
-                arguments(assigned(1, -1, Clusters.brokers(1)), INVALID_REQUEST, "numPartitions was not set to -1"),
-                arguments(assigned(-1, 1, Clusters.brokers(1)), INVALID_REQUEST, "replication factor was not set"),
-                arguments(assigned(-1, -1, List.of()), INVALID_REPLICA_ASSIGNMENT, "an empty replica list"),
-                arguments(assigned(-1, -1, Clusters.brokers(1, 1)), INVALID_REPLICA_ASSIGNMENT, "more than once"),
-                arguments(assigned(-1, -1, Clusters.brokers(9)), INVALID_REPLICA_ASSIGNMENT, "no such broker"),
+                        "4 replicas need as many brokers, and the cluster has 3."),
+                arguments(assigned(1, -1, Clusters.brokers(1)), INVALID_REQUEST, "the number of partitions must be -1"),
+                arguments(assigned(-1, 1, Clusters.brokers(1)), INVALID_REQUEST, "the replication factor must be -1"),
+                arguments(assigned(-1, -1, List.of()), INVALID_REPLICA_ASSIGNMENT, "a partition without replicas"),
+                arguments(
+                        assigned(-1, -1, Clusters.brokers(1, 1)),
+                        INVALID_REPLICA_ASSIGNMENT,
+                        "two replicas of a partition"),
+                arguments(assigned(-1, -1, Clusters.brokers(9)), INVALID_REPLICA_ASSIGNMENT, "not in the cluster"),
                 arguments(
                         topic("a", -1, -1, Map.of(0, Clusters.brokers(1), 1, Clusters.brokers(1, 2))),
                         INVALID_REPLICA_ASSIGNMENT,
-                        "not consistent with previous partitions"),
+                        "replicas for one partition and"),
                 arguments(
-                        topic("a", -1, -1, Map.of(1, Clusters.brokers(1))),
-                        INVALID_REPLICA_ASSIGNMENT,
-                        "consecutive 0-based"),
+                        topic("a", -1, -1, Map.of(1, Clusters.brokers(1))), INVALID_REPLICA_ASSIGNMENT, "without gaps"),
                 arguments(configured("retention.ms", "soon"), INVALID_CONFIG, "retention.ms"),
                 arguments(
                         configured("remote.storage.enable", "true"), INVALID_CONFIG, "does not support tiered storage"),
-                arguments(configured("flavour", "plum"), INVALID_CONFIG, "Unknown topic config name: flavour"));
+                arguments(configured("flavour", "plum"), INVALID_CONFIG, "Topics have no setting flavour"));
     }
 
     private static NewTopic topic(

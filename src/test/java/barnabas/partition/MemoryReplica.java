@@ -45,6 +45,7 @@ public class MemoryReplica implements Replica {
     private Errors refusal = Errors.NOT_LEADER_OR_FOLLOWER;
     private int epoch = 1;
     private boolean leading = true;
+    private boolean leaseLost;
     private int appends;
     private int fetches;
     private int registrations;
@@ -88,13 +89,22 @@ public class MemoryReplica implements Replica {
     }
 
     public MemoryReplica follow() {
-        loseLease();
+        synchronized (this) {
+            leading = false;
+            leaseLost = false;
+        }
         wakeAll();
         return this;
     }
 
+    @Override
+    public synchronized boolean lacksLease() {
+        return leaseLost && !leading;
+    }
+
     /** Ceases to answer as the leader. As with a real lease, no reader is woken. */
     public synchronized void loseLease() {
+        leaseLost = true;
         leading = false;
     }
 

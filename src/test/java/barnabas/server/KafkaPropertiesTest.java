@@ -164,8 +164,7 @@ class KafkaPropertiesTest {
         "listeners=OUTSIDE://:9093,                                     has no protocol for OUTSIDE",
         "listeners=SASL_PLAINTEXT://:9093,                              does not have the mechanism GSSAPI",
         "listeners=SASL_PLAINTEXT://:9093|sasl.enabled.mechanisms=PLAIN, needs kafka.insecure = true",
-        "listeners=SSL://:9093|ssl.keystore.key=KEY,                    Save the value of ssl.keystore.key",
-        "listeners=SSL://:9093|ssl.keystore.location=server.keystore,   Rename 'server.keystore'"
+        "listeners=SSL://:9093|ssl.keystore.key=KEY,                    Save the value of ssl.keystore.key"
     })
     void whatCannotBeTranslatedGetsANoteAndOpensNoPort(String lines, String note) {
         Translated translated = of(lines);

@@ -134,7 +134,7 @@ class NodeConfigTest {
                     .isFalse();
         }
         assertThat(of("barnabas.management.host = \"::1\"").access().writable()).isFalse();
-        assertThat(NodeConfig.development().access().writable()).isTrue();
+        assertThat(NodeConfig.development(warning -> {}).access().writable()).isTrue();
     }
 
     @Test
@@ -149,7 +149,7 @@ class NodeConfigTest {
                 .hasMessageContaining("/no/such/file");
         assertThatThrownBy(() -> of("barnabas.management.tls { certificate = \"pom.xml\", key = \"pom.xml\" }"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("cannot be used");
+                .hasMessageContaining("contains no certificate");
     }
 
     @Test
@@ -276,7 +276,7 @@ class NodeConfigTest {
     void aMissingFileIsReportedInOneSentence() {
         assertThatThrownBy(() -> NodeConfig.load(Path.of("/no/such/file.conf")))
                 .isInstanceOf(ConfigException.class)
-                .hasMessage("cannot read the configuration file '/no/such/file.conf'");
+                .hasMessage("the configuration file '/no/such/file.conf' does not exist");
     }
 
     @Test

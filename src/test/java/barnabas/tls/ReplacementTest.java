@@ -51,6 +51,8 @@ class ReplacementTest {
         certificates.signed("elsewhere", "ca", "-ext", "SAN=dns:log-2.example.org,dns:barnabas-broker");
         certificates.signed("issuer", "ca", "-ext", "bc:c=ca:true", "-validity", "5");
         certificates.signed("wildcard", "issuer", "-ext", "SAN=dns:*.example.org,dns:barnabas-broker");
+        certificates.signed("former-issuer", "ca", "-ext", "bc:c=ca:true", "-startdate", "-2d", "-validity", "1");
+        certificates.signed("orphan", "former-issuer", "-ext", NAMES);
         certificates.key("foreign", NAMES.substring("SAN=".length()));
     }
 
@@ -142,7 +144,7 @@ class ReplacementTest {
     void aChainWithAnExpiredCertificateReplacesNothing() throws Exception {
         LiveCertificates live = ofClients(start(OF_LISTENER));
 
-        install("wildcard", "issuer", "expired");
+        install("orphan", "former-issuer");
 
         assertThat(presented(live)).isEqualTo("CN=first");
     }

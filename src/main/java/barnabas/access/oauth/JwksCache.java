@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last valid keys of an OAuth provider, and when to read them again. A failed read is not repeated: the next one
- * takes place at its usual time, or when a token needs it. Thread-safe.
+ * The last valid keys of an OAuth provider, and when to read them again.  While there are keys, a failed read is
+ * not repeated: the next one takes place at its usual time, or when a token needs it. Thread-safe.
  */
 final class JwksCache {
     /** Reads the keys. May block for some seconds. */
@@ -26,6 +26,9 @@ final class JwksCache {
     static final Duration READ_EVERY = Duration.ofHours(1);
     /** Limits the requests that clients with unknown keys can cause. */
     static final Duration PAUSE = Duration.ofSeconds(30);
+    /** Without keys, no client can authenticate. */
+    static final Duration PAUSE_WITHOUT_KEYS = Duration.ofSeconds(1);
+
     /** If the provider does not respond, its last keys remain in use for this time. */
     static final Duration KEPT = Duration.ofHours(24);
     /** A client with an unknown key waits no longer than this. */
@@ -40,6 +43,7 @@ final class JwksCache {
     private @Nullable CompletableFuture<Void> reading;
 
     private long beganNanos;
+    private String lastFailure = "";
 
     JwksCache(Source source, Executor threads, LongSupplier nanoTime) {
         this.source = source;
@@ -65,7 +69,8 @@ final class JwksCache {
         return readUnlessSince(PAUSE).copy().completeOnTimeout(null, AWAITED.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private synchronized CompletableFuture<Void> readUnlessSince(Duration pause) {
+    private synchronized CompletableFuture<Void> readUnlessSince(Duration usual) {
+        Duration pause = current().isEmpty() ? PAUSE_WITHOUT_KEYS : usual;
         long now = nanoTime.getAsLong();
         CompletableFuture<Void> running = reading;
         if (running == null || (running.isDone() && now - beganNanos >= pause.toNanos())) {
@@ -80,15 +85,25 @@ final class JwksCache {
         try {
             accept(source.read());
         } catch (IOException | RuntimeException failure) {
-            LOG.warn(
-                    "cannot read the keys of the OAuth provider at {}: {}. The broker uses its last keys={}",
-                    source,
-                    failure.toString(),
-                    current());
+            if (isNews(failure.toString())) {
+                LOG.warn(
+                        "cannot read the keys of the OAuth provider at {}: {}. The broker uses its last keys={}",
+                        source,
+                        failure.toString(),
+                        current());
+            }
         }
     }
 
+    /** Without keys there is an attempt every second, and the log needs each reason once. */
+    private synchronized boolean isNews(String failure) {
+        boolean isNews = !failure.equals(lastFailure) || !current().isEmpty();
+        lastFailure = failure;
+        return isNews;
+    }
+
     private synchronized void accept(Jwks read) {
+        lastFailure = "";
         if (!read.toString().equals(keys.toString())) {
             LOG.info("the OAuth provider at {} has the keys={}", source, read);
         }

@@ -1,12 +1,12 @@
 package barnabas.access.oauth;
 
+import barnabas.input.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class JwksSource implements JwksCache.Source {
     @Override
     public Jwks read() throws IOException {
         try {
-            return Jwks.parse(new String(isFile() ? file() : get(), StandardCharsets.UTF_8));
+            return Jwks.parse(SavedText.of(isFile() ? file() : get()).text());
         } catch (IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }

@@ -17,6 +17,7 @@ import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.jwx.JsonWebStructure;
 import org.jose4j.lang.JoseException;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether a JSON Web Token identifies a user. It reads no clock and does no I/O. */
 final class JwtVerifier {
@@ -70,10 +71,7 @@ final class JwtVerifier {
     Identity verify(String token, Jwks keys, Instant now) throws InvalidToken {
         Key key = keys.find(parse(token));
         if (key == null) {
-            throw new InvalidToken(
-                    keys.isEmpty()
-                            ? "the broker could not read the keys of the OAuth provider"
-                            : "the OAuth provider has no key with the id that the token names");
+            throw new InvalidToken("the OAuth provider has no key with the id that the token names");
         }
         try {
             JwtClaims claims = new JwtConsumerBuilder()
@@ -93,7 +91,7 @@ final class JwtVerifier {
                     claims.getExpirationTime().getValue(), now.plus(VALID_MAX).getEpochSecond());
             return new Identity(user(claims), Instant.ofEpochSecond(expires));
         } catch (InvalidJwtException invalid) {
-            throw new InvalidToken(reason(invalid));
+            throw new InvalidToken(reason(invalid), claims(invalid));
         } catch (MalformedClaimException | RuntimeException malformed) {
             throw malformed();
         }
@@ -135,6 +133,16 @@ final class JwtVerifier {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElseGet(() -> String.valueOf(malformed().getMessage()));
+    }
+
+    /** Claims are only compared AFTER the signature was found to be right, so these are the provider's own values. */
+    private @Nullable String claims(InvalidJwtException invalid) {
+        if (!invalid.hasErrorCode(ErrorCodes.ISSUER_INVALID) && !invalid.hasErrorCode(ErrorCodes.AUDIENCE_INVALID)) {
+            return null;
+        }
+        JwtClaims claims = invalid.getJwtContext().getJwtClaims();
+        return "it has iss=" + claims.getClaimValue("iss") + " and aud=" + claims.getClaimValue("aud")
+                + ", and the broker expects issuer=" + rules.issuer() + " and audience=" + rules.audience();
     }
 
     private static InvalidToken malformed() {

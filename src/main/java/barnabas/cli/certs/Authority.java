@@ -1,5 +1,6 @@
 package barnabas.cli.certs;
 
+import barnabas.input.UserFiles;
 import barnabas.log.DurableFiles;
 import barnabas.tls.BrokerCertificates;
 import java.io.IOException;
@@ -93,12 +94,12 @@ public record Authority(Path folder) {
     public Path user(String name) throws IOException {
         Identity user = sign(valid(name), ofUser());
         Path made = folder.resolve(name);
-        Identity.write(
-                made.resolve("client.properties"), ClientProperties.create(user, Files.readString(certificate())));
+        Identity.write(made.resolve("client.properties"), ClientProperties.create(user, UserFiles.text(certificate())));
         return made;
     }
 
-    private static String valid(String name) {
+    /** Throws an {@link IllegalArgumentException} if a certificate cannot have this name or address. */
+    public static String valid(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "'" + name + "' cannot be in a certificate: use letters, digits and . _ @ : -");

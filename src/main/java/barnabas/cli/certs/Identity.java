@@ -1,12 +1,13 @@
 package barnabas.cli.certs;
 
+import barnabas.input.UserFiles;
 import barnabas.log.DurableFiles;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
@@ -25,7 +26,7 @@ record Identity(PrivateKey key, Certificate certificate) {
 
     static Identity read(Path certificate, Path key) throws IOException {
         try {
-            String text = Files.readString(key).replaceAll("-----[A-Z ]+-----|\\s", "");
+            String text = UserFiles.text(key).replaceAll("-----[A-Z ]+-----|\\s", "");
             return new Identity(
                     KeyFactory.getInstance("EC")
                             .generatePrivate(
@@ -39,7 +40,7 @@ record Identity(PrivateKey key, Certificate certificate) {
 
     /** The certificates in a PEM file, in their order. There is at least one. */
     static List<Certificate> certificates(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = new ByteArrayInputStream(UserFiles.text(file).getBytes(StandardCharsets.UTF_8))) {
             List<Certificate> read =
                     List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
             if (read.isEmpty()) {

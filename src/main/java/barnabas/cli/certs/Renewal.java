@@ -1,5 +1,6 @@
 package barnabas.cli.certs;
 
+import barnabas.input.UserFiles;
 import barnabas.log.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -97,7 +98,7 @@ public record Renewal(Authority authority) {
             throw new IllegalArgumentException("'" + authority.certificate() + "' has two CAs already");
         }
         Identity added = Authority.createCa("Barnabas CA of " + today);
-        String trusted = added.certificatePem() + Files.readString(authority.certificate());
+        String trusted = added.certificatePem() + UserFiles.text(authority.certificate());
         replace(authority.key(), added.keyPem());
         replace(authority.certificate(), trusted);
         updateClients();
@@ -136,8 +137,8 @@ public record Renewal(Authority authority) {
     private void updateClient(Path folder) throws IOException {
         Path settings = folder.resolve("client.properties");
         if (Files.exists(settings)) {
-            String trusted = Files.readString(authority.certificate());
-            replace(settings, ClientProperties.update(Files.readString(settings), identity(folder), trusted));
+            String trusted = UserFiles.text(authority.certificate());
+            replace(settings, ClientProperties.update(UserFiles.text(settings), identity(folder), trusted));
         }
     }
 

@@ -43,7 +43,8 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 final class AclHandlers {
     private static final short DISABLED = Errors.SECURITY_DISABLED.code();
-    private static final String WHY = "No authorizer is configured.";
+    private static final String WHY =
+            "This broker uses no ACLs: its clients do not authenticate, or barnabas.security.authorization is off.";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Limit for the ACLs that one request deletes, as in Kafka. */
     private static final int DELETED_MAX = 10_000;
@@ -190,8 +191,7 @@ final class AclHandlers {
                 .setFilterResults(asked.filters().stream()
                         .map(filter -> new DeleteAclsFilterResult()
                                 .setErrorCode(Errors.INVALID_REQUEST.code())
-                                .setErrorMessage("Cannot remove more than " + DELETED_MAX + " acls in a single delete"
-                                        + " operation."))
+                                .setErrorMessage("One request can delete at most " + DELETED_MAX + " ACLs."))
                         .toList());
     }
 
@@ -199,7 +199,7 @@ final class AclHandlers {
         DeleteAclsResponseData response = new DeleteAclsResponseData();
         int next = 0;
         for (List<Acl> some : found) {
-            DeleteAclsFilterResult result = new DeleteAclsFilterResult();
+            DeleteAclsFilterResult result = new DeleteAclsFilterResult().setErrorMessage(null);
             for (Acl acl : some) {
                 Outcome outcome = outcomes.get(next++);
                 result.matchingAcls()

@@ -4,9 +4,9 @@ import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.Reassignment;
 import barnabas.model.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +71,9 @@ final class AlterPartitionReassignmentsHandler
         Answers.send(
                 room.controller()
                         .alterReassignments(
-                                asked, body.allowReplicationFactorChange(), Duration.ofMillis(body.timeoutMs())),
+                                asked,
+                                body.allowReplicationFactorChange(),
+                                RequestTimeouts.ofMetadata(body.timeoutMs())),
                 outcomes -> {
                     for (int i = 0; i < waiting.size(); i++) {
                         fill(waiting.get(i), outcomes.get(i));

@@ -15,8 +15,7 @@ final class BrokerIds {
             if (id < 0) {
                 return Outcome.refused(
                         Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "The manual partition assignment includes broker " + id
-                                + ", but no such broker is registered.");
+                        "The assignment has a replica on broker " + id + ", which is not in the cluster.");
             }
         }
         return Outcome.DONE;

@@ -32,15 +32,15 @@ final class BrokerLoggers {
     /** Validates the name in a DescribeConfigs request, which must be this broker's id. */
     Outcome validateDescribed(String name) {
         if (name.isEmpty()) {
-            return invalid("Broker id must not be empty");
+            return invalid("Name the broker whose loggers you mean.");
         }
         Integer number = number(name);
         if (number == null) {
-            return invalid("Broker id must be an integer, but it is: " + name);
+            return invalid("A broker is named by its id, and '" + name + "' is no number.");
         }
         return number == self.value()
                 ? Outcome.DONE
-                : invalid("Unexpected broker id, expected " + self + " but received " + name);
+                : invalid("This is broker " + self + ": ask broker " + name + " for its loggers.");
     }
 
     /** All loggers with their effective levels. */
@@ -62,7 +62,7 @@ final class BrokerLoggers {
             if (outcome.done()) {
                 outcome = seen.add(logger.name())
                         ? validate(logger, existing)
-                        : invalid("Error due to duplicate config keys");
+                        : invalid("The request changes one setting more than once.");
             }
         }
         if (outcome.done() && !validateOnly) {
@@ -74,11 +74,11 @@ final class BrokerLoggers {
     private Outcome validateAltered(String name) {
         Integer number = number(name);
         if (number == null) {
-            return invalid("Node id must be an integer, but it is: " + name);
+            return invalid("A broker is named by its id, and '" + name + "' is no number.");
         }
         return number == self.value()
                 ? Outcome.DONE
-                : invalid("Unexpected node id. Expected " + self + ", but received " + number);
+                : invalid("This is broker " + self + ": ask broker " + number + " for its loggers.");
     }
 
     private static Outcome validate(AlterableConfig logger, Set<String> existing) {
@@ -87,28 +87,28 @@ final class BrokerLoggers {
         if (operation != OpType.SET && operation != OpType.DELETE) {
             return invalid(
                     operation == null
-                            ? "Unknown operation type " + logger.configOperation()
-                                    + " is not allowed for the BROKER_LOGGER resource"
-                            : operation + " operation is not allowed for the BROKER_LOGGER resource");
+                            ? "A log level can be set or deleted, and the request has the operation "
+                                    + logger.configOperation() + "."
+                            : "A log level can be set or deleted, and the request has the operation " + operation
+                                    + ".");
         }
         if (operation == OpType.SET && logger.value() == null) {
-            return invalid("Null value not supported for : " + name);
+            return invalid("The logger " + name + " needs a level.");
         }
         if (!existing.contains(name)) {
-            return Outcome.refused(Errors.INVALID_CONFIG, "Logger " + name + " does not exist!");
+            return Outcome.refused(Errors.INVALID_CONFIG, "There is no logger " + name + ".");
         }
         if (operation == OpType.DELETE) {
             return name.equals(LoggerLevels.ROOT)
-                    ? invalid("Removing the log level of the " + name + " logger is not allowed")
+                    ? invalid("The logger " + name + " must keep a level, because all others inherit it.")
                     : Outcome.DONE;
         }
         return VALID_LOG_LEVELS.contains(logger.value())
                 ? Outcome.DONE
                 : Outcome.refused(
                         Errors.INVALID_CONFIG,
-                        "Cannot set the log level of " + name + " to " + logger.value()
-                                + " as it is not a supported log level. Valid log levels are "
-                                + String.join(", ", new TreeSet<>(VALID_LOG_LEVELS)));
+                        "'" + logger.value() + "' is no level for the logger " + name + ": use one of "
+                                + String.join(", ", new TreeSet<>(VALID_LOG_LEVELS)) + ".");
     }
 
     private static @Nullable String level(AlterableConfig logger) {

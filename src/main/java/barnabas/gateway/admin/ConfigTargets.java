@@ -12,7 +12,8 @@ final class ConfigTargets {
      * The outcome for a resource that a request names more than once. The controller refuses it too, but a large
      * request reaches the controller in parts.
      */
-    static final Outcome REPEATED = Outcome.refused(Errors.INVALID_REQUEST, "Each resource must appear at most once.");
+    static final Outcome REPEATED =
+            Outcome.refused(Errors.INVALID_REQUEST, "The request names this resource more than once.");
 
     /** A resource of a request. */
     record Name(byte type, String name) {}
@@ -33,6 +34,6 @@ final class ConfigTargets {
     }
 
     static String unsupported(byte resourceType) {
-        return "Unsupported resource type: " + ConfigResource.Type.forId(resourceType);
+        return "Resources of the type " + ConfigResource.Type.forId(resourceType) + " have no settings here.";
     }
 }

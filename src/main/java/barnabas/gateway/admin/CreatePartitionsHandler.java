@@ -5,10 +5,10 @@ import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.TopicImage;
 import barnabas.model.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
         Set<String> refused = new HashSet<>();
         for (CreatePartitionsTopic topic : body.topics()) {
             Outcome form = repeated.contains(topic.name())
-                    ? Outcome.refused(Errors.INVALID_REQUEST, "Duplicate topic name.")
+                    ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once.")
                     : validateForm(topic);
             if (form.done() && !body.validateOnly()) {
                 form = quota.take(topic.name(), more(topic));
@@ -71,7 +71,8 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
             return;
         }
         Answers.send(
-                room.controller().createPartitions(topics, body.validateOnly(), Duration.ofMillis(body.timeoutMs())),
+                room.controller()
+                        .createPartitions(topics, body.validateOnly(), RequestTimeouts.ofMetadata(body.timeoutMs())),
                 outcomes -> {
                     for (int i = 0; i < topics.size(); i++) {
                         quota.settle(topics.get(i).topic(), outcomes.get(i));

@@ -9,6 +9,7 @@ import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.NewTopic;
 import barnabas.model.BrokerId;
@@ -60,7 +61,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         Set<String> refused = new HashSet<>();
         for (CreatableTopic topic : body.topics()) {
             Outcome form = repeated.contains(topic.name())
-                    ? Outcome.refused(Errors.INVALID_REQUEST, "Duplicate topic name.")
+                    ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once.")
                     : validateForm(topic);
             if (form.done() && !body.validateOnly()) {
                 form = quota.take(topic.name(), partitions(topic));
@@ -75,7 +76,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
             reply.send(response.setThrottleTimeMs(quota.throttleMs()));
             return;
         }
-        Duration timeout = Duration.ofMillis(body.timeoutMs());
+        Duration timeout = RequestTimeouts.ofMetadata(body.timeoutMs());
         Answers.send(
                 room.controller()
                         .createTopics(topics, body.validateOnly(), timeout)
@@ -102,8 +103,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
     private static Outcome validateForm(CreatableTopic topic) {
         for (CreatableTopicConfig config : topic.configs()) {
             if (config.value() == null) {
-                return Outcome.refused(
-                        Errors.INVALID_CONFIG, "Null value not supported for topic configs: " + config.name());
+                return Outcome.refused(Errors.INVALID_CONFIG, "The setting " + config.name() + " needs a value.");
             }
         }
         Set<Integer> partitions = new HashSet<>();
@@ -111,7 +111,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
             if (!partitions.add(assignment.partitionIndex())) {
                 return Outcome.refused(
                         Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "Found multiple manual partition assignments for partition " + assignment.partitionIndex());
+                        "The assignment has partition " + assignment.partitionIndex() + " more than once.");
             }
             Outcome places = BrokerIds.validate(assignment.brokerIds());
             if (!places.done()) {

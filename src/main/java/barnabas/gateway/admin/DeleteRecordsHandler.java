@@ -6,6 +6,7 @@ import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
@@ -47,7 +48,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
     @Override
     public void handle(ApiRequest<DeleteRecordsRequestData> request, Reply<DeleteRecordsResponseData> reply) {
         MetadataImage image = room.metadata().image();
-        long timeoutMs = Math.max(1, request.body().timeoutMs());
+
         DeleteRecordsResponseData response = new DeleteRecordsResponseData();
         List<CompletableFuture<?>> pending = new ArrayList<>();
         for (DeleteRecordsTopic topic : request.body().topics()) {
@@ -57,6 +58,8 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
                 DeleteRecordsPartitionResult one =
                         new DeleteRecordsPartitionResult().setPartitionIndex(partition.partitionIndex());
                 result.partitions().add(one);
+                int timeoutMs = RequestTimeouts.ofPartitionMs(
+                        request.body().timeoutMs(), image.isReplicated(topic.name(), partition.partitionIndex()));
                 pending.add(delete(image, topic.name(), partition)
                         .completeOnTimeout(refused(Errors.REQUEST_TIMED_OUT), timeoutMs, TimeUnit.MILLISECONDS)
                         .thenAccept(deleted ->

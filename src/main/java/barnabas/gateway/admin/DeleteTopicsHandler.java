@@ -5,10 +5,10 @@ import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +77,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                 room.controller()
                         .deleteTopics(
                                 targets.stream().map(Target::id).toList(),
-                                Duration.ofMillis(request.body().timeoutMs())),
+                                RequestTimeouts.ofMetadata(request.body().timeoutMs())),
                 outcomes -> with(response, targets, outcomes, quota),
                 reply);
     }
@@ -109,20 +109,24 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         boolean named = topic.name() != null;
         boolean identified = !topic.topicId().equals(Uuid.ZERO_UUID);
         if (named && identified) {
-            return Outcome.refused(Errors.INVALID_REQUEST, "You may not specify both topic name and topic id.");
+            return Outcome.refused(Errors.INVALID_REQUEST, "Name a topic by its name or by its id, not by both.");
         }
         if (!named && !identified) {
-            return Outcome.refused(Errors.INVALID_REQUEST, "Neither topic name nor id were specified.");
+            return Outcome.refused(Errors.INVALID_REQUEST, "The request has a topic without a name and without an id.");
         }
         if (repeated) {
-            return Outcome.refused(Errors.INVALID_REQUEST, named ? "Duplicate topic name." : "Duplicate topic id.");
+            return Outcome.refused(
+                    Errors.INVALID_REQUEST,
+                    named
+                            ? "The request names this topic more than once."
+                            : "The request names this id more than once.");
         }
         if (id.equals(Uuid.ZERO_UUID)) {
             return unknownName();
         }
         if (meantTwice) {
             return Outcome.refused(
-                    Errors.INVALID_REQUEST, "The provided topic name maps to an ID that was already supplied.");
+                    Errors.INVALID_REQUEST, "The request names this topic by its name and again by its id.");
         }
         return Outcome.DONE;
     }

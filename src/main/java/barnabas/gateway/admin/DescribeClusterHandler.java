@@ -43,12 +43,12 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
         if (endpoint == BROKERS) {
             reply.send(describe(room.metadata().image(), request.body(), request.listener()));
         } else if (endpoint == CONTROLLERS) {
-            reply.send(
-                    refused(
-                            Errors.MISMATCHED_ENDPOINT_TYPE,
-                            "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER"));
+            reply.send(refused(
+                    Errors.MISMATCHED_ENDPOINT_TYPE,
+                    "This is the address of a broker. There are no separate controllers, so use bootstrap.servers."));
         } else {
-            reply.send(refused(Errors.UNSUPPORTED_ENDPOINT_TYPE, "Unsupported endpoint type " + endpoint));
+            reply.send(
+                    refused(Errors.UNSUPPORTED_ENDPOINT_TYPE, "There are no endpoints of the type " + endpoint + "."));
         }
     }
 

@@ -81,7 +81,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             default -> refused(
                     resource,
                     Errors.INVALID_REQUEST,
-                    "Unsupported resource type: " + ConfigResource.Type.forId(resource.resourceType()));
+                    "Resources of the type " + ConfigResource.Type.forId(resource.resourceType())
+                            + " have no settings here.");
         };
     }
 
@@ -106,7 +107,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             return refused(
                     resource,
                     Errors.INVALID_REQUEST,
-                    "Unexpected broker id, expected " + room.self() + " or empty string, but received " + name);
+                    "This is broker " + room.self() + ": ask broker " + name + " for its settings.");
         }
         return described(resource, ConfigDescriptions.broker(room.brokerConfigs(image)), body);
     }
@@ -120,7 +121,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             MetadataImage image, DescribeConfigsResource resource, DescribeConfigsRequestData body) {
         String group = resource.resourceName();
         return group.isEmpty()
-                ? refused(resource, Errors.INVALID_REQUEST, "Group name must not be empty")
+                ? refused(resource, Errors.INVALID_REQUEST, "The name of the group is empty.")
                 : described(resource, ConfigDescriptions.group(image.groupConfigs(group), room.nodeConfigs()), body);
     }
 

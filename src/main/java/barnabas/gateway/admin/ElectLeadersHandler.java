@@ -8,6 +8,7 @@ import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
@@ -89,7 +90,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
                 plan(plan, image.topic(asked.topic()), standings, asked, unclean);
             }
         }
-        Duration timeout = Duration.ofMillis(Math.max(1, body.timeoutMs()));
+        Duration timeout = RequestTimeouts.ofMetadata(body.timeoutMs());
         Answers.send(
                 room.transfers().transfer(plan.moves, timeout.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : timeout),
                 plan::response,

@@ -95,7 +95,8 @@ final class IncrementalAlterConfigsHandler
             if (OpType.forId(config.configOperation()) == null) {
                 return Outcome.refused(
                         Errors.INVALID_REQUEST,
-                        "Unknown operation type " + config.configOperation() + " for config " + config.name());
+                        "There is no operation " + config.configOperation() + ", which the request has for "
+                                + config.name() + ".");
             }
         }
         return Outcome.DONE;

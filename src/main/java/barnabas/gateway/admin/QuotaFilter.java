@@ -26,13 +26,15 @@ record QuotaFilter(DescribeClientQuotasRequestData asked) {
         Set<String> types = new HashSet<>();
         for (ComponentData part : asked.components()) {
             if (part.entityType().isEmpty()) {
-                return invalid("Invalid empty entity type.");
+                return invalid("A part of the filter has no entity type.");
             }
             if (!types.add(part.entityType())) {
-                return invalid("Entity type " + part.entityType() + " cannot appear more than once in the filter.");
+                return invalid("The filter has the type " + part.entityType() + " more than once.");
             }
             if (!ClientQuotaEntity.isValidEntityType(part.entityType())) {
-                return Outcome.refused(Errors.UNSUPPORTED_VERSION, "Unsupported entity type " + part.entityType());
+                return Outcome.refused(
+                        Errors.UNSUPPORTED_VERSION,
+                        "There are no quotas for entities of the type " + part.entityType() + ".");
             }
             Outcome valid = validate(part);
             if (!valid.done()) {
@@ -40,8 +42,7 @@ record QuotaFilter(DescribeClientQuotasRequestData asked) {
             }
         }
         return types.contains(ClientQuotaEntity.IP) && types.size() > 1
-                ? invalid("Invalid entity filter component combination, IP filter component should not be used with"
-                        + " user or clientId filter component.")
+                ? invalid("A filter for addresses cannot name users or client ids.")
                 : Outcome.DONE;
     }
 
@@ -50,14 +51,14 @@ record QuotaFilter(DescribeClientQuotasRequestData asked) {
         return switch (part.matchType()) {
             case DescribeClientQuotasRequest.MATCH_TYPE_EXACT -> named
                     ? Outcome.DONE
-                    : invalid("Request specified MATCH_TYPE_EXACT, but set match string to null.");
+                    : invalid("A filter for one name needs that name.");
             case DescribeClientQuotasRequest.MATCH_TYPE_DEFAULT -> named
-                    ? invalid("Request specified MATCH_TYPE_DEFAULT, but also specified a match string.")
+                    ? invalid("A filter for the default cannot have a name.")
                     : Outcome.DONE;
             case DescribeClientQuotasRequest.MATCH_TYPE_SPECIFIED -> named
-                    ? invalid("Request specified MATCH_TYPE_SPECIFIED, but also specified a match string.")
+                    ? invalid("A filter for all names cannot have a name.")
                     : Outcome.DONE;
-            default -> invalid("Unknown match type " + part.matchType());
+            default -> invalid("A filter cannot have the match type " + part.matchType() + ".");
         };
     }
 

@@ -84,8 +84,9 @@ final class QuotaHandlers {
             for (Entry entry : entries) {
                 boolean twice =
                         repeated.contains(QuotaNames.byType(entry.asked().entity()));
-                Outcome form =
-                        twice ? Outcome.refused(Errors.INVALID_REQUEST, "Ignoring duplicate entity") : entry.form();
+                Outcome form = twice
+                        ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this entity more than once.")
+                        : entry.form();
                 forms.add(form);
                 if (form.done() && !request.body().validateOnly() && entry.change() != null) {
                     changes.add(entry.change());
@@ -112,7 +113,11 @@ final class QuotaHandlers {
             for (OpData op : asked.ops()) {
                 if (limits.containsKey(op.key())) {
                     return new Entry(
-                            asked, null, Outcome.refused(Errors.INVALID_REQUEST, "Duplicate quota key " + op.key()));
+                            asked,
+                            null,
+                            Outcome.refused(
+                                    Errors.INVALID_REQUEST,
+                                    "The request changes the quota " + op.key() + " more than once."));
                 }
                 limits.put(op.key(), op.remove() ? null : op.value());
             }

@@ -31,18 +31,18 @@ final class QuotaNames {
 
     static Outcome validate(List<EntityData> entity) {
         if (byType(entity).size() < entity.size()) {
-            return invalid("Invalid client quota entity, duplicate entity entry");
+            return invalid("The entity has two parts of one type.");
         }
         for (EntityData part : entity) {
             String name = part.entityName();
             if (!ClientQuotaEntity.isValidEntityType(part.entityType())) {
-                return invalid("Unhandled client quota entity type: " + part.entityType());
+                return invalid("There are no quotas for entities of the type " + part.entityType() + ".");
             }
             if (name != null && name.isEmpty()) {
-                return invalid("Empty " + part.entityType() + " not supported");
+                return invalid("The name of the " + part.entityType() + " is empty.");
             }
             if (part.entityType().equals(ClientQuotaEntity.IP) && name != null && address(name) == null) {
-                return invalid(name + " is not a valid IP address.");
+                return invalid("'" + name + "' is no IP address.");
             }
         }
         return Outcome.DONE;

@@ -4,11 +4,11 @@ import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.Decision;
 import barnabas.metadata.FeatureLevelChange;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
  * understand the request.
  */
 final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestData, UpdateFeaturesResponseData> {
-    /** Since this version, there is one error for the whole request. */
+    /** Since this version, a response does not list the features. A refusal never does. */
     private static final short ONE_RESULT_SINCE = 2;
 
     private final AdminContext room;
@@ -58,7 +58,7 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
         boolean refused = outcomes.values().stream().anyMatch(outcome -> !outcome.done());
         CompletionStage<Outcome> raised = level == 0 || refused || body.validateOnly()
                 ? CompletableFuture.completedFuture(Outcome.DONE)
-                : room.controller().raiseFeatureLevel(level, Duration.ofMillis(Math.max(1, body.timeoutMs())));
+                : room.controller().raiseFeatureLevel(level, RequestTimeouts.ofMetadata(body.timeoutMs()));
         Answers.send(
                 raised,
                 outcome -> {
@@ -84,17 +84,16 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
 
     private static UpdateFeaturesResponseData response(Map<String, Outcome> outcomes, short version) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData();
-        outcomes.forEach((feature, outcome) -> {
-            if (version < ONE_RESULT_SINCE) {
-                response.results()
-                        .add(new UpdatableFeatureResult()
-                                .setFeature(feature)
-                                .setErrorCode(outcome.error().code())
-                                .setErrorMessage(outcome.message()));
-            } else if (!outcome.done() && response.errorCode() == Errors.NONE.code()) {
-                response.setErrorCode(outcome.error().code()).setErrorMessage(outcome.message());
+        for (Outcome outcome : outcomes.values()) {
+            if (!outcome.done()) {
+                return response.setErrorCode(outcome.error().code()).setErrorMessage(outcome.message());
             }
-        });
+        }
+        if (version < ONE_RESULT_SINCE) {
+            outcomes.keySet().forEach(feature -> response.results()
+                    .add(new UpdatableFeatureResult().setFeature(feature).setErrorMessage(null)));
+        }
+        response.setErrorMessage(null);
         return response;
     }
 }

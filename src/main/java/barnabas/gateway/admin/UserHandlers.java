@@ -83,9 +83,7 @@ final class UserHandlers {
             Map<ScramMechanism, ScramCredential> credentials = users.credentials(name);
             if (repeated) {
                 return result.setErrorCode(Errors.DUPLICATE_RESOURCE.code())
-                        .setErrorMessage(
-                                "Cannot describe SCRAM credentials for the same user twice in a single request: "
-                                        + name);
+                        .setErrorMessage("The request names the user '" + name + "' more than once.");
             }
             if (credentials.isEmpty()) {
                 return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
@@ -143,8 +141,7 @@ final class UserHandlers {
                     .forEach(user -> refused.putIfAbsent(
                             user,
                             Outcome.refused(
-                                    Errors.DUPLICATE_RESOURCE,
-                                    "A user credential cannot be altered twice in the same request")));
+                                    Errors.DUPLICATE_RESOURCE, "The request changes this user more than once.")));
             for (ScramCredentialUpsertion upsertion : body.upsertions()) {
                 Outcome valid = validate(upsertion);
                 if (!valid.done()) {
@@ -182,16 +179,17 @@ final class UserHandlers {
 
         private static Outcome validate(ScramCredentialUpsertion upsertion) {
             if (upsertion.name().isEmpty()) {
-                return Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "Username must not be empty");
+                return Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "The name of the user is empty.");
             }
             if (ScramMechanism.forMechanismName(name(upsertion.mechanism())) == null) {
-                return Outcome.refused(Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
+                return Outcome.refused(
+                        Errors.UNSUPPORTED_SASL_MECHANISM, "The mechanism is neither SCRAM-SHA-256 nor SCRAM-SHA-512.");
             }
             if (upsertion.iterations() < Credentials.ITERATIONS_MIN) {
-                return Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations");
+                return Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "The mechanism needs more iterations.");
             }
             return upsertion.iterations() > Credentials.ITERATIONS_MAX
-                    ? Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations")
+                    ? Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "The mechanism allows fewer iterations.")
                     : Outcome.DONE;
         }
 

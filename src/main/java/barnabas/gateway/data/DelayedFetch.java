@@ -37,6 +37,9 @@ final class DelayedFetch {
     /** The longest wait, even if the client allows more, because a waiting fetch holds memory. */
     private static final int WAIT_MAX_MS = 30_000;
 
+    /** Clients do not pause when they are referred to a leader, so a leader without a lease has to (rule T2). */
+    private static final int NO_LEASE_PAUSE_MS = 100;
+
     private static final short NODE_ENDPOINTS_SINCE = 16;
 
     private final short version;
@@ -164,7 +167,7 @@ final class DelayedFetch {
         boolean enough = found.bytes() > 0 && found.bytes() >= Math.min(request.minBytes(), maxBytes);
         if (enough || timeIsOver || found.answerNow() || request.minBytes() <= 0) {
             stopWaiting(false);
-            reply.send(response(look, found.results()));
+            respond(look, found);
         } else if (!waits) {
             waits = true;
             turn.watch().await(waiter);
@@ -178,6 +181,16 @@ final class DelayedFetch {
         } else if (lookAgain) {
             lookAgain = false;
             look();
+        }
+    }
+
+    private void respond(FetchWatch.Look look, FetchReader.Found found) {
+        if (!timeIsOver && FetchReader.refersToItself(look, found)) {
+            timer = delay.apply(
+                    Duration.ofMillis(Math.min(request.maxWaitMs(), NO_LEASE_PAUSE_MS)),
+                    () -> reply.later(() -> reply.send(response(look, found.results()))));
+        } else {
+            reply.send(response(look, found.results()));
         }
     }
 

@@ -77,6 +77,19 @@ final class FetchReader {
         return true;
     }
 
+    /** Whether a partition is refused by its own leader, so that the client would come back here at once. */
+    static boolean refersToItself(FetchWatch.Look look, Found found) {
+        for (int i = 0; found.bytes() == 0 && i < found.results().size(); i++) {
+            Replica replica = look.due().get(i).found().replica();
+            if (found.results().get(i).data().errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code()
+                    && replica != null
+                    && replica.lacksLease()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Finds one result for each partition that is due, in the same order. */
     Found read(FetchWatch.Look look, Allowance allowance) {
         MetadataImage image = look.image();

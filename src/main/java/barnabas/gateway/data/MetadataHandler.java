@@ -45,6 +45,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private final ControllerApi controller;
     private final FirstLeaders firstLeaders;
     private final boolean autoCreate;
+    private final long startedNanos = System.nanoTime();
 
     public MetadataHandler(
             MetadataCache metadata,
@@ -72,7 +73,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         if (asked == null || (asked.isEmpty() && request.version() < NO_TOPICS_SINCE)) {
             PartitionStatuses standings = answer.standings(image);
             MetadataResponseData response = answer.begin(image, standings, request);
-            image.topics().values().forEach(topic -> answer.add(response, standings, topic, body));
+            image.topics().values().stream()
+                    .filter(topic -> isListed(topic, standings))
+                    .forEach(topic -> answer.add(response, standings, topic, body));
             reply.send(response);
             return;
         }
@@ -95,6 +98,22 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                         reply.fail(failure);
                     }
                 });
+    }
+
+    /**
+     * A new topic enters the list of all when it has leaders. In Kafka it has them from the beginning, and kafkajs
+     * throws at a partition without one, also if its program has no use for the topic.
+     */
+    private boolean isListed(TopicImage topic, PartitionStatuses standings) {
+        if (!metadata.awaitsFirstLeaders(topic.id(), startedNanos)) {
+            return true;
+        }
+        boolean isLed = topic.partitions().stream()
+                .allMatch(partition -> standings.of(topic, partition).leader() != null);
+        if (isLed) {
+            metadata.hasHadLeaders(topic.id());
+        }
+        return isLed;
     }
 
     /**

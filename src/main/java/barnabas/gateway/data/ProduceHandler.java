@@ -6,6 +6,7 @@ import barnabas.events.Events;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
+import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
@@ -146,7 +147,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
             ByteBuffer taken = batches.duplicate();
             Verdict readable = request.codecs().check(batches);
             CompletionStage<ProduceResult> outcome = readable.isOk()
-                    ? found.replica().produce(batches, body.acks(), body.timeoutMs(), sender(request))
+                    ? found.replica()
+                            .produce(batches, body.acks(), timeoutMs(body, topic, partition.index()), sender(request))
                     : CompletableFuture.completedFuture(ProduceResult.refused(readable));
             gathering.await(outcome, (produced, failure) -> {
                 ProduceResult became = produced == null ? broken(failure) : produced;
@@ -244,5 +246,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                             .setPort(place.port())
                             .setRack(broker.rack()));
         }
+    }
+
+    private int timeoutMs(ProduceRequestData body, String topic, int partition) {
+        return RequestTimeouts.ofPartitionMs(
+                body.timeoutMs(), body.acks() == ACKS_ALL && partitions.image().isReplicated(topic, partition));
     }
 }

@@ -3,6 +3,7 @@ package barnabas.gateway.groups;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.AuthorizedOperations;
 import barnabas.gateway.Reply;
 import barnabas.group.GroupRequest;
 import java.util.List;
@@ -36,7 +37,11 @@ final class ConsumerGroupDescribeHandler
                 .toList();
         Answers.send(
                 room.askAll(groups, DescribedGroup.class, request),
-                described -> new ConsumerGroupDescribeResponseData().setGroups(described),
+                described -> {
+                    described.forEach(group -> group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
+                            request.body().includeAuthorizedOperations(), group.errorCode())));
+                    return new ConsumerGroupDescribeResponseData().setGroups(described);
+                },
                 reply);
     }
 }

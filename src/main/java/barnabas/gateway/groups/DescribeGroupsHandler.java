@@ -3,6 +3,7 @@ package barnabas.gateway.groups;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.AuthorizedOperations;
 import barnabas.gateway.Reply;
 import barnabas.group.GroupRequest;
 import java.util.List;
@@ -40,6 +41,8 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                     if (request.version() < NOT_FOUND_SINCE) {
                         described.forEach(DescribeGroupsHandler::asOfOld);
                     }
+                    described.forEach(group -> group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
+                            request.body().includeAuthorizedOperations(), group.errorCode())));
                     return new DescribeGroupsResponseData().setGroups(described);
                 },
                 reply);

@@ -47,7 +47,8 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         if (request.version() < BATCHED_SINCE) {
             Coordinator found = find(body.keyType(), body.key(), request.listener());
             response.setErrorCode(found.errorCode())
-                    .setErrorMessage(found.errorMessage())
+                    .setErrorMessage(
+                            found.errorCode() == Errors.NONE.code() ? Errors.NONE.message() : found.errorMessage())
                     .setNodeId(found.nodeId())
                     .setHost(found.host())
                     .setPort(found.port());

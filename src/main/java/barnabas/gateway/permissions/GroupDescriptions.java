@@ -6,6 +6,7 @@ import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_GROUPS;
 import barnabas.access.Permissions;
 import barnabas.gateway.Admission;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.AuthorizedOperations;
 import barnabas.gateway.Guard;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,9 @@ final class GroupDescriptions {
             response.groups().stream()
                     .filter(group -> group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE))
                     .forEach(group -> ClassicMembers.hide(group.members(), shown));
+            response.groups()
+                    .forEach(group -> group.setAuthorizedOperations(TopicGuards.operations(
+                            request.permissions(), group.authorizedOperations(), ResourceType.GROUP, group.groupId())));
             CLASSIC.add().accept(response, refused);
         });
     }
@@ -79,9 +83,12 @@ final class GroupDescriptions {
                         .distinct()
                         .allMatch(topic -> may.allow(
                                 CONSUMER_GROUP_DESCRIBE.name, AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+                group.setAuthorizedOperations(
+                        TopicGuards.operations(may, group.authorizedOperations(), ResourceType.GROUP, group.groupId()));
                 if (!allowed) {
                     group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
                             .setErrorMessage(HIDDEN_TOPICS)
+                            .setAuthorizedOperations(AuthorizedOperations.NOT_ASKED)
                             .setMembers(List.of());
                 }
                 for (Member member : group.members()) {

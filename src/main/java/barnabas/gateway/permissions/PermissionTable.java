@@ -96,12 +96,16 @@ public final class PermissionTable {
         this.image = image;
     }
 
-    /** One guard for each API that Barnabas serves. */
-    public static List<Guard<?, ?>> create(Supplier<MetadataImage> image) {
+    /**
+     * One guard for each API that Barnabas serves.
+     *
+     * @param autoCreate whether the broker creates a topic that a client asks for
+     */
+    public static List<Guard<?, ?>> create(Supplier<MetadataImage> image, boolean autoCreate) {
         PermissionTable table = new PermissionTable(image);
         List<Guard<?, ?>> guards = new ArrayList<>();
         guards.addAll(table.ofTopics());
-        guards.addAll(new TopicGuards(table).all());
+        guards.addAll(new TopicGuards(table, autoCreate).all());
         guards.addAll(table.ofGroups());
         guards.addAll(new GroupGuards(table).all());
         guards.addAll(GroupDescriptions.all());

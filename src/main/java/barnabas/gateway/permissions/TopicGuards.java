@@ -47,6 +47,7 @@ final class TopicGuards {
     private static final short DELETE_BY_ID_SINCE = 6;
 
     private final PermissionTable table;
+    private final boolean autoCreate;
     private final PartsGuard<ProduceRequestData, ProduceResponseData, TopicProduceData, TopicProduceResponse> produce;
     private final PartsGuard<MetadataRequestData, MetadataResponseData, MetadataRequestTopic, MetadataResponseTopic>
             metadata;
@@ -63,7 +64,8 @@ final class TopicGuards {
                     CreatableTopicResult>
             creation;
 
-    TopicGuards(PermissionTable table) {
+    TopicGuards(PermissionTable table, boolean autoCreate) {
+        this.autoCreate = autoCreate;
         this.table = table;
         this.produce = new PartsGuard<>(
                 PRODUCE,
@@ -120,6 +122,7 @@ final class TopicGuards {
     private Errors metadataOf(ApiRequest<MetadataRequestData> request, MetadataRequestTopic topic) {
         Errors seen = table.topic(request, METADATA, AclOperation.DESCRIBE, topic.name(), topic.topicId());
         boolean creates = seen == Errors.NONE
+                && autoCreate
                 && request.body().allowAutoTopicCreation()
                 && topic.name() != null
                 && topic.topicId().equals(Uuid.ZERO_UUID)

@@ -56,6 +56,15 @@ class JwksCacheTest {
     }
 
     @Test
+    void withoutKeysTheProviderIsAskedAgainAfterASecond() {
+        away = true;
+        pass(Duration.ZERO);
+        away = false;
+        pass(Duration.ofSeconds(1));
+        assertThat(current()).isEqualTo(published());
+    }
+
+    @Test
     void anUnknownKeyIsLookedForAtMostEveryThirtySeconds() {
         pass(Duration.ZERO);
         pass(Duration.ofSeconds(30));

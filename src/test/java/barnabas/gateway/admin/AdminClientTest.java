@@ -211,7 +211,7 @@ class AdminClientTest {
         assertThatThrownBy(() -> get(admin.createPartitions(Map.of("growing", NewPartitions.increaseTo(3)))
                         .all()))
                 .hasCauseInstanceOf(InvalidPartitionsException.class)
-                .hasMessageContaining("would not be an increase");
+                .hasMessageContaining("cannot shrink");
     }
 
     @Test

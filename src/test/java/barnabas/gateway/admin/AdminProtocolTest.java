@@ -113,7 +113,7 @@ class AdminProtocolTest {
         var response = ask(7, creation(topic("odd", 1).setConfigs(configs)), new CreateTopicsResponseData());
 
         assertThat(response.topics().find("odd").errorCode()).isEqualTo(Errors.INVALID_CONFIG.code());
-        assertThat(response.topics().find("odd").errorMessage()).contains("Null value not supported");
+        assertThat(response.topics().find("odd").errorMessage()).contains("needs a value");
     }
 
     @Test
@@ -259,16 +259,16 @@ class AdminProtocolTest {
         assertThat(ask(2, replacing, new AlterConfigsResponseData()).responses())
                 .extracting(result -> result.resourceName() + ": " + result.errorMessage())
                 .containsExactlyInAnyOrder(
-                        "a: Each resource must appear at most once.",
-                        "a: Each resource must appear at most once.",
-                        "none: The topic 'none' does not exist.");
+                        "a: The request names this resource more than once.",
+                        "a: The request names this resource more than once.",
+                        "none: There is no topic 'none'.");
         assertThat(ask(1, incremental, new IncrementalAlterConfigsResponseData())
                         .responses())
                 .extracting(result -> result.resourceName() + ": " + result.errorMessage())
                 .containsExactlyInAnyOrder(
-                        "a: Each resource must appear at most once.",
-                        "a: Each resource must appear at most once.",
-                        "none: The topic 'none' does not exist.");
+                        "a: The request names this resource more than once.",
+                        "a: The request names this resource more than once.",
+                        "none: There is no topic 'none'.");
         assertThat(broker.image().topic("a").configs()).isEmpty();
     }
 

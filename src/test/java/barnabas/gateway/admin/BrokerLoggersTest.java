@@ -55,14 +55,14 @@ class BrokerLoggersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "barnabas.altered, SET,      LOUD,  INVALID_CONFIG,  'Cannot set the log level of barnabas.altered to LOUD'",
+        "barnabas.altered, SET,      LOUD,  INVALID_CONFIG,  is no level for the logger barnabas.altered",
         "barnabas.altered, SET,      debug, INVALID_CONFIG,  'DEBUG, ERROR, FATAL, INFO, TRACE, WARN'",
-        "barnabas.altered, SET,      ,      INVALID_REQUEST, Null value not supported",
-        "kafka.server,     SET,      DEBUG, INVALID_CONFIG,  Logger kafka.server does not exist!",
-        "kafka.server,     DELETE,   '',    INVALID_CONFIG,  Logger kafka.server does not exist!",
-        "root,             DELETE,   '',    INVALID_REQUEST, Removing the log level of the root logger is not allowed",
-        "barnabas.altered, APPEND,   DEBUG, INVALID_REQUEST, APPEND operation is not allowed",
-        "barnabas.altered, SUBTRACT, DEBUG, INVALID_REQUEST, SUBTRACT operation is not allowed",
+        "barnabas.altered, SET,      ,      INVALID_REQUEST, needs a level",
+        "kafka.server,     SET,      DEBUG, INVALID_CONFIG,  There is no logger kafka.server.",
+        "kafka.server,     DELETE,   '',    INVALID_CONFIG,  There is no logger kafka.server.",
+        "root,             DELETE,   '',    INVALID_REQUEST, The logger root must keep a level",
+        "barnabas.altered, APPEND,   DEBUG, INVALID_REQUEST, has the operation APPEND",
+        "barnabas.altered, SUBTRACT, DEBUG, INVALID_REQUEST, has the operation SUBTRACT",
     })
     void oneInvalidChangePreventsAll(
             String logger, OpType operation, @Nullable String level, Errors error, String reason) {
@@ -83,9 +83,9 @@ class BrokerLoggersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "8,  'Unexpected node id. Expected 7, but received 8', 'Unexpected broker id, expected 7 but received 8'",
-        "'', 'Node id must be an integer, but it is: ',        'Broker id must not be empty'",
-        "x,  'Node id must be an integer, but it is: x',       'Broker id must be an integer, but it is: x'",
+        "8,  This is broker 7: ask broker 8 for its loggers., This is broker 7: ask broker 8 for its loggers.",
+        "'', 'A broker is named by its id, and '''' is no number.', Name the broker whose loggers you mean.",
+        "x,  'A broker is named by its id, and ''x'' is no number.', 'A broker is named by its id, and ''x'' is no number.'",
     })
     void theLoggersOfAnotherBrokerAreRefused(String name, String altered, String described) {
         assertThat(alter(name, set(CHILD, "TRACE"))).isEqualTo(Outcome.refused(Errors.INVALID_REQUEST, altered));

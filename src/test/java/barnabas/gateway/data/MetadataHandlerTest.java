@@ -75,6 +75,26 @@ class MetadataHandlerTest {
         assertThat(answered).containsExactly(-1);
     }
 
+    @Test
+    void aNewTopicEntersTheListOfAllWithItsLeadersAndStaysThere() {
+        MetadataHandler handler = handler();
+        metadata.publish(image, List.of(ORDERS));
+        ask(handler, null);
+        assertThat(answered).isEmpty();
+        leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
+        ask(handler, null);
+        leaders.leaderless(new PartitionId("orders", 0, ORDERS));
+        ask(handler, null);
+        assertThat(answered).containsExactly(1, -1);
+    }
+
+    @Test
+    void aTopicThatTheStartHasReplayedIsListedWithoutALeader() {
+        metadata.publish(image, List.of(ORDERS));
+        ask(null);
+        assertThat(answered).containsExactly(-1);
+    }
+
     private void publishThreeBrokers() {
         metadata.publish(image.replay(new BrokerRegistered(new BrokerId(2), 1, Uuid.ZERO_UUID, "h", 9093, null))
                 .replay(new BrokerRegistered(new BrokerId(3), 1, Uuid.ZERO_UUID, "h", 9094, null)));
@@ -132,13 +152,20 @@ class MetadataHandlerTest {
         ask(List.of(new MetadataRequestTopic().setName("orders")));
     }
 
-    private void ask(List<MetadataRequestTopic> topics) {
-        var handler = new MetadataHandler(
+    private MetadataHandler handler() {
+        return new MetadataHandler(
                 metadata,
                 new MetadataAnswer(leaders),
                 null,
                 new FirstLeaders(leaders, (after, step) -> steps.add(step)),
                 false);
+    }
+
+    private void ask(List<MetadataRequestTopic> topics) {
+        ask(handler(), topics);
+    }
+
+    private void ask(MetadataHandler handler, List<MetadataRequestTopic> topics) {
         handler.handle(
                 new ApiRequest<>(
                         (short) 12,

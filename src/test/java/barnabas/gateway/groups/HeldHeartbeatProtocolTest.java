@@ -68,7 +68,7 @@ class HeldHeartbeatProtocolTest {
         GroupSettings patient = new GroupSettings(
                 all.sessionTimeoutMin(),
                 all.sessionTimeoutMax(),
-                all.initialDelayMax(),
+                all.initialDelay(),
                 Duration.ofMinutes(1),
                 all.maxSize(),
                 all.offsetMetadataMax(),

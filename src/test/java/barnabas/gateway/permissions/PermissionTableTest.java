@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PermissionTableTest {
     @Test
     void everyServedApiHasOneGuard() {
-        List<ApiKeys> guarded = PermissionTable.create(() -> MetadataImage.EMPTY).stream()
+        List<ApiKeys> guarded = PermissionTable.create(() -> MetadataImage.EMPTY, true).stream()
                 .<ApiKeys>map(Guard::api)
                 .toList();
         assertThat(guarded).containsExactlyInAnyOrderElementsOf(ServedApis.possible());

@@ -1,7 +1,5 @@
-package barnabas.client;
+package barnabas.client.net;
 
-import barnabas.client.net.Security;
-import barnabas.client.net.TokenLogin;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +30,7 @@ import org.apache.kafka.common.utils.Utils;
  * @param settings with the types of Kafka's definitions
  * @param jaas the entries of {@code sasl.jaas.config}
  */
-record TokenSource(Map<String, Object> settings, List<AppConfigurationEntry> jaas) implements TokenLogin.Source {
+public record TokenSource(Map<String, Object> settings, List<AppConfigurationEntry> jaas) implements TokenLogin.Source {
     /** kafka-clients has no limits by default. */
     private static final int TIMEOUT_MS = 5000;
 
@@ -63,7 +61,7 @@ record TokenSource(Map<String, Object> settings, List<AppConfigurationEntry> jaa
     }
 
     /** Without a configured class, kafka-clients would ignore the provider and send a token without a signature. */
-    private Class<?> handlerClass() {
+    public Class<?> handlerClass() {
         Object configured = settings.get(SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS);
         if (configured != null) {
             return (Class<?>) configured;
