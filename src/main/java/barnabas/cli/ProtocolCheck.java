@@ -43,7 +43,8 @@ record ProtocolCheck(BootstrapAddress address, Map<String, String> settings) {
         if (send(tls, sasl ? versions() : brokers()) != Result.CLOSED) {
             return;
         }
-        if (!sasl && send(tls, versions()) == Result.ANSWERED) {
+        // A port at its limit of connections closes some of them, so the first request has to fail again.
+        if (!sasl && send(tls, versions()) == Result.ANSWERED && send(tls, brokers()) == Result.CLOSED) {
             throw differs(
                     "requires a password or token",
                     (tls ? "SASL_SSL" : "SASL_PLAINTEXT") + ", sasl.mechanism, sasl.username and sasl.password");

@@ -53,6 +53,10 @@ class DebianPackageIT {
             }
             assertThat(broker.stop()).as(broker.log()).isZero();
             assertThat(broker.log()).doesNotContain("ERROR", "Exception");
+            String recover = "/opt/copy/bin/barnabas cluster recover --config /etc/barnabas/node.conf";
+            assertThat(machine.run(recover).out()).contains("'/var/lib/barnabas/data'", "sudo -u barnabas");
+            assertThat(machine.must("setpriv --reuid=barnabas --regid=barnabas --clear-groups " + recover))
+                    .contains("Nothing to recover");
         }
     }
 

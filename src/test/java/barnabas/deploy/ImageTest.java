@@ -173,6 +173,23 @@ class ImageTest {
                 .isEqualTo(1);
     }
 
+    @Test
+    void theHealthCheckPutsAnIpv6AddressInBrackets() throws Exception {
+        Path openssl = Files.writeString(dir.resolve("openssl"), "#!/bin/sh\ncat > \"$0.heard\"; echo HTTP/1.1 200\n");
+        assertThat(openssl.toFile().setExecutable(true)).isTrue();
+        Map<String, String> environment = Map.of(
+                "PATH",
+                dir + ":" + System.getenv("PATH"),
+                "BARNABAS_MANAGEMENT_TLS_CERTIFICATE",
+                "broker.pem",
+                "BARNABAS_MANAGEMENT_HOST",
+                "::");
+
+        assertThat(run(environment, "deploy/distribution/bin/health").code()).isZero();
+
+        assertThat(dir.resolve("openssl.heard")).content().contains("Host: [::1]:8558");
+    }
+
     /** Kubernetes sets it so for a Service called barnabas-management. Nothing is connected to: openssl is a stand-in. */
     @Test
     void theHealthCheckAsksTheUsualPortWhenTheVariableIsNoPort() throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.gateway.RawClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -34,10 +35,17 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -201,6 +209,41 @@ class AdminCallsIT {
             return false;
         } catch (SocketException reset) {
             return true;
+        }
+    }
+
+    @Test
+    void recordsOfASingleReplicaAreDeletedWithoutATimeout() throws Exception {
+        Clients own = Clients.of(broker);
+        own.createTopic("hurried", 1, 1, Map.of());
+        own.fill("hurried", 1, 50);
+        try (RawClient client = new RawClient(broker.kafkaPort())) {
+            for (int offset = 10; offset < 30; offset++) {
+                DeleteRecordsRequestData request = new DeleteRecordsRequestData()
+                        .setTimeoutMs(0)
+                        .setTopics(List.of(new DeleteRecordsRequestData.DeleteRecordsTopic()
+                                .setName("hurried")
+                                .setPartitions(List.of(
+                                        new DeleteRecordsRequestData.DeleteRecordsPartition().setOffset(offset)))));
+                var result = client.send(ApiKeys.DELETE_RECORDS, 2, offset, request)
+                        .receive(2, offset, new DeleteRecordsResponseData())
+                        .topics()
+                        .find("hurried")
+                        .partitions()
+                        .find(0);
+                assertThat(result.lowWatermark()).isEqualTo(offset);
+            }
+        }
+    }
+
+    @Test
+    void aCoordinatorThatIsFoundHasKafkasMessage() {
+        try (RawClient client = new RawClient(broker.kafkaPort())) {
+            Awaitility.await().untilAsserted(() -> assertThat(
+                            client.send(ApiKeys.FIND_COORDINATOR, 3, 1, new FindCoordinatorRequestData().setKey("any"))
+                                    .receive(3, 1, new FindCoordinatorResponseData())
+                                    .errorMessage())
+                    .isEqualTo(Errors.NONE.message()));
         }
     }
 }

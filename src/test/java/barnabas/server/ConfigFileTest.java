@@ -57,6 +57,15 @@ class ConfigFileTest {
         assertThat(read.log().segmentBytes()).isEqualTo(100_000_000);
     }
 
+    /** The manual says so. */
+    @Test
+    void aSuperUserCanBeAddedToThoseOfAnEarlierLine() throws IOException {
+        Path file = Saved.CLEAN.write(
+                folder.resolve("node.conf"),
+                "barnabas.security.super-users = [\"User:CN=admin\"]\nbarnabas.security { super-users += \"User:admin\" }\n");
+        assertThat(NodeConfig.load(file).security().superUsers()).hasSize(2);
+    }
+
     @Test
     void onlyAnInitialDelayThatIsSetHasKafkasMeaning() {
         assertThat(of("").groups().initialDelay()).isEqualTo(InitialDelay.DEFAULT);

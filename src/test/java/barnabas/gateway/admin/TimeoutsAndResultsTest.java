@@ -2,16 +2,21 @@ package barnabas.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.access.Authorizer;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.RequestTimeouts;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,7 +33,7 @@ class TimeoutsAndResultsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        broker = new AdminBroker(dataDirectory);
+        broker = new AdminBroker(dataDirectory, Authorizer.Mode.ON);
     }
 
     @AfterAll
@@ -62,6 +67,21 @@ class TimeoutsAndResultsTest {
     void theTimeoutOfAPartitionOnlyLimitsTheWaitForFollowers() {
         assertThat(RequestTimeouts.ofPartitionMs(0, true)).isZero();
         assertThat(RequestTimeouts.ofPartitionMs(0, false)).isGreaterThan(1_000);
+    }
+
+    @Test
+    void aDeletionOfAclsThatSucceedsHasNoMessage() {
+        byte any = ResourceType.ANY.code();
+        var filter = new DeleteAclsRequestData.DeleteAclsFilter()
+                .setResourceTypeFilter(any)
+                .setPatternTypeFilter(any)
+                .setOperation(any)
+                .setPermissionType(any);
+        var result = ask(3, new DeleteAclsRequestData().setFilters(List.of(filter)), new DeleteAclsResponseData())
+                .filterResults()
+                .get(0);
+        assertThat(result.errorCode()).isZero();
+        assertThat(result.errorMessage()).isNull();
     }
 
     @ParameterizedTest
