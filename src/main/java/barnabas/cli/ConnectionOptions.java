@@ -50,8 +50,8 @@ final class ConnectionOptions {
     @Option(names = "--debug", description = "On failure, print the stack trace too")
     private boolean debug;
 
-    /** The file is read once, because it can be a pipe. */
-    private @Nullable Map<String, String> ofFile;
+    /** Read once, because the file, and those that it names, can be pipes. */
+    private @Nullable Map<String, String> settings;
 
     /** The settings with which a broker was reached. */
     private @Nullable Map<String, String> checked;
@@ -79,33 +79,32 @@ final class ConnectionOptions {
      * @throws CommandFailure if no broker can be reached
      */
     Streams streams(Map<String, String> ofOptions) {
-        Map<String, String> settings = new HashMap<>(checked());
-        settings.putAll(ofOptions);
-        return Streams.open(bootstrap(), settings);
+        Map<String, String> all = new HashMap<>(checked());
+        all.putAll(ofOptions);
+        return Streams.open(bootstrap(), all);
     }
 
     /** @throws CommandFailure if no broker can be reached */
     KafkaConsumer<byte[], byte[]> consumer(Map<String, String> ofCommand) {
-        Map<String, Object> settings = new HashMap<>(ClientConfigs.consumer(bootstrap(), checked()));
-        settings.remove(ConsumerConfig.GROUP_ID_CONFIG);
-        settings.putAll(ofCommand);
-        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        Map<String, Object> all = new HashMap<>(ClientConfigs.consumer(bootstrap(), checked()));
+        all.remove(ConsumerConfig.GROUP_ID_CONFIG);
+        all.putAll(ofCommand);
+        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     Map<String, String> settings() {
-        if (ofFile == null) {
-            ofFile = ClientSettings.read(clientConfig);
+        if (settings == null) {
+            settings = ClientSettings.of(ClientSettings.read(clientConfig), overrides);
         }
-        return ClientSettings.of(ofFile, overrides);
+        return settings;
     }
 
     /** Finds the mistakes that clients would report late, or without their cause. */
     private Map<String, String> checked() {
         if (checked == null) {
-            Map<String, String> settings = settings();
-            new ProtocolCheck(BootstrapAddress.requireReachable(BootstrapAddress.parse(bootstrap())), settings)
+            new ProtocolCheck(BootstrapAddress.requireReachable(BootstrapAddress.parse(bootstrap())), settings())
                     .require();
-            checked = TokenCheck.require(settings);
+            checked = TokenCheck.require(settings());
         }
         return checked;
     }

@@ -61,15 +61,8 @@ final class FirstUnread {
         while (!visible.isEmpty() && System.nanoTime() - until < 0) {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
             for (TopicPartition partition : records.partitions()) {
-                ages.put(
-                        partition,
-                        Math.max(
-                                        0,
-                                        System.currentTimeMillis()
-                                                - records.records(partition)
-                                                        .get(0)
-                                                        .timestamp())
-                                / 1000.0);
+                long writtenMs = records.records(partition).get(0).timestamp();
+                ages.put(partition, Math.max(0, System.currentTimeMillis() - writtenMs) / 1000.0);
             }
             consumer.pause(records.partitions());
             visible.keySet().removeAll(records.partitions());

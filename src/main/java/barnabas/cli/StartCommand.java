@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
             "Start a broker.",
             "Prints `Barnabas started` when it is ready, and stops cleanly on SIGTERM and Ctrl-C. The"
                     + " exit code is 2 when the configuration, a port or the data directory does not allow"
-                    + " it to start, and"
-                    + " 1 when a later start may succeed."
+                    + " it to start, and 1 when a later start may succeed."
         },
         footer = {"", "Examples:", "  barnabas start --dev", "  barnabas start --config conf/node.conf"})
 final class StartCommand implements Callable<Integer> {

@@ -486,12 +486,12 @@ final class NodeParts {
         return started;
     }
 
-    /** Created at the first call after the broker serves clients, because its time limits begin there. */
     private boolean canCheckTokens() {
         BearerTokens tokens = config.security().tokens();
         return tokens == null || tokens.hasKeys();
     }
 
+    /** Created at the first call after the broker serves clients, because its time limits begin there. */
     private synchronized CatchUp catchUp() {
         CatchUp begun = catchUp;
         if (begun == null) {

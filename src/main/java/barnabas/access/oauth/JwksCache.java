@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last valid keys of an OAuth provider, and when to read them again.  While there are keys, a failed read is
+ * The last valid keys of an OAuth provider, and when to read them again. While there are keys, a failed read is
  * not repeated: the next one takes place at its usual time, or when a token needs it. Thread-safe.
  */
 final class JwksCache {

@@ -31,16 +31,7 @@ final class BrokerLoggers {
 
     /** Validates the name in a DescribeConfigs request, which must be this broker's id. */
     Outcome validateDescribed(String name) {
-        if (name.isEmpty()) {
-            return invalid("Name the broker whose loggers you mean.");
-        }
-        Integer number = number(name);
-        if (number == null) {
-            return invalid("A broker is named by its id, and '" + name + "' is no number.");
-        }
-        return number == self.value()
-                ? Outcome.DONE
-                : invalid("This is broker " + self + ": ask broker " + name + " for its loggers.");
+        return name.isEmpty() ? invalid("Name the broker whose loggers you mean.") : validateBroker(name);
     }
 
     /** All loggers with their effective levels. */
@@ -55,7 +46,7 @@ final class BrokerLoggers {
 
     /** Changes all levels that {@code resource} names, or none if one of them is refused. */
     Outcome alter(AlterConfigsResource resource, boolean validateOnly) {
-        Outcome outcome = validateAltered(resource.resourceName());
+        Outcome outcome = validateBroker(resource.resourceName());
         Set<String> existing = levels.inForce().keySet();
         Set<String> seen = new TreeSet<>();
         for (AlterableConfig logger : resource.configs()) {
@@ -71,7 +62,7 @@ final class BrokerLoggers {
         return outcome;
     }
 
-    private Outcome validateAltered(String name) {
+    private Outcome validateBroker(String name) {
         Integer number = number(name);
         if (number == null) {
             return invalid("A broker is named by its id, and '" + name + "' is no number.");
@@ -85,12 +76,8 @@ final class BrokerLoggers {
         String name = logger.name();
         OpType operation = OpType.forId(logger.configOperation());
         if (operation != OpType.SET && operation != OpType.DELETE) {
-            return invalid(
-                    operation == null
-                            ? "A log level can be set or deleted, and the request has the operation "
-                                    + logger.configOperation() + "."
-                            : "A log level can be set or deleted, and the request has the operation " + operation
-                                    + ".");
+            return invalid("A log level can be set or deleted, and the request has the operation "
+                    + (operation == null ? logger.configOperation() : operation) + ".");
         }
         if (operation == OpType.SET && logger.value() == null) {
             return invalid("The logger " + name + " needs a level.");

@@ -78,11 +78,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             case BROKER -> describeBroker(image, resource, body);
             case BROKER_LOGGER -> describeLoggers(resource);
             case GROUP -> describeGroup(image, resource, body);
-            default -> refused(
-                    resource,
-                    Errors.INVALID_REQUEST,
-                    "Resources of the type " + ConfigResource.Type.forId(resource.resourceType())
-                            + " have no settings here.");
+            default -> refused(resource, Errors.INVALID_REQUEST, ConfigTargets.unsupported(resource.resourceType()));
         };
     }
 
