@@ -2,6 +2,7 @@ package barnabas.gateway.transactions;
 
 import barnabas.gateway.RawClient;
 import barnabas.it.Clients;
+import barnabas.it.FreePorts;
 import barnabas.server.Node;
 import barnabas.server.NodeConfig;
 import java.io.IOException;
@@ -41,17 +42,19 @@ final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
         dir = Files.createTempDirectory("barnabas-transactions-");
+        // For port 0, a broker chooses these before it binds them, and another test could take one in between.
+        List<Integer> ports = FreePorts.take(3);
         Files.writeString(
                 config(),
                 """
                 barnabas {
                   data-dir = "%s", threads = 2
-                  kafka.port = 0, management.port = 0, cluster.port = 0, replication.port = 0
+                  kafka.port = %d, management.port = 0, cluster.port = %d, replication.port = %d
                   groups.offsets-partitions = 1, transactions.partitions = 1
                   %s
                 }
                 """
-                        .formatted(dir.resolve("data"), settings));
+                        .formatted(dir.resolve("data"), ports.get(0), ports.get(1), ports.get(2), settings));
         start();
         awaitCoordinators();
     }
