@@ -13,7 +13,7 @@ import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicIdPartition;
-import barnabas.partition.PartitionReplica;
+import barnabas.partition.ReplicaCommand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,9 +49,9 @@ public final class BrokerEntity {
     /** Closes all replicas cleanly, then stops. */
     public record Stop() implements Command {}
 
-    record ReplicaStarting(PartitionId partition, ActorRef<PartitionReplica.Command> replica) implements Command {}
+    record ReplicaStarting(PartitionId partition, ActorRef<ReplicaCommand> replica) implements Command {}
 
-    private record ReplicaEnded(PartitionId partition, ActorRef<PartitionReplica.Command> replica) implements Command {}
+    private record ReplicaEnded(PartitionId partition, ActorRef<ReplicaCommand> replica) implements Command {}
 
     private record StartMissing() implements Command {}
 
@@ -93,7 +93,7 @@ public final class BrokerEntity {
     private final Function<TopicImage, TopicSettings> settings;
     private final Leftovers leftovers;
     private final Supplier<Duration> compactionCheck;
-    private final Map<PartitionId, ActorRef<PartitionReplica.Command>> living = new HashMap<>();
+    private final Map<PartitionId, ActorRef<ReplicaCommand>> living = new HashMap<>();
     /** Replicas that were requested and have not reported yet. */
     private final Set<PartitionId> missing = new HashSet<>();
     /** Replicas that were requested and have not reported yet, and whose topic has been deleted meanwhile. */
@@ -178,7 +178,7 @@ public final class BrokerEntity {
                 .onMessage(ImageChanged.class, changed -> onImageChanged(changed.image()))
                 .onMessage(TopicDeleted.class, this::onTopicDeleted)
                 .onMessage(StartMissing.class, start -> onStartMissing())
-                .onMessage(CheckRetention.class, check -> toAll(new PartitionReplica.ApplyRetention()))
+                .onMessage(CheckRetention.class, check -> toAll(new ReplicaCommand.ApplyRetention()))
                 .onMessage(CheckCompaction.class, check -> onCheckCompaction())
                 .onMessage(Stop.class, stop -> onStop())
                 .build();
@@ -186,7 +186,7 @@ public final class BrokerEntity {
 
     private Behavior<Command> onCheckCompaction() {
         checkCompactionLater();
-        return toAll(new PartitionReplica.Compact());
+        return toAll(new ReplicaCommand.Compact());
     }
 
     private void checkCompactionLater() {
@@ -214,7 +214,7 @@ public final class BrokerEntity {
         missing.remove(partition);
         watch(starting);
         if (doomed.remove(partition)) {
-            starting.replica().tell(new PartitionReplica.Delete());
+            starting.replica().tell(new ReplicaCommand.Delete());
             return Behaviors.same();
         }
         if (places.isGone(partition)) {
@@ -226,13 +226,13 @@ public final class BrokerEntity {
         if (topic != null) {
             // The replica may have been created with the settings of an older image. After a crash, it restarts with
             // its first settings.
-            starting.replica().tell(new PartitionReplica.Reconfigure(settings.apply(topic)));
+            starting.replica().tell(new ReplicaCommand.Reconfigure(settings.apply(topic)));
         }
         return Behaviors.same();
     }
 
     private void watch(ReplicaStarting starting) {
-        ActorRef<PartitionReplica.Command> former = living.put(starting.partition(), starting.replica());
+        ActorRef<ReplicaCommand> former = living.put(starting.partition(), starting.replica());
         if (!starting.replica().equals(former)) {
             context.watchWith(starting.replica(), new ReplicaEnded(starting.partition(), starting.replica()));
         }
@@ -251,8 +251,8 @@ public final class BrokerEntity {
         return partition.equals(metadataLog) || places.has(partition);
     }
 
-    private void retarget(PartitionId partition, ActorRef<PartitionReplica.Command> replica) {
-        PartitionReplica.Retarget target = partition.equals(metadataLog)
+    private void retarget(PartitionId partition, ActorRef<ReplicaCommand> replica) {
+        ReplicaCommand.Retarget target = partition.equals(metadataLog)
                 ? ReplicaTargets.ofMetadata(places.image(), metadataFounders.get())
                 : ReplicaTargets.of(places.image(), partition);
         if (places.isUpToDate() && !target.voters().isEmpty()) {
@@ -275,10 +275,10 @@ public final class BrokerEntity {
         }
     }
 
-    private void leave(PartitionId partition, ActorRef<PartitionReplica.Command> replica) {
+    private void leave(PartitionId partition, ActorRef<ReplicaCommand> replica) {
         if (places.isGone(partition)) {
             context.getLog().info("partition={} was moved to other brokers, deleting the local replica", partition);
-            replica.tell(new PartitionReplica.Leave());
+            replica.tell(new ReplicaCommand.Leave());
             leftovers.moved(partition.group());
         }
     }
@@ -334,7 +334,7 @@ public final class BrokerEntity {
     private void placeReplicas(TopicImage topic, @Nullable TopicImage former) {
         for (PartitionImage partition : topic.partitions()) {
             PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-            ActorRef<PartitionReplica.Command> replica = living.get(id);
+            ActorRef<ReplicaCommand> replica = living.get(id);
             if (replica == null && partition.replicas().contains(self)) {
                 want(id);
             } else if (replica != null
@@ -347,9 +347,9 @@ public final class BrokerEntity {
     }
 
     private void reconfigure(TopicImage topic) {
-        PartitionReplica.Reconfigure changed = new PartitionReplica.Reconfigure(settings.apply(topic));
+        ReplicaCommand.Reconfigure changed = new ReplicaCommand.Reconfigure(settings.apply(topic));
         for (PartitionImage partition : topic.partitions()) {
-            ActorRef<PartitionReplica.Command> replica =
+            ActorRef<ReplicaCommand> replica =
                     living.get(new PartitionId(topic.name(), partition.partition(), topic.id()));
             if (replica != null) {
                 replica.tell(changed);
@@ -363,7 +363,7 @@ public final class BrokerEntity {
         living.forEach((partition, replica) -> {
             if (partition.topicId().equals(deleted.topicId())) {
                 removingThemselves.add(partition.partition());
-                replica.tell(new PartitionReplica.Delete());
+                replica.tell(new ReplicaCommand.Delete());
             }
         });
         for (PartitionId partition : List.copyOf(missing)) {
@@ -377,7 +377,7 @@ public final class BrokerEntity {
         return Behaviors.same();
     }
 
-    private Behavior<Command> toAll(PartitionReplica.Command command) {
+    private Behavior<Command> toAll(ReplicaCommand command) {
         living.values().forEach(replica -> replica.tell(command));
         return Behaviors.same();
     }
@@ -387,7 +387,7 @@ public final class BrokerEntity {
     private Behavior<Command> onStop() {
         living.forEach((partition, replica) -> {
             if (!partition.equals(metadataLog)) {
-                replica.tell(new PartitionReplica.Stop());
+                replica.tell(new ReplicaCommand.Stop());
             }
         });
         return stopping();
@@ -397,9 +397,9 @@ public final class BrokerEntity {
         if (living.isEmpty()) {
             return Behaviors.stopped();
         }
-        ActorRef<PartitionReplica.Command> metadata = living.get(metadataLog);
+        ActorRef<ReplicaCommand> metadata = living.get(metadataLog);
         if (living.size() == 1 && metadata != null) {
-            metadata.tell(new PartitionReplica.Stop());
+            metadata.tell(new ReplicaCommand.Stop());
         }
         return Behaviors.receive(Command.class)
                 .onMessage(ReplicaEnded.class, this::onReplicaStopped)
@@ -418,7 +418,7 @@ public final class BrokerEntity {
     private Behavior<Command> onReplicaStartingLate(ReplicaStarting starting) {
         watch(starting);
         if (!starting.partition().equals(metadataLog)) {
-            starting.replica().tell(new PartitionReplica.Stop());
+            starting.replica().tell(new ReplicaCommand.Stop());
         }
         return Behaviors.same();
     }

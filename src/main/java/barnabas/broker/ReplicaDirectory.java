@@ -3,8 +3,8 @@ package barnabas.broker;
 import akka.actor.typed.ActorRef;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
-import barnabas.partition.PartitionReplica;
 import barnabas.partition.Replica;
+import barnabas.partition.ReplicaCommand;
 import barnabas.partition.ReplicaRegistry;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The replicas that run on this broker, by partition. Thread-safe. */
 public final class ReplicaDirectory implements ReplicaRegistry {
     private final ConcurrentMap<TopicPartition, Replica> replicas = new ConcurrentHashMap<>();
-    private final ConcurrentMap<PartitionId, ActorRef<PartitionReplica.Command>> started = new ConcurrentHashMap<>();
+    private final ConcurrentMap<PartitionId, ActorRef<ReplicaCommand>> started = new ConcurrentHashMap<>();
     private volatile @Nullable ActorRef<BrokerEntity.Command> broker;
 
     /** The replica of a partition, null if none is open on this broker. */
@@ -42,7 +42,7 @@ public final class ReplicaDirectory implements ReplicaRegistry {
     }
 
     @Override
-    public void starting(PartitionId partition, ActorRef<PartitionReplica.Command> replica) {
+    public void starting(PartitionId partition, ActorRef<ReplicaCommand> replica) {
         started.put(partition, replica);
         ActorRef<BrokerEntity.Command> listener = broker;
         if (listener != null) {
@@ -62,7 +62,7 @@ public final class ReplicaDirectory implements ReplicaRegistry {
     }
 
     /** Removes an actor that has ended. A later incarnation stays. */
-    void ended(PartitionId partition, ActorRef<PartitionReplica.Command> replica) {
+    void ended(PartitionId partition, ActorRef<ReplicaCommand> replica) {
         started.remove(partition, replica);
     }
 }

@@ -8,7 +8,7 @@ import barnabas.metadata.MetadataVoters;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import barnabas.partition.PartitionReplica.Retarget;
+import barnabas.partition.ReplicaCommand.Retarget;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -16,7 +16,7 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import barnabas.partition.PartitionReplica;
+import barnabas.partition.ReplicaCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,8 +33,7 @@ import java.util.function.Function;
 public final class Shards {
     static final EntityTypeKey<BrokerEntity.Command> BROKER =
             EntityTypeKey.create(BrokerEntity.Command.class, "broker");
-    static final EntityTypeKey<PartitionReplica.Command> PARTITION =
-            EntityTypeKey.create(PartitionReplica.Command.class, "partition");
+    static final EntityTypeKey<ReplicaCommand> PARTITION = EntityTypeKey.create(ReplicaCommand.class, "partition");
     static final EntityTypeKey<PartitionCoordinator.Command> GROUP_COORDINATOR =
             EntityTypeKey.create(PartitionCoordinator.Command.class, "group-coordinator");
 
@@ -75,7 +74,7 @@ public final class Shards {
             ActorSystem<?> system,
             BrokerId self,
             Function<Consumer<String>, Behavior<BrokerEntity.Command>> broker,
-            Function<String, Behavior<PartitionReplica.Command>> partition,
+            Function<String, Behavior<ReplicaCommand>> partition,
             Function<String, Behavior<PartitionCoordinator.Command>> coordinator) {
         ClusterSharding sharding = ClusterSharding.get(system);
         akka.actor.ActorRef partitions = init(system, sharding, self, PARTITION, partition);

@@ -1,6 +1,5 @@
 package barnabas.partition;
 
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.records.BatchHeader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import barnabas.replication.RaftMember;
 import java.nio.ByteBuffer;
 
 /** Passes on what the links receive for a replica to the replica's actor. */
-record LinkMember(ActorRef<PartitionReplica.Command> replica) implements RaftMember {
+record LinkMember(ActorRef<ReplicaCommand> replica) implements RaftMember {
     @Override
     public void received(Message message, ByteBuffer records, long session, Runnable done) {
         replica.tell(new RaftCommand.Heard(message, records, session, done));

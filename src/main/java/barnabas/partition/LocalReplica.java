@@ -51,7 +51,7 @@ final class LocalReplica implements Replica {
     private static final short ACKS_ALL = -1;
 
     private final PartitionId id;
-    private final ActorRef<PartitionReplica.Command> actor;
+    private final ActorRef<ReplicaCommand> actor;
     private final ReplicaContext shared;
     private final WaitingReaders readers = new WaitingReaders();
     /** Those that wait for the last stable offset. One open transaction must not wake them at each batch (rule X27). */
@@ -64,7 +64,7 @@ final class LocalReplica implements Replica {
     private volatile long producedMs;
     private volatile int firstLeaderEpoch = -1;
 
-    LocalReplica(PartitionId id, ActorRef<PartitionReplica.Command> actor, ReplicaContext shared, Published first) {
+    LocalReplica(PartitionId id, ActorRef<ReplicaCommand> actor, ReplicaContext shared, Published first) {
         this.id = id;
         this.actor = actor;
         this.shared = shared;
@@ -199,7 +199,7 @@ final class LocalReplica implements Replica {
         producedMs = shared.clock().millis();
         CompletableFuture<ProduceResult> reply = new CompletableFuture<>();
         BatchHeader header = BatchHeader.read(batch, batch.position());
-        actor.tell(new PartitionReplica.Produce(batch, header, acks, timeoutMs, by, reply));
+        actor.tell(new Produce(batch, header, acks, timeoutMs, by, reply));
         return reply;
     }
 
@@ -353,7 +353,7 @@ final class LocalReplica implements Replica {
         damaged |= cause instanceof DamagedLogException;
         // A file that cannot be opened, for example because too many are open, says nothing about its content.
         if (!closed && !(cause instanceof FileSystemException)) {
-            actor.tell(new PartitionReplica.Unreadable(this, cause));
+            actor.tell(new PhaseCommand.Unreadable(this, cause));
         }
     }
 

@@ -50,14 +50,14 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
     private final ActorContext<Write> context;
     private final String journalPluginId;
     private final Supplier<ProducerStates> noProducers;
-    private final ActorRef<PartitionReplica.Command> replica;
+    private final ActorRef<ReplicaCommand> replica;
 
     private LogWriter(
             ActorContext<Write> context,
             PersistenceId persistenceId,
             String journalPluginId,
             Supplier<ProducerStates> noProducers,
-            ActorRef<PartitionReplica.Command> replica) {
+            ActorRef<ReplicaCommand> replica) {
         super(persistenceId, Optional.of(NO_RESTART));
         this.context = context;
         this.journalPluginId = journalPluginId;
@@ -69,7 +69,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
             PersistenceId persistenceId,
             String journalPluginId,
             Supplier<ProducerStates> noProducers,
-            ActorRef<PartitionReplica.Command> replica) {
+            ActorRef<ReplicaCommand> replica) {
         return Behaviors.setup(context -> new LogWriter(context, persistenceId, journalPluginId, noProducers, replica));
     }
 
@@ -122,7 +122,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
     }
 
     private void tell(ReplicaEvent event) {
-        replica.tell(new PartitionReplica.Happened(context.getSelf(), event));
+        replica.tell(new PhaseCommand.Happened(context.getSelf(), event));
     }
 
     private static Replayed restored(Replayed replayed, Restored restored) {

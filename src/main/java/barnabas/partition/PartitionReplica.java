@@ -12,19 +12,32 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.StashBuffer;
 import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.config.TopicSettings;
-import barnabas.consensus.ReplicaId;
 import barnabas.log.DamagedIndexException;
 import barnabas.model.Backoff;
 import barnabas.model.PartitionId;
+import barnabas.partition.PhaseCommand.Closed;
+import barnabas.partition.PhaseCommand.Happened;
+import barnabas.partition.PhaseCommand.LookAtDamage;
+import barnabas.partition.PhaseCommand.Marked;
+import barnabas.partition.PhaseCommand.Released;
+import barnabas.partition.PhaseCommand.SetAside;
+import barnabas.partition.PhaseCommand.TimeOut;
+import barnabas.partition.PhaseCommand.TryAgain;
+import barnabas.partition.PhaseCommand.Unreadable;
+import barnabas.partition.ReplicaCommand.ApplyRetention;
+import barnabas.partition.ReplicaCommand.Compact;
+import barnabas.partition.ReplicaCommand.Delete;
+import barnabas.partition.ReplicaCommand.Leave;
+import barnabas.partition.ReplicaCommand.Reconfigure;
+import barnabas.partition.ReplicaCommand.Retarget;
+import barnabas.partition.ReplicaCommand.Stop;
 import barnabas.partition.ReplicaEvent.Failed;
 import barnabas.partition.ReplicaEvent.Ready;
 import barnabas.partition.ReplicaEvent.Rebuilt;
 import barnabas.partition.ReplicaEvent.Recovered;
 import barnabas.partition.ReplicaEvent.WriterStopped;
 import barnabas.partition.ReplicaEvent.Written;
-import barnabas.records.BatchHeader;
 import barnabas.replication.RaftLink;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -93,101 +106,9 @@ public final class PartitionReplica {
         }
     }
 
-    public sealed interface Command
-            permits Produce,
-                    Reconfigure,
-                    Retarget,
-                    ApplyRetention,
-                    Compact,
-                    Stop,
-                    Delete,
-                    Leave,
-                    Happened,
-                    Released,
-                    TimeOut,
-                    TryAgain,
-                    SetAside,
-                    Marked,
-                    Unreadable,
-                    LookAtDamage,
-                    Closed,
-                    RaftCommand {}
-
-    /**
-     * Appends one validated batch. From here on, the buffer belongs to the replica, which stamps offset and epoch into
-     * it.
-     *
-     * @param by the sender of a transactional batch; null for other batches, and for those of coordinators
-     */
-    record Produce(
-            ByteBuffer batch,
-            BatchHeader header,
-            short acks,
-            int timeoutMs,
-            @Nullable TransactionalSender by,
-            CompletableFuture<ProduceResult> reply)
-            implements Command, Proposed {
-        /** Whether a coordinator has built this transactional batch. */
-        boolean isOfCoordinator() {
-            return header.isTransactional() && by == null;
-        }
-    }
-
-    /** The topic's settings, which may have changed. */
-    public record Reconfigure(TopicSettings settings) implements Command {}
-
-    /**
-     * Deletes segments that are too old or exceed the size limit, and forgets producers that have been silent for too
-     * long.
-     */
-    public record ApplyRetention() implements Command {}
-
-    /** Compacts the log if the topic is to be compacted and a compaction is due. */
-    public record Compact() implements Command {}
-
-    /** Writes and flushes what was accepted, answers the producers, marks the log as clean, and stops. */
-    public record Stop() implements Command {}
-
-    /** A committed record has deleted the topic. Deletes the files and stops (rule M4). */
-    public record Delete() implements Command {}
-
-    /** A committed record has replaced this replica by one on another broker. Deletes the files and stops (rule M4). */
-    public record Leave() implements Command {}
-
-    /**
-     * An event of the log's incarnation that {@code writer} has opened. Late events of earlier incarnations are
-     * ignored, because they say nothing about the log that is open now.
-     */
-    record Happened(ActorRef<?> writer, ReplicaEvent event) implements Command {}
-
-    /** The replicas that the partition is to have by the committed metadata (rule M4). */
-    public record Retarget(List<ReplicaId> voters, Set<ReplicaId> learners) implements Command {}
-
-    record Released() implements Command {}
-
-    record TimeOut() implements Command {}
-
-    record TryAgain() implements Command {}
-
-    record SetAside(@Nullable Throwable failure) implements Command {}
-
-    /** The contradiction is recorded in {@code state.log}, or could not be. */
-    record Marked(@Nullable Throwable failure) implements Command {}
-
-    /**
-     * A part of the log cannot be read.
-     *
-     * @param by the replica through which the log was read
-     */
-    record Unreadable(@Nullable LocalReplica by, Throwable cause) implements Command {}
-
-    record LookAtDamage() implements Command {}
-
-    record Closed(String how, @Nullable Throwable failure) implements Command {}
-
-    private final ActorContext<Command> context;
-    private final TimerScheduler<Command> timers;
-    private final StashBuffer<Command> stash;
+    private final ActorContext<ReplicaCommand> context;
+    private final TimerScheduler<ReplicaCommand> timers;
+    private final StashBuffer<ReplicaCommand> stash;
     private final ReplicaContext shared;
     private final ReplicaStorage storage;
     private final PartitionId id;
@@ -212,9 +133,9 @@ public final class PartitionReplica {
     private @Nullable LocalReplica local;
 
     private PartitionReplica(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
-            StashBuffer<Command> stash,
+            ActorContext<ReplicaCommand> context,
+            TimerScheduler<ReplicaCommand> timers,
+            StashBuffer<ReplicaCommand> stash,
             ReplicaContext shared,
             PartitionId id,
             TopicSettings settings) {
@@ -233,7 +154,7 @@ public final class PartitionReplica {
      * Creates the actor. A replica must only run as an entity of the {@code partition} shard, see the package
      * {@code broker}.
      */
-    public static Behavior<Command> create(ReplicaContext shared, PartitionId id, TopicSettings settings) {
+    public static Behavior<ReplicaCommand> create(ReplicaContext shared, PartitionId id, TopicSettings settings) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> Behaviors.withStash(STASHED_MAX, stash -> {
             context.setLoggerName(PartitionReplica.class);
             shared.registry().starting(id, context.getSelf());
@@ -245,15 +166,15 @@ public final class PartitionReplica {
      * What all phases do: they ignore events of earlier incarnations, and refuse all waiting requests when the actor
      * crashes or is stopped.
      */
-    private BehaviorBuilder<Command> phase() {
-        return Behaviors.receive(Command.class)
+    private BehaviorBuilder<ReplicaCommand> phase() {
+        return Behaviors.receive(ReplicaCommand.class)
                 .onMessage(Happened.class, this::isFormer, former -> Behaviors.same())
                 .onSignal(Terminated.class, this::onWriterEnded)
                 .onSignal(PreRestart.class, crashed -> onCrashed())
                 .onSignal(PostStop.class, stopped -> onStopped());
     }
 
-    private Behavior<Command> onWriterEnded(Terminated ended) {
+    private Behavior<ReplicaCommand> onWriterEnded(Terminated ended) {
         Throwable cause = ended instanceof ChildFailed failed ? failed.getCause() : null;
         context.getSelf().tell(new Happened(ended.getRef(), new WriterStopped(cause)));
         return Behaviors.same();
@@ -263,7 +184,7 @@ public final class PartitionReplica {
         return !happened.writer().equals(writer);
     }
 
-    private BehaviorBuilder<Command> refusing(Errors error, String message) {
+    private BehaviorBuilder<ReplicaCommand> refusing(Errors error, String message) {
         return phase().onMessage(Produce.class, produce -> {
                     produce.reply().complete(ProduceResult.refused(error, message));
                     return Behaviors.same();
@@ -282,21 +203,21 @@ public final class PartitionReplica {
                 });
     }
 
-    private BehaviorBuilder<Command> refusingForNow() {
+    private BehaviorBuilder<ReplicaCommand> refusingForNow() {
         return refusing(Errors.KAFKA_STORAGE_ERROR, "the log is being opened again");
     }
 
     /**
      * Refuses requests while something is being done to the files. A Stop, Delete or Leave waits until that is done.
      */
-    private BehaviorBuilder<Command> busy() {
+    private BehaviorBuilder<ReplicaCommand> busy() {
         return refusingForNow()
                 .onMessage(Stop.class, this::keep)
                 .onMessage(Delete.class, this::keep)
                 .onMessage(Leave.class, this::keep);
     }
 
-    private Behavior<Command> keep(Command early) {
+    private Behavior<ReplicaCommand> keep(ReplicaCommand early) {
         if (!stash.isFull()) {
             stash.stash(early);
         }
@@ -305,20 +226,20 @@ public final class PartitionReplica {
 
     // releasing: also after a crash of this actor or of an earlier one, which may have left the log open
 
-    private Behavior<Command> release(Duration pause) {
+    private Behavior<ReplicaCommand> release(Duration pause) {
         context.pipeToSelf(storage.release(), (released, cause) -> new Released());
         return busy().onMessage(Released.class, released -> pause.isZero() ? reopen() : await(pause))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> await(Duration pause) {
+    private Behavior<ReplicaCommand> await(Duration pause) {
         timers.startSingleTimer(new TryAgain(), pause);
         return offline(refusingForNow().onMessage(TryAgain.class, again -> reopen()));
     }
 
     /** The log is closed, and nothing is being done to its files. */
-    private Behavior<Command> offline(BehaviorBuilder<Command> refusing) {
+    private Behavior<ReplicaCommand> offline(BehaviorBuilder<ReplicaCommand> refusing) {
         return stash.unstashAll(refusing.onMessage(Stop.class, stop -> Behaviors.stopped())
                 .onMessage(Delete.class, delete -> removeFiles(Removal.DELETED))
                 .onMessage(Leave.class, leave -> removeFiles(Removal.MOVED))
@@ -326,7 +247,7 @@ public final class PartitionReplica {
                 .build());
     }
 
-    private Behavior<Command> reopen() {
+    private Behavior<ReplicaCommand> reopen() {
         if (contradicted || storage.isContradicted()) {
             return awaitDecision();
         }
@@ -344,19 +265,19 @@ public final class PartitionReplica {
      * Rule A1: two replicas have different committed records. Only an operator can tell which are right, so neither log
      * is changed.
      */
-    private Behavior<Command> awaitDecision() {
+    private Behavior<ReplicaCommand> awaitDecision() {
         closeToReaders();
         local = null;
         outage.undecided();
         return storage.isContradicted() ? offline(undecided()) : mark();
     }
 
-    private BehaviorBuilder<Command> undecided() {
+    private BehaviorBuilder<ReplicaCommand> undecided() {
         return refusing(Errors.KAFKA_STORAGE_ERROR, "the replica's committed records differ from the leader's");
     }
 
     /** Without this mark, the replica would follow its leader after a restart, and truncate committed records. */
-    private Behavior<Command> mark() {
+    private Behavior<ReplicaCommand> mark() {
         marks++;
         context.pipeToSelf(storage.contradicted(), (recorded, failure) -> new Marked(failure));
         return undecided()
@@ -368,7 +289,7 @@ public final class PartitionReplica {
                 .build();
     }
 
-    private Behavior<Command> onMarked(Marked marked) {
+    private Behavior<ReplicaCommand> onMarked(Marked marked) {
         if (marked.failure() == null) {
             return offline(undecided());
         }
@@ -380,7 +301,7 @@ public final class PartitionReplica {
     }
 
     /** The disk may have recovered since the last attempt, for example because an operator has freed space. */
-    private Behavior<Command> markAndStop() {
+    private Behavior<ReplicaCommand> markAndStop() {
         context.pipeToSelf(
                 storage.contradicted(), (recorded, failure) -> new Closed("marked as contradicted", failure));
         return closing(Errors.KAFKA_STORAGE_ERROR, STOPPING);
@@ -388,7 +309,7 @@ public final class PartitionReplica {
 
     // setting aside: the files stay where they are until another replica can provide the log (rule L8)
 
-    private Behavior<Command> setAside() {
+    private Behavior<ReplicaCommand> setAside() {
         closeToReaders();
         local = null;
         context.pipeToSelf(storage.setAside(), (done, failure) -> new SetAside(failure));
@@ -397,7 +318,7 @@ public final class PartitionReplica {
                 .build();
     }
 
-    private Behavior<Command> onSetAside(SetAside done) {
+    private Behavior<ReplicaCommand> onSetAside(SetAside done) {
         if (done.failure() != null) {
             return goOffline(ReplicaEvent.reason(done.failure()));
         }
@@ -409,7 +330,7 @@ public final class PartitionReplica {
 
     // opening: the writer recovers the log, then the replica's state is read
 
-    private Behavior<Command> open() {
+    private Behavior<ReplicaCommand> open() {
         TopicSettings openedWith = settings;
         ActorRef<LogWriter.Write> opening = startWriter();
         return busy().onMessage(Happened.class, now -> whileOpening(opening, openedWith, now.event()))
@@ -424,7 +345,7 @@ public final class PartitionReplica {
         return started;
     }
 
-    private Behavior<Command> whileOpening(
+    private Behavior<ReplicaCommand> whileOpening(
             ActorRef<LogWriter.Write> opening, TopicSettings openedWith, ReplicaEvent event) {
         String failure = event.failure();
         if (failure != null) {
@@ -448,7 +369,7 @@ public final class PartitionReplica {
         }
     }
 
-    private Behavior<Command> serve(RaftDriver drives) {
+    private Behavior<ReplicaCommand> serve(RaftDriver drives) {
         LocalReplica replica = local;
         if (replica == null) {
             replica = new LocalReplica(id, context.getSelf(), shared, drives.published());
@@ -468,7 +389,7 @@ public final class PartitionReplica {
         return stash.unstashAll(serving(drives));
     }
 
-    private Behavior<Command> goOffline(String why) {
+    private Behavior<ReplicaCommand> goOffline(String why) {
         Duration pause = outage.failed(why, damaged);
         endDriverForNow(why);
         stopWriter();
@@ -512,7 +433,7 @@ public final class PartitionReplica {
 
     // serving
 
-    private Behavior<Command> serving(RaftDriver drives) {
+    private Behavior<ReplicaCommand> serving(RaftDriver drives) {
         return driving(drives)
                 .onMessage(Produce.class, produce -> onProduce(drives, produce))
                 .onMessage(Stop.class, stop -> handOver(drives))
@@ -521,7 +442,7 @@ public final class PartitionReplica {
                 .build();
     }
 
-    private Behavior<Command> onUnreadable(RaftDriver drives, Unreadable found) {
+    private Behavior<ReplicaCommand> onUnreadable(RaftDriver drives, Unreadable found) {
         if (found.by() != local) {
             return Behaviors.same(); // that log has been replaced since
         }
@@ -534,7 +455,7 @@ public final class PartitionReplica {
     }
 
     /** Rule L8: clients read from another replica, and this one copies the log from there. */
-    private Behavior<Command> repair(RaftDriver drives) {
+    private Behavior<ReplicaCommand> repair(RaftDriver drives) {
         Repair.Step next = repair.next(drives.voters());
         String damage = repair.damage();
         if (next == Repair.Step.SET_ASIDE && damage != null) {
@@ -555,7 +476,7 @@ public final class PartitionReplica {
     }
 
     /** What all phases with an open log do. */
-    private BehaviorBuilder<Command> driving(RaftDriver drives) {
+    private BehaviorBuilder<ReplicaCommand> driving(RaftDriver drives) {
         return phase().onMessage(RaftCommand.class, command -> {
                     drives.take(command);
                     return after(drives);
@@ -584,7 +505,7 @@ public final class PartitionReplica {
     }
 
     /** Checks whether the last event ends the phase. A replica that has resigned is discarded and opened again. */
-    private Behavior<Command> after(RaftDriver drives) {
+    private Behavior<ReplicaCommand> after(RaftDriver drives) {
         String failure = drives.failure();
         if (failure != null) {
             return failed(drives, failure);
@@ -594,7 +515,7 @@ public final class PartitionReplica {
         return phase == Phase.DRAINING && drives.isIdle() ? close(drives) : Behaviors.same();
     }
 
-    private Behavior<Command> failed(RaftDriver drives, String why) {
+    private Behavior<ReplicaCommand> failed(RaftDriver drives, String why) {
         contradicted |= drives.isContradicted();
         if (phase == Phase.SERVING && contradicted) {
             endDriver(Errors.KAFKA_STORAGE_ERROR, why);
@@ -607,7 +528,7 @@ public final class PartitionReplica {
         return Behaviors.stopped();
     }
 
-    private Behavior<Command> onProduce(RaftDriver drives, Produce produce) {
+    private Behavior<ReplicaCommand> onProduce(RaftDriver drives, Produce produce) {
         drives.produce(produce);
         return after(drives);
     }
@@ -616,7 +537,7 @@ public final class PartitionReplica {
      * Rule L7: a write that failed, or whose result is unknown, is never repeated. Its records are not acknowledged,
      * and the log is recovered again.
      */
-    private Behavior<Command> whileServing(RaftDriver drives, ReplicaEvent event) {
+    private Behavior<ReplicaCommand> whileServing(RaftDriver drives, ReplicaEvent event) {
         String failure = event.failure();
         if (failure != null) {
             return failed(drives, failure);
@@ -641,7 +562,7 @@ public final class PartitionReplica {
     // stopping: another replica leads, new requests are refused, accepted ones are answered, then the log is marked as
     // clean
 
-    private Behavior<Command> handOver(RaftDriver drives) {
+    private Behavior<ReplicaCommand> handOver(RaftDriver drives) {
         if (!drives.handOver()) {
             return drain(drives);
         }
@@ -653,7 +574,7 @@ public final class PartitionReplica {
                 .build();
     }
 
-    private Behavior<Command> drain(RaftDriver drives) {
+    private Behavior<ReplicaCommand> drain(RaftDriver drives) {
         phase = Phase.DRAINING;
         if (!drives.leads()) {
             // Otherwise the leader's appends would keep this replica busy for ever.
@@ -672,7 +593,7 @@ public final class PartitionReplica {
                 .build();
     }
 
-    private Behavior<Command> close(RaftDriver drives) {
+    private Behavior<ReplicaCommand> close(RaftDriver drives) {
         timers.cancel(new TimeOut());
         boolean whole = drives.isFlushed();
         endDriver(Errors.NOT_LEADER_OR_FOLLOWER, STOPPING);
@@ -704,14 +625,14 @@ public final class PartitionReplica {
         }
     }
 
-    private Behavior<Command> closing(Errors error, String message) {
+    private Behavior<ReplicaCommand> closing(Errors error, String message) {
         return refusing(error, message)
                 .onMessage(Closed.class, this::onClosed)
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> onClosed(Closed closed) {
+    private Behavior<ReplicaCommand> onClosed(Closed closed) {
         if (closed.failure() == null) {
             context.getLog().info("partition={} {}", id, closed.how());
         } else {
@@ -727,7 +648,7 @@ public final class PartitionReplica {
 
     // deleting
 
-    private Behavior<Command> remove(Removal why) {
+    private Behavior<ReplicaCommand> remove(Removal why) {
         ActorRef<LogWriter.Write> stopping = writer;
         endDriver(why.error, why.message);
         closeToReaders();
@@ -743,7 +664,7 @@ public final class PartitionReplica {
                 .build();
     }
 
-    private Behavior<Command> removeFiles(Removal why) {
+    private Behavior<ReplicaCommand> removeFiles(Removal why) {
         closeToReaders();
         CompletionStage<?> removed = why == Removal.DELETED ? storage.remove() : storage.leave();
         context.pipeToSelf(removed, (done, failure) -> new Closed("removed: " + why.message, failure));
@@ -752,13 +673,13 @@ public final class PartitionReplica {
 
     // crashed or stopped from outside: waiting requests are refused, and stashed messages are sent again
 
-    private Behavior<Command> onCrashed() {
+    private Behavior<ReplicaCommand> onCrashed() {
         refuseAllRequests();
         stash.forEach(context.getSelf()::tell);
         return Behaviors.same();
     }
 
-    private Behavior<Command> onStopped() {
+    private Behavior<ReplicaCommand> onStopped() {
         refuseAllRequests();
         storage.release();
         return Behaviors.same();

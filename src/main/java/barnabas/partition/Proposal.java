@@ -4,7 +4,6 @@ import barnabas.consensus.Batch;
 import barnabas.consensus.Control;
 import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.log.ProducerStates;
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

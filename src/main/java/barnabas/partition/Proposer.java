@@ -4,7 +4,6 @@ import barnabas.config.TopicSettings.TimestampType;
 import barnabas.consensus.Input;
 import barnabas.consensus.Replica;
 import barnabas.consensus.ReplicaLoop;
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** A command for a replica's {@link RaftDriver} while the log is open. At other times, {@link #refuse} answers it. */
-sealed interface RaftCommand extends PartitionReplica.Command {
+sealed interface RaftCommand extends ReplicaCommand {
     /** Moves the log start to {@code offset}; -1 stands for the latest offset. */
     record DeleteRecords(long offset, CompletableFuture<Replica.DeletedRecords> reply) implements RaftCommand {}
 

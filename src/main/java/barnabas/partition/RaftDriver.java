@@ -13,8 +13,6 @@ import barnabas.journal.OpenLog;
 import barnabas.log.Checkpoint;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import barnabas.partition.PartitionReplica.Command;
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.partition.Replica.DeletedRecords;
 import barnabas.partition.Replica.Producers;
 import barnabas.records.CorruptBatchException;
@@ -52,8 +50,8 @@ final class RaftDriver {
     private boolean gathering;
 
     RaftDriver(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<ReplicaCommand> context,
+            TimerScheduler<ReplicaCommand> timers,
             ReplicaContext shared,
             PartitionId id,
             LogAppender.Work work,
@@ -437,7 +435,7 @@ final class RaftDriver {
     // settings and membership
 
     /** Sets the replicas that the partition is to have (rule M4). */
-    void retarget(PartitionReplica.Retarget wanted) {
+    void retarget(ReplicaCommand.Retarget wanted) {
         Input.Target target = new Input.Target(wanted.voters(), wanted.learners());
         outputs.concerned().retarget(target);
         input(target);

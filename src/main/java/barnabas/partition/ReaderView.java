@@ -83,6 +83,6 @@ final class ReaderView {
 
     /** A part of the log cannot be read. */
     void cannotRead(Throwable cause) {
-        mailbox.tell(new PartitionReplica.Unreadable(replica, cause));
+        mailbox.tell(new PhaseCommand.Unreadable(replica, cause));
     }
 }

@@ -2,7 +2,6 @@ package barnabas.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
-import barnabas.partition.PartitionReplica.Command;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -15,15 +14,15 @@ import org.slf4j.Logger;
  * earlier one. Used by the replica's actor only.
  */
 final class ReplicaMailbox {
-    private final ActorContext<Command> context;
-    private final TimerScheduler<Command> timers;
+    private final ActorContext<ReplicaCommand> context;
+    private final TimerScheduler<ReplicaCommand> timers;
 
-    ReplicaMailbox(ActorContext<Command> context, TimerScheduler<Command> timers) {
+    ReplicaMailbox(ActorContext<ReplicaCommand> context, TimerScheduler<ReplicaCommand> timers) {
         this.context = context;
         this.timers = timers;
     }
 
-    void tell(Command command) {
+    void tell(ReplicaCommand command) {
         context.getSelf().tell(command);
     }
 

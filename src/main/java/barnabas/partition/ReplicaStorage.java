@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Creates the actor that opens and writes the log. */
-    Behavior<LogWriter.Write> writer(TopicSettings settings, ActorRef<PartitionReplica.Command> replica) {
+    Behavior<LogWriter.Write> writer(TopicSettings settings, ActorRef<ReplicaCommand> replica) {
         ReplicaRecord state = shared.stateLog().state(id.group());
         openLogs()
                 .prepare(

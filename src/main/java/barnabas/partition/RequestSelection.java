@@ -3,7 +3,6 @@ package barnabas.partition;
 import barnabas.log.ProducerStates;
 import barnabas.log.ProducerStates.Accepted;
 import barnabas.log.ProducerStates.Duplicate;
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.transaction.EndRequest;
 import org.apache.kafka.common.protocol.Errors;
 

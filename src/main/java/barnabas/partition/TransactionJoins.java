@@ -6,7 +6,6 @@ import barnabas.log.ProducerStates.Active;
 import barnabas.log.ProducerStates.Check;
 import barnabas.log.ProducerStates.Rejected;
 import barnabas.model.PartitionId;
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.partition.TransactionPermissions.Granted;
 import barnabas.partition.TransactionPermissions.Outcome;
 import barnabas.records.BatchHeader;

@@ -78,6 +78,7 @@ import barnabas.model.PartitionId;
 import barnabas.partition.FeedMemory;
 import barnabas.partition.FeedThrottle;
 import barnabas.partition.PartitionReplica;
+import barnabas.partition.ReplicaCommand;
 import barnabas.partition.ReplicaContext;
 import barnabas.replication.TcpReplicationLinks;
 import barnabas.server.NodeConfig.Endpoint;
@@ -226,7 +227,7 @@ final class NodeParts {
                 entityId -> coordinators.coordinator(PartitionId.ofEntity(entityId)));
     }
 
-    private Behavior<PartitionReplica.Command> replica(PartitionId id) {
+    private Behavior<ReplicaCommand> replica(PartitionId id) {
         return PartitionReplica.create(replicas, id, settings.of(id));
     }
 

@@ -17,7 +17,7 @@ import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicIdPartition;
-import barnabas.partition.PartitionReplica;
+import barnabas.partition.ReplicaCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,8 +99,8 @@ class BrokerEntityTest {
         broker.tell(new BrokerEntity.ImageChanged(cache.image()));
     }
 
-    private TestProbe<PartitionReplica.Command> starts(PartitionId partition) {
-        TestProbe<PartitionReplica.Command> replica = kit.createTestProbe();
+    private TestProbe<ReplicaCommand> starts(PartitionId partition) {
+        TestProbe<ReplicaCommand> replica = kit.createTestProbe();
         directory.starting(partition, replica.ref());
         return replica;
     }
@@ -130,8 +130,8 @@ class BrokerEntityTest {
         assertThat(receivedSettings(starts(FIRST))).isEqualTo(777);
     }
 
-    private static int receivedSettings(TestProbe<PartitionReplica.Command> replica) {
-        return replica.expectMessageClass(PartitionReplica.Reconfigure.class)
+    private static int receivedSettings(TestProbe<ReplicaCommand> replica) {
+        return replica.expectMessageClass(ReplicaCommand.Reconfigure.class)
                 .settings()
                 .maxMessageBytes();
     }
@@ -139,7 +139,7 @@ class BrokerEntityTest {
     @Test
     void changedSettingsOfTopicOrBrokersReachTheReplicas() {
         commit(CREATED);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
         receivedSettings(replica);
         commit(new BrokerConfigChanged(null, Map.of("message.max.bytes", "555")));
         assertThat(receivedSettings(replica)).isEqualTo(555);
@@ -153,10 +153,10 @@ class BrokerEntityTest {
     void runningReplicasOfADeletedTopicDeleteTheirOwnFiles() {
         starts(METADATA);
         commit(CREATED);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
         receivedSettings(replica);
         delete();
-        replica.expectMessageClass(PartitionReplica.Delete.class);
+        replica.expectMessageClass(ReplicaCommand.Delete.class);
         removed.expectMessage(new Removed(TOPIC, Set.of(0)));
         started.expectMessage(FIRST.entityId(ONE));
         replica.stop();
@@ -170,7 +170,7 @@ class BrokerEntityTest {
         started.expectMessage(FIRST.entityId(ONE));
         delete();
         removed.expectMessage(new Removed(TOPIC, Set.of(0)));
-        starts(FIRST).expectMessageClass(PartitionReplica.Delete.class);
+        starts(FIRST).expectMessageClass(ReplicaCommand.Delete.class);
     }
 
     @Test
@@ -199,20 +199,20 @@ class BrokerEntityTest {
         register(ONE, INCARNATION);
         register(TWO, 1);
         commit(CREATED);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
-        assertThat(replica.expectMessageClass(PartitionReplica.Retarget.class).voters())
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
+        assertThat(replica.expectMessageClass(ReplicaCommand.Retarget.class).voters())
                 .extracting(ReplicaId::broker)
                 .containsExactly(ONE);
         receivedSettings(replica);
         commit(new MetadataRecord.PartitionReassigned(TOPIC, 0, List.of(TWO, ONE), List.of(TWO), List.of(ONE)));
-        assertThat(replica.expectMessageClass(PartitionReplica.Retarget.class).voters())
+        assertThat(replica.expectMessageClass(ReplicaCommand.Retarget.class).voters())
                 .extracting(ReplicaId::broker)
                 .containsExactly(TWO);
         place(TWO);
-        assertThat(replica.expectMessageClass(PartitionReplica.Retarget.class).voters())
+        assertThat(replica.expectMessageClass(ReplicaCommand.Retarget.class).voters())
                 .extracting(ReplicaId::broker)
                 .containsExactly(TWO);
-        replica.expectMessageClass(PartitionReplica.Leave.class);
+        replica.expectMessageClass(ReplicaCommand.Leave.class);
         moved.expectMessage(FIRST.group());
     }
 
@@ -221,13 +221,13 @@ class BrokerEntityTest {
     void replayingOldReassignmentsMovesAndDeletesNothing() {
         register(ONE, INCARNATION - 1);
         commit(CREATED);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
         receivedSettings(replica);
         place(TWO);
         place(ONE);
         replica.expectNoMessage(Duration.ofMillis(50));
         register(ONE, INCARNATION);
-        assertThat(replica.expectMessageClass(PartitionReplica.Retarget.class).voters())
+        assertThat(replica.expectMessageClass(ReplicaCommand.Retarget.class).voters())
                 .extracting(ReplicaId::broker)
                 .containsExactly(ONE);
     }
@@ -240,21 +240,21 @@ class BrokerEntityTest {
         started.expectMessage(FIRST.entityId(ONE));
         place(TWO);
         register(ONE, INCARNATION);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
-        replica.expectMessageClass(PartitionReplica.Leave.class);
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
+        replica.expectMessageClass(ReplicaCommand.Leave.class);
     }
 
     @Test
     void theMetadataReplicaStopsLast() {
-        TestProbe<PartitionReplica.Command> metadata = starts(METADATA);
+        TestProbe<ReplicaCommand> metadata = starts(METADATA);
         commit(CREATED);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
         receivedSettings(replica);
         broker.tell(new BrokerEntity.Stop());
-        replica.expectMessageClass(PartitionReplica.Stop.class);
+        replica.expectMessageClass(ReplicaCommand.Stop.class);
         metadata.expectNoMessage(Duration.ofMillis(50));
         replica.stop();
-        metadata.expectMessageClass(PartitionReplica.Stop.class);
+        metadata.expectMessageClass(ReplicaCommand.Stop.class);
         metadata.stop();
         started.expectTerminated(broker);
     }
@@ -262,7 +262,7 @@ class BrokerEntityTest {
     @Test
     void aRestartedBrokerEntityKnowsTheRunningReplicas() {
         commit(CREATED);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
         receivedSettings(replica);
         kit.stop(broker);
         started.expectMessage(FIRST.entityId(ONE));
@@ -274,14 +274,14 @@ class BrokerEntityTest {
     @Test
     void aNewCompactionIntervalTakesEffect() {
         commit(CREATED);
-        TestProbe<PartitionReplica.Command> replica = starts(FIRST);
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
         receivedSettings(replica);
 
         compactionCheck = Duration.ofMillis(10);
         commit(new MetadataRecord.BrokerConfigChanged(null, Map.of("log.cleaner.backoff.ms", "10")));
 
         receivedSettings(replica);
-        replica.expectMessageClass(PartitionReplica.Compact.class);
-        replica.expectMessageClass(PartitionReplica.Compact.class);
+        replica.expectMessageClass(ReplicaCommand.Compact.class);
+        replica.expectMessageClass(ReplicaCommand.Compact.class);
     }
 }

@@ -12,6 +12,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import barnabas.model.BrokerId;
 import barnabas.partition.PartitionReplica;
+import barnabas.partition.ReplicaCommand;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class ShardsTest {
     private static TestProbe<String> seen;
 
     private static TestProbe<Consumer<String>> doors;
-    private static TestProbe<akka.actor.typed.ActorRef<PartitionReplica.Command>> lives;
+    private static TestProbe<akka.actor.typed.ActorRef<ReplicaCommand>> lives;
     private static ActorTestKit kit;
     private static Consumer<String> startPartition;
 
@@ -80,13 +81,13 @@ class ShardsTest {
         });
     }
 
-    private static Behavior<PartitionReplica.Command> replica(String entityId) {
+    private static Behavior<ReplicaCommand> replica(String entityId) {
         return Behaviors.setup(context -> {
             context.setLoggerName(PartitionReplica.class);
             seen.ref().tell(entityId);
             lives.ref().tell(context.getSelf());
             return Behaviors.receiveMessage(command -> {
-                if (command instanceof PartitionReplica.Stop) {
+                if (command instanceof ReplicaCommand.Stop) {
                     return Behaviors.stopped();
                 }
                 throw new IllegalStateException("a bug");
@@ -98,11 +99,11 @@ class ShardsTest {
     void entitiesStartOnTheirBrokerAndAreRestartedAfterACrash() {
         startPartition.accept(ENTITY);
         seen.expectMessage(Duration.ofSeconds(20), ENTITY);
-        akka.actor.typed.ActorRef<PartitionReplica.Command> replica = lives.receiveMessage();
-        replica.tell(new PartitionReplica.ApplyRetention());
+        akka.actor.typed.ActorRef<ReplicaCommand> replica = lives.receiveMessage();
+        replica.tell(new ReplicaCommand.ApplyRetention());
         seen.expectMessage(Duration.ofSeconds(20), ENTITY);
         assertThat(lives.receiveMessage()).isEqualTo(replica);
-        replica.tell(new PartitionReplica.Stop());
+        replica.tell(new ReplicaCommand.Stop());
         lives.expectTerminated(replica, Duration.ofSeconds(20));
         // The shard may not have noticed yet that the entity has stopped. The broker's entity repeats its request, too.
         seen.awaitAssert(Duration.ofSeconds(20), Duration.ofMillis(50), () -> {

@@ -2,7 +2,6 @@ package barnabas.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.List;

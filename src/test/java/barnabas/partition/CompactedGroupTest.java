@@ -37,7 +37,7 @@ class CompactedGroupTest extends GroupOfThree {
      */
     private void beginCompacting(ReplicaHost host) {
         long before = replicas.get(host).sizeBytes();
-        actors.get(host).tell(new PartitionReplica.Compact());
+        actors.get(host).tell(new ReplicaCommand.Compact());
         await("the log shrinks").until(() -> replicas.get(host).sizeBytes() < before);
     }
 

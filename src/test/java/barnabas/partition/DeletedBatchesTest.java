@@ -37,7 +37,7 @@ class DeletedBatchesTest {
 
     private TopicSettings settings = ReplicaHost.settings(Flush.ACKED, Cleanup.DELETE, 1, 100);
     private ReplicaHost host;
-    private ActorRef<PartitionReplica.Command> actor;
+    private ActorRef<ReplicaCommand> actor;
     private Replica replica;
 
     @BeforeEach
@@ -148,7 +148,7 @@ class DeletedBatchesTest {
     @Test
     void producersAndMarkersSurviveRetentionAndACrash() throws IOException {
         commitAfterACheckpoint();
-        actor.tell(new PartitionReplica.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention());
         await("retention has deleted the marker").until(() -> replica.snapshot().logStartOffset() > 3);
         assertDeletedBatchesAreRemembered();
     }
@@ -218,7 +218,7 @@ class DeletedBatchesTest {
         await("the marker is gone").until(() -> {
             host.now.updateAndGet(now -> now.plus(Duration.ofHours(2)));
             writeOthers(15);
-            actor.tell(new PartitionReplica.Compact());
+            actor.tell(new ReplicaCommand.Compact());
             return host.log().log().tombstonesBelow() > 3;
         });
         crash();

@@ -24,7 +24,7 @@ class EpochsWithoutBatchesTest {
     Path dir;
 
     private ReplicaHost host;
-    private ActorRef<PartitionReplica.Command> actor;
+    private ActorRef<ReplicaCommand> actor;
     private Replica replica;
 
     @BeforeEach

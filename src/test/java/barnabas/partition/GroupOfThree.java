@@ -33,7 +33,7 @@ abstract class GroupOfThree {
     final AtomicReference<Membership> founders = new AtomicReference<>(Membership.NONE);
     final List<ReplicaHost> hosts = new ArrayList<>();
     final Map<ReplicaHost, Replica> replicas = new HashMap<>();
-    final Map<ReplicaHost, ActorRef<PartitionReplica.Command>> actors = new HashMap<>();
+    final Map<ReplicaHost, ActorRef<ReplicaCommand>> actors = new HashMap<>();
 
     @BeforeEach
     void open() {

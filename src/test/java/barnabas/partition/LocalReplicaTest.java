@@ -45,7 +45,7 @@ class LocalReplicaTest {
     Path dir;
 
     private ReplicaHost host;
-    private ActorRef<PartitionReplica.Command> actor;
+    private ActorRef<ReplicaCommand> actor;
     private LocalReplica replica;
     private LeaseCondition lease;
 

@@ -40,7 +40,7 @@ class MovingReplicasTest {
     private final AtomicReference<Membership> founders = new AtomicReference<>(Membership.NONE);
     private final List<ReplicaHost> hosts = new ArrayList<>();
     private final Map<ReplicaHost, Replica> replicas = new HashMap<>();
-    private final Map<ReplicaHost, ActorRef<PartitionReplica.Command>> actors = new HashMap<>();
+    private final Map<ReplicaHost, ActorRef<ReplicaCommand>> actors = new HashMap<>();
 
     @BeforeEach
     void open() {
@@ -94,7 +94,7 @@ class MovingReplicasTest {
     }
 
     private void target(int... brokers) {
-        PartitionReplica.Retarget target = new PartitionReplica.Retarget(
+        ReplicaCommand.Retarget target = new ReplicaCommand.Retarget(
                 Arrays.stream(brokers).mapToObj(broker -> host(broker).self()).toList(), Set.of());
         actors.values().forEach(actor -> actor.tell(target));
     }
@@ -256,8 +256,8 @@ class MovingReplicasTest {
     }
 
     private void leave(ReplicaHost host) {
-        ActorRef<PartitionReplica.Command> replica = actors.remove(host);
-        replica.tell(new PartitionReplica.Leave());
+        ActorRef<ReplicaCommand> replica = actors.remove(host);
+        replica.tell(new ReplicaCommand.Leave());
         host.awaitEnd(replica);
     }
 

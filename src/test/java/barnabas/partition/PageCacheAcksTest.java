@@ -55,9 +55,9 @@ class PageCacheAcksTest extends GroupOfThree {
     void aChangeOfTheFlushSettingIsRecorded() {
         ReplicaHost leader = leader();
         assertThat(state(leader).ackedFrom()).isEqualTo(AckedFrom.DISK);
-        actors.get(leader).tell(new PartitionReplica.Reconfigure(flushing(Flush.OS)));
+        actors.get(leader).tell(new ReplicaCommand.Reconfigure(flushing(Flush.OS)));
         await("recorded").until(() -> state(leader).ackedFrom() == AckedFrom.PAGE_CACHE);
-        actors.get(leader).tell(new PartitionReplica.Reconfigure(flushing(Flush.ACKED)));
+        actors.get(leader).tell(new ReplicaCommand.Reconfigure(flushing(Flush.ACKED)));
         await("all is flushed").until(() -> state(leader).ackedFrom() == AckedFrom.DISK);
     }
 }

@@ -219,7 +219,7 @@ class PartitionReplicaTest {
 
     @Test
     void aRestartedReplicaKnowsItsProducersAndLeadsInANewEpoch() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         Replica replica = host.nextOpened();
         int epoch = replica.snapshot().leaderEpoch();
         produce(replica, 1, Batches.idempotent(5, 0, 0, "a", "b"));
@@ -239,7 +239,7 @@ class PartitionReplicaTest {
     void aReplicaThatIsKilledRepeatedlyStillWritesCheckpointsAndReplaysFewBatches() {
         int batches = (int) LogAppender.CHECKPOINT_BATCHES / 2 + 1;
         for (int life = 0; life < 2; life++) {
-            ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.OS));
+            ActorRef<ReplicaCommand> actor = host.start(settings(Flush.OS));
             Replica replica = host.nextOpened();
             for (int i = 1; i < batches; i++) {
                 send(replica, 0, Batches.of("small"));
@@ -258,7 +258,7 @@ class PartitionReplicaTest {
 
     @Test
     void anEmptyLogIsMarkedAsCleanToo() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         host.nextOpened();
         assertThat(host.shared.stateLog().state(ORDERS.group()).clean()).isFalse();
         host.stop(actor);
@@ -267,7 +267,7 @@ class PartitionReplicaTest {
 
     @Test
     void aReplicaWhoseActorIsStoppedReleasesItsLog() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.OS));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.OS));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.idempotent(5, 0, 0, "a"));
         host.kit.stop(actor, Duration.ofSeconds(ReplicaHost.PATIENCE_SECONDS));
@@ -280,7 +280,7 @@ class PartitionReplicaTest {
 
     @Test
     void aCrashedReplicaRefusesWaitingRequestsAndServesAgain() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.of("a"));
         CountDownLatch resume = new CountDownLatch(1);
@@ -288,7 +288,7 @@ class PartitionReplicaTest {
         CompletableFuture<ProduceResult> waiting = send(replica, 1, Batches.of("b"));
         CountDownLatch woken = new CountDownLatch(1);
         replica.awaitChange(woken::countDown);
-        actor.tell(new PartitionReplica.Retarget(null, null));
+        actor.tell(new ReplicaCommand.Retarget(null, null));
         assertThat(result(waiting).error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
         assertThat(ReplicaHost.await(woken)).isTrue();
         assertThat(ReplicaHost.next(host.closed)).isSameAs(replica);
@@ -306,16 +306,16 @@ class PartitionReplicaTest {
      */
     @Test
     void aRequestThatCrashesAReplicaIsNotWorthRepeating() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         host.nextOpened();
         assertThat(result(crash(actor)).error()).isEqualTo(Errors.UNKNOWN_SERVER_ERROR);
         assertThat(produce(host.nextOpened(), 1, Batches.of("a")).error()).isEqualTo(Errors.NONE);
     }
 
-    private static CompletableFuture<ProduceResult> crash(ActorRef<PartitionReplica.Command> actor) {
+    private static CompletableFuture<ProduceResult> crash(ActorRef<ReplicaCommand> actor) {
         CompletableFuture<ProduceResult> reply = new CompletableFuture<>();
         BatchHeader header = BatchHeader.read(Batches.of("x"), 0);
-        actor.tell(new PartitionReplica.Produce(ByteBuffer.allocate(0), header, (short) 1, 1000, null, reply));
+        actor.tell(new Produce(ByteBuffer.allocate(0), header, (short) 1, 1000, null, reply));
         return reply;
     }
 
@@ -339,7 +339,7 @@ class PartitionReplicaTest {
     /** This happens when a disk accepts writes but every flush fails. No other replica can lead this partition. */
     @Test
     void aSingleReplicaServesCommittedRecordsWhileItsLogCannotBeOpened() throws IOException {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.of("a"));
         Path noNextSegment = Files.createDirectory(host.folder().resolve("00000000000000000001.log"));
@@ -369,7 +369,7 @@ class PartitionReplicaTest {
      */
     @Test
     void recordsBelowTheRecordedLogStartAreDeletedWhenTheLogIsOpened() throws IOException {
-        ActorRef<PartitionReplica.Command> first = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
+        ActorRef<ReplicaCommand> first = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
         Replica written = host.nextOpened();
         for (int i = 0; i < 5; i++) {
             produce(written, 1, Batches.of("value " + i));
@@ -390,12 +390,12 @@ class PartitionReplicaTest {
 
     @Test
     void aDamagedLogIsReportedOnceAndCanBeDeleted() throws IOException {
-        ActorRef<PartitionReplica.Command> first = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> first = host.start(settings(Flush.ACKED));
         produce(host.nextOpened(), 1, Batches.of("a"));
         host.stop(first);
         Files.write(segments().get(0), new byte[] {1, 2, 3});
         try (LoggedLines logged = LoggedLines.of(PartitionReplica.class)) {
-            ActorRef<PartitionReplica.Command> damaged = host.start(settings(Flush.ACKED));
+            ActorRef<ReplicaCommand> damaged = host.start(settings(Flush.ACKED));
             logged.await("is offline");
             assertThat(host.opened.poll()).isNull();
             // Meanwhile, further attempts to open the log fail. They must not be logged.
@@ -406,7 +406,7 @@ class PartitionReplicaTest {
                     .filteredOn(line -> line.contains("offline"))
                     .hasSize(1);
             assertThat(logged.lines().get(0)).contains("Damaged");
-            damaged.tell(new PartitionReplica.Delete());
+            damaged.tell(new ReplicaCommand.Delete());
             host.awaitEnd(damaged);
         }
         assertThat(host.folder()).doesNotExist();
@@ -415,13 +415,13 @@ class PartitionReplicaTest {
 
     @Test
     void aReplicaWhoseLogCannotBeOpenedCanBeStopped() throws IOException {
-        ActorRef<PartitionReplica.Command> first = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> first = host.start(settings(Flush.ACKED));
         produce(host.nextOpened(), 1, Batches.of("a"));
         host.stop(first);
         Files.write(segments().get(0), new byte[] {1, 2, 3});
         try (LoggedLines logged = LoggedLines.of(PartitionReplica.class)) {
-            ActorRef<PartitionReplica.Command> damaged = host.start(settings(Flush.ACKED));
-            damaged.tell(new PartitionReplica.Stop());
+            ActorRef<ReplicaCommand> damaged = host.start(settings(Flush.ACKED));
+            damaged.tell(new ReplicaCommand.Stop());
             host.awaitEnd(damaged);
             logged.await("is offline");
         }
@@ -429,13 +429,13 @@ class PartitionReplicaTest {
 
     @Test
     void aReplicaOfADeletedTopicRemovesItsFilesAndRefusesRequests() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.of("a"));
         CountDownLatch resume = new CountDownLatch(1);
         host.holdWrites(resume);
         CompletableFuture<ProduceResult> waiting = send(replica, 1, Batches.of("b"));
-        actor.tell(new PartitionReplica.Delete());
+        actor.tell(new ReplicaCommand.Delete());
         assertThat(result(waiting).error()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         resume.countDown();
         host.awaitEnd(actor);
@@ -446,21 +446,21 @@ class PartitionReplicaTest {
 
     @Test
     void aReplicaCanBeDeletedWhileItsLogIsBeingOpened() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
-        actor.tell(new PartitionReplica.Delete());
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
+        actor.tell(new ReplicaCommand.Delete());
         host.awaitEnd(actor);
         assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.group());
     }
 
     @Test
     void newSettingsApplyToTheNextProduceRequest() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.OS));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.OS));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.of("a"));
-        actor.tell(new PartitionReplica.Reconfigure(settings(Flush.ACKED)));
+        actor.tell(new ReplicaCommand.Reconfigure(settings(Flush.ACKED)));
         produce(replica, 1, Batches.of("b"));
         assertThat(host.log().log().flushedOffset()).isEqualTo(2);
-        actor.tell(new PartitionReplica.Reconfigure(settings(Flush.OS)));
+        actor.tell(new ReplicaCommand.Reconfigure(settings(Flush.OS)));
         // state.log must record the change first (rule M5), so the next record can still be flushed.
         await("a record is acknowledged before it is flushed").until(() -> {
             long offset = produce(replica, 1, Batches.of("c")).baseOffset();
@@ -470,12 +470,12 @@ class PartitionReplicaTest {
 
     @Test
     void retentionDeletesSegmentsAndForgetsSilentProducers() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.idempotent(5, 0, 0, "a"));
         produce(replica, 1, Batches.of("b"));
         host.now.updateAndGet(now -> now.plus(Duration.ofHours(2)));
-        actor.tell(new PartitionReplica.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention());
         await("the first segment is deleted").until(() -> replica.snapshot().logStartOffset() == 1);
         assertThat(produce(replica, 1, Batches.idempotent(5, 0, 0, "a")).baseOffset())
                 .isEqualTo(2);
@@ -483,14 +483,14 @@ class PartitionReplicaTest {
 
     @Test
     void nothingIsDeletedByAgeWhileTheClockMayBeWrong() {
-        ActorRef<PartitionReplica.Command> actor = host.start(ReplicaHost.keptForAnHour());
+        ActorRef<ReplicaCommand> actor = host.start(ReplicaHost.keptForAnHour());
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.idempotent(5, 0, 0, "a"));
         produce(replica, 1, Batches.of("b"));
         host.now.updateAndGet(now -> now.plus(Duration.ofDays(3650)));
 
         host.clockTrusted.set(false);
-        actor.tell(new PartitionReplica.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention());
         assertThat(produce(replica, 1, Batches.idempotent(5, 0, 0, "a")).baseOffset())
                 .as("the producer is known still")
                 .isZero();
@@ -498,19 +498,19 @@ class PartitionReplicaTest {
                 .isZero();
 
         host.clockTrusted.set(true);
-        actor.tell(new PartitionReplica.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention());
         await("the segments are dropped").until(() -> replica.snapshot().logStartOffset() == 2);
     }
 
     @Test
     void retentionBySizeContinuesWhileTheClockMayBeWrong() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.of("a"));
         produce(replica, 1, Batches.of("b"));
 
         host.clockTrusted.set(false);
-        actor.tell(new PartitionReplica.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention());
         await("the first segment is dropped").until(() -> replica.snapshot().logStartOffset() == 1);
     }
 
@@ -543,18 +543,18 @@ class PartitionReplicaTest {
 
     @Test
     void retentionDeletesNothingFromACompactedLog() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED, Cleanup.COMPACT, 1, 100));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED, Cleanup.COMPACT, 1, 100));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.keyed("k", "a"));
         produce(replica, 1, Batches.keyed("k", "b"));
-        actor.tell(new PartitionReplica.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention());
         assertThat(result(replica.deleteRecords(0).toCompletableFuture()).lowWatermark())
                 .isZero();
     }
 
     @Test
     void aCompactedLogKeepsTheNewestRecordOfEachKeyAndItsProducersAlsoAfterARestart() {
-        ActorRef<PartitionReplica.Command> actor = host.start(ReplicaHost.compacted(1, 200));
+        ActorRef<ReplicaCommand> actor = host.start(ReplicaHost.compacted(1, 200));
         Replica replica = host.nextOpened();
         for (int i = 0; i < 30; i++) {
             assertThat(produce(replica, 1, Batches.keyed(5, i, "k" + i % 2, "v" + i))
@@ -563,7 +563,7 @@ class PartitionReplicaTest {
         }
         assertThat(produce(replica, 1, Batches.of("no key")).error()).isEqualTo(Errors.INVALID_RECORD);
         long before = replica.sizeBytes();
-        actor.tell(new PartitionReplica.Compact());
+        actor.tell(new ReplicaCommand.Compact());
         // Compaction works segment by segment. Records that it has not reached yet would be missing after the restart.
         await("the compaction has ended").until(() -> RecordsOf.replica(replica).size() == 4);
         List<String> records = RecordsOf.replica(replica);
@@ -589,26 +589,26 @@ class PartitionReplicaTest {
 
     @Test
     void aReplicaThatIsDeletedDuringACompactionLeavesNoFiles() {
-        ActorRef<PartitionReplica.Command> actor = host.start(ReplicaHost.compacted(1, 200));
+        ActorRef<ReplicaCommand> actor = host.start(ReplicaHost.compacted(1, 200));
         Replica replica = host.nextOpened();
         for (int i = 0; i < 200; i++) {
             produce(replica, 1, Batches.keyed("k" + i % 7, "v" + i));
         }
-        actor.tell(new PartitionReplica.Compact());
-        actor.tell(new PartitionReplica.Delete());
+        actor.tell(new ReplicaCommand.Compact());
+        actor.tell(new ReplicaCommand.Delete());
         host.awaitEnd(actor);
         assertThat(host.folder()).doesNotExist();
     }
 
     @Test
     void theFailureOfALogIsForgottenWithItsFiles() throws IOException {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.of("a"));
         Files.createDirectory(host.folder().resolve("00000000000000000001.log")); // fails the next write
         Files.createDirectory(host.folder().resolve("log-start")); // and each opening
         assertThat(produce(replica, 1, Batches.of("b")).error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
-        actor.tell(new PartitionReplica.Delete());
+        actor.tell(new ReplicaCommand.Delete());
         host.awaitEnd(actor);
         assertThat(produce(host.open(Flush.ACKED), 1, Batches.of("c")).baseOffset())
                 .isZero();
@@ -616,7 +616,7 @@ class PartitionReplicaTest {
 
     @Test
     void recordsAreDeletedUpToTheHighWatermarkAndStayDeleted() {
-        ActorRef<PartitionReplica.Command> actor = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.of("a", "b", "c"));
         assertThat(result(replica.deleteRecords(2).toCompletableFuture()))
@@ -634,7 +634,7 @@ class PartitionReplicaTest {
     /** Rule L8: no other replica has the damaged records, so this one continues to serve the rest. */
     @Test
     void aSingleReplicaReportsWhatItCannotReadAndServesTheRest() throws Exception {
-        ActorRef<PartitionReplica.Command> first = host.start(settings(Flush.ACKED));
+        ActorRef<ReplicaCommand> first = host.start(settings(Flush.ACKED));
         Replica written = host.nextOpened();
         for (int i = 0; i < 5; i++) {
             produce(written, 1, Batches.of("x".repeat(10_000)));

@@ -8,7 +8,6 @@ import barnabas.consensus.Membership;
 import barnabas.log.ProducerStates.Accepted;
 import barnabas.log.Producers;
 import barnabas.model.BrokerId;
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -224,7 +224,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 settings.compression());
     }
 
-    ActorRef<PartitionReplica.Command> start(TopicSettings settings) {
+    ActorRef<ReplicaCommand> start(TopicSettings settings) {
         return kit.spawn(Behaviors.supervise(PartitionReplica.create(shared, ORDERS, settings))
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(10), Duration.ofMillis(10), 0)));
     }
@@ -263,12 +263,12 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
         }
     }
 
-    void stop(ActorRef<PartitionReplica.Command> replica) {
-        replica.tell(new PartitionReplica.Stop());
+    void stop(ActorRef<ReplicaCommand> replica) {
+        replica.tell(new ReplicaCommand.Stop());
         awaitEnd(replica);
     }
 
-    void awaitEnd(ActorRef<PartitionReplica.Command> replica) {
+    void awaitEnd(ActorRef<ReplicaCommand> replica) {
         TestProbe<Object> probe = kit.createTestProbe();
         probe.expectTerminated(replica, Duration.ofSeconds(PATIENCE_SECONDS));
     }
@@ -315,7 +315,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
     }
 
     @Override
-    public void starting(PartitionId partition, ActorRef<PartitionReplica.Command> replica) {}
+    public void starting(PartitionId partition, ActorRef<ReplicaCommand> replica) {}
 
     @Override
     public void opened(Replica replica) {

@@ -7,7 +7,6 @@ import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.log.ProducerStates;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import barnabas.partition.PartitionReplica.Produce;
 import barnabas.records.BatchHeader;
 import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinRequest;

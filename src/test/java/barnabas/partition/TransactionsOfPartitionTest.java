@@ -51,7 +51,7 @@ class TransactionsOfPartitionTest {
     Path dir;
 
     private ReplicaHost host;
-    private ActorRef<PartitionReplica.Command> actor;
+    private ActorRef<ReplicaCommand> actor;
     private Replica replica;
 
     @BeforeEach

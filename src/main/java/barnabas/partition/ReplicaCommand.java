@@ -1,0 +1,43 @@
+package barnabas.partition;
+
+import barnabas.config.TopicSettings;
+import barnabas.consensus.ReplicaId;
+import java.util.List;
+import java.util.Set;
+
+/** What a {@link PartitionReplica} receives. Other packages send the commands that are declared here. */
+public sealed interface ReplicaCommand
+        permits ReplicaCommand.Reconfigure,
+                ReplicaCommand.Retarget,
+                ReplicaCommand.ApplyRetention,
+                ReplicaCommand.Compact,
+                ReplicaCommand.Stop,
+                ReplicaCommand.Delete,
+                ReplicaCommand.Leave,
+                Produce,
+                RaftCommand,
+                PhaseCommand {
+    /** The topic's settings, which may have changed. */
+    record Reconfigure(TopicSettings settings) implements ReplicaCommand {}
+
+    /** The replicas that the partition is to have by the committed metadata (rule M4). */
+    record Retarget(List<ReplicaId> voters, Set<ReplicaId> learners) implements ReplicaCommand {}
+
+    /**
+     * Deletes segments that are too old or exceed the size limit, and forgets producers that have been silent for too
+     * long.
+     */
+    record ApplyRetention() implements ReplicaCommand {}
+
+    /** Compacts the log if the topic is to be compacted and a compaction is due. */
+    record Compact() implements ReplicaCommand {}
+
+    /** Writes and flushes what was accepted, answers the producers, marks the log as clean, and stops. */
+    record Stop() implements ReplicaCommand {}
+
+    /** A committed record has deleted the topic. Deletes the files and stops (rule M4). */
+    record Delete() implements ReplicaCommand {}
+
+    /** A committed record has replaced this replica by one on another broker. Deletes the files and stops (rule M4). */
+    record Leave() implements ReplicaCommand {}
+}
