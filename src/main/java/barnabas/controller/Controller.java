@@ -298,14 +298,14 @@ public final class Controller {
     }
 
     private static ControllerAnswer afterFailure(AppendPlan plan, ProduceResult result) {
-        boolean nothingWritten = plan.batchesBegun() == 1;
+        boolean nothingWritten = plan.batchesBegun() == 1
+                && (result.error() == Errors.NOT_ENOUGH_REPLICAS || result.equals(ProduceResult.NOT_WRITTEN));
         String message = String.valueOf(result.message());
-        // A replica that loses its leadership answers NOT_LEADER_OR_FOLLOWER also for batches that it has written. The
-        // next leader may commit them, so the outcome is unknown.
+        if (nothingWritten) {
+            return refused(Errors.NOT_CONTROLLER, message);
+        }
+        // The next leader may commit what was written, so the outcome is unknown.
         return switch (result.error()) {
-            case NOT_ENOUGH_REPLICAS -> nothingWritten
-                    ? refused(Errors.NOT_CONTROLLER, message)
-                    : refused(Errors.REQUEST_TIMED_OUT, message);
                 // Followers may have the batch. Paths and exceptions are for the log, not for clients.
             case KAFKA_STORAGE_ERROR -> refused(
                     Errors.REQUEST_TIMED_OUT,

@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
  * seeking  --a controller is known------------> asking
  * asking   --NOT_CONTROLLER-------------------> seeking   (nothing was done)
  * asking   --another controller, or no answer-> seeking   (if the request can be repeated)
- * asking   --another controller---------------> stopped   (otherwise: REQUEST_TIMED_OUT, as the outcome is unknown)
+ * asking   --another controller, then silence-> stopped   (otherwise: REQUEST_TIMED_OUT, as the outcome is unknown)
  * asking   --answered-------------------------> applying
  * applying --this broker's image has it-------> stopped   (gives the answer)
  * any      --timeout--------------------------> stopped
@@ -41,6 +41,9 @@ final class ForwardedRequest {
 
     /** After this time without an answer, a request that can be repeated is sent again. Remoting can lose messages. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
+
+    /** A controller that hands over still answers, but the news of its successor can overtake the answer. */
+    private static final Duration LATE_ANSWER_MAX = Duration.ofSeconds(1);
 
     private final TimerScheduler<Command> timers;
     private final RequestForwarder.Forward forward;
@@ -100,9 +103,20 @@ final class ForwardedRequest {
         if (forward.request().repeatable()) {
             return silent || (seat != null && seat.epoch() != asked.epoch()) ? seek() : Behaviors.same();
         }
-        return seat != null && seat.epoch() > asked.epoch()
-                ? answer(refused(Errors.REQUEST_TIMED_OUT, "The controller changed before it responded."))
-                : Behaviors.same();
+        return seat != null && seat.epoch() > asked.epoch() ? awaitingLateAnswer() : Behaviors.same();
+    }
+
+    private Behavior<Command> awaitingLateAnswer() {
+        long until = System.nanoTime() + LATE_ANSWER_MAX.toNanos();
+        return phase(Errors.REQUEST_TIMED_OUT)
+                .onMessageEquals(
+                        Wake.LOOK,
+                        () -> System.nanoTime() - until > 0
+                                ? answer(refused(
+                                        Errors.REQUEST_TIMED_OUT, "The controller changed before it responded."))
+                                : Behaviors.same())
+                .onMessage(Answered.class, this::onAnswered)
+                .build();
     }
 
     private Behavior<Command> onAnswered(Answered answered) {

@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ final class ClientRequests {
 
     private record Deletion(long offset, CompletableFuture<Replica.DeletedRecords> reply) {}
 
+    private static final ProduceResult MAYBE_WRITTEN =
+            ProduceResult.refused(Errors.NOT_LEADER_OR_FOLLOWER, "another replica leads, or is being elected");
+
     /** Not proposed yet: during a write, while the leader has no lease, or while it hands over. */
     private final Deque<Waiting> waiting = new ArrayDeque<>(1);
     /** For each producer that asks for permission to begin a transaction, its requests in order (rule X20). */
@@ -52,7 +56,7 @@ final class ClientRequests {
     /** With acks=0: until the batch is written, so that a slow disk slows the producer down. */
     private final WaitingAcks<Answer> written = new WaitingAcks<>();
     /** Requests to a former leader. They are refused when clients can learn who leads now (rule C6). */
-    private final List<CompletableFuture<ProduceResult>> refused = new ArrayList<>();
+    private final List<Answer> refused = new ArrayList<>();
 
     private final List<Deletion> deletions = new ArrayList<>();
 
@@ -193,8 +197,8 @@ final class ClientRequests {
     }
 
     /** Refuses the requests that were not proposed. */
-    void refuseWaiting(Errors error, String message) {
-        waiting.forEach(request -> refuse(request.request(), error, message));
+    void refuseWaiting(ProduceResult refusal) {
+        waiting.forEach(next -> next.request().reply().complete(refusal));
         waiting.clear();
     }
 
@@ -268,33 +272,34 @@ final class ClientRequests {
 
     private void refuseLater() {
         for (WaitingAcks<Answer> group : List.of(committed, safe, written)) {
-            group.all().forEach(answer -> refused.add(answer.reply()));
+            group.all().forEach(answer -> refused.add(new Answer(answer.reply(), MAYBE_WRITTEN)));
         }
         refuseWaitingLater();
     }
 
     /** This replica does not lead, so requests that were not proposed are refused when the leader is known. */
     void refuseWaitingLater() {
-        waiting.forEach(request -> refused.add(request.request().reply()));
+        held.values().forEach(waiting::addAll);
+        waiting.forEach(next -> refused.add(new Answer(next.request().reply(), ProduceResult.NOT_WRITTEN)));
         waiting.clear();
-        held.values()
-                .forEach(requests -> requests.forEach(
-                        request -> refused.add(request.request().reply())));
         held.clear();
     }
 
     /** The new leader is known, or clients have waited long enough. */
     void leaderKnown() {
-        refuseAll(Errors.NOT_LEADER_OR_FOLLOWER, "another replica leads, or is being elected");
+        refuseAll(Errors.NOT_LEADER_OR_FOLLOWER, Answer::give);
         transferred(Errors.NONE);
     }
 
     void refuseAll(Errors error, String message) {
+        refuseAll(error, answer -> answer.refuse(error, message));
+    }
+
+    private void refuseAll(Errors error, Consumer<Answer> refuse) {
         leaderKnown = true;
         markers.refuseAll();
         refuseLater();
-        ProduceResult refusal = ProduceResult.refused(error, message);
-        refused.forEach(reply -> reply.complete(refusal));
+        refused.forEach(refuse);
         refused.clear();
         deletions.forEach(deletion -> deletion.reply().complete(new Replica.DeletedRecords(error, -1)));
         deletions.clear();

@@ -21,6 +21,13 @@ public record ProduceResult(
         long logStartOffset,
         @Nullable String message,
         List<Integer> badRecords) {
+    /**
+     * The refusal of a batch that no log has, because this replica does not lead. After any other result with the same
+     * error, the next leader may still commit the batch.
+     */
+    public static final ProduceResult NOT_WRITTEN =
+            refused(Errors.NOT_LEADER_OR_FOLLOWER, "this replica does not lead");
+
     public ProduceResult(
             Errors error, long baseOffset, long logAppendTimeMs, long logStartOffset, @Nullable String message) {
         this(error, baseOffset, logAppendTimeMs, logStartOffset, message, List.of());

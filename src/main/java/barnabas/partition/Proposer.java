@@ -100,7 +100,7 @@ final class Proposer {
     private void refuse() {
         requests.markers().refuseWaiting();
         if (requests.isLeaderKnown()) {
-            requests.refuseWaiting(Errors.NOT_LEADER_OR_FOLLOWER, "this replica does not lead");
+            requests.refuseWaiting(ProduceResult.NOT_WRITTEN);
         } else {
             requests.refuseWaitingLater();
         }

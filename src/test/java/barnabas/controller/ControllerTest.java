@@ -22,6 +22,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import barnabas.partition.MemoryReplica;
+import barnabas.partition.ProduceResult;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -273,6 +274,35 @@ class ControllerTest {
         replica.get().refuseWith(Errors.NOT_LEADER_OR_FOLLOWER);
 
         assertThat(get(create(controller, "orders")).get(0).outcome().error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
+    }
+
+    /** Rule C6: an append waits during a hand-over, and is then refused. */
+    @Test
+    void aControllerThatHasWrittenNothingRefersToItsSuccessor() {
+        startRegistered();
+        replica.get().refuseWith(ProduceResult.NOT_WRITTEN);
+        TestProbe<Controller.Answer> answers = KIT.createTestProbe();
+
+        ask("orders", answers);
+
+        assertThat(refusal(answers)).isEqualTo(Errors.NOT_CONTROLLER);
+    }
+
+    @Test
+    void aRequestGoesToTheNextControllerIfTheFormerOneRefusesItLate() {
+        ControllerApi controller = startRegistered();
+        TestProbe<Controller.Command> former = KIT.createTestProbe();
+        seat.set(new ControllerSeat(new BrokerId(2), 1, former.ref()));
+        var created = create(controller, "orders");
+        Controller.Ask ask = former.expectMessageClass(Controller.Ask.class);
+
+        seat.set(new ControllerSeat(SELF.id(), 2, theController.get()));
+        former.expectNoMessage(SHORT); // meanwhile, the request learns of the new controller
+        ask.replyTo()
+                .tell(new Controller.Answer(
+                        new ControllerAnswer.Refused(Outcome.refused(Errors.NOT_CONTROLLER, "handed over")), 0));
+
+        assertThat(get(created).get(0).outcome()).isEqualTo(Outcome.DONE);
     }
 
     @Test

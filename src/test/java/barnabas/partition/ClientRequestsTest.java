@@ -53,6 +53,22 @@ class ClientRequestsTest {
         assertThat(uncommitted.join().error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
     }
 
+    /** Rule C6. */
+    @Test
+    void aFormerLeaderTellsWhichBatchesItHasNotWritten() {
+        CompletableFuture<ProduceResult> written = await(ALL, 5);
+        Produce waiting = produce(ALL);
+        requests.add(waiting, 0);
+
+        requests.leadershipLost();
+        assertThat(waiting.reply()).isNotDone();
+        requests.leaderKnown();
+
+        assertThat(waiting.reply()).isCompletedWithValue(ProduceResult.NOT_WRITTEN);
+        assertThat(written.join().error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(written.join()).isNotEqualTo(ProduceResult.NOT_WRITTEN);
+    }
+
     private Produce transactional(long producerId, int epoch, int sequence) {
         ByteBuffer batch = Batches.transactional(producerId, epoch, sequence, "value");
         Produce request = new Produce(

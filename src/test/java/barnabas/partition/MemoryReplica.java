@@ -42,7 +42,7 @@ public class MemoryReplica implements Replica {
     private final List<Runnable> held = new ArrayList<>();
     private Mode mode = Mode.COMMIT;
     private Function<BrokerId, Errors> transfer = to -> Errors.PREFERRED_LEADER_NOT_AVAILABLE;
-    private Errors refusal = Errors.NOT_LEADER_OR_FOLLOWER;
+    private ProduceResult refusal = ProduceResult.refused(Errors.NOT_LEADER_OR_FOLLOWER, "refused by the test");
     private int epoch = 1;
     private boolean leading = true;
     private boolean leaseLost;
@@ -73,9 +73,13 @@ public class MemoryReplica implements Replica {
     }
 
     /** Refuses the next appends with this error. */
-    public synchronized MemoryReplica refuseWith(Errors error) {
+    public MemoryReplica refuseWith(Errors error) {
+        return refuseWith(ProduceResult.refused(error, "refused by the test"));
+    }
+
+    public synchronized MemoryReplica refuseWith(ProduceResult result) {
         mode = Mode.REFUSE;
-        refusal = error;
+        refusal = result;
         return this;
     }
 
@@ -182,8 +186,7 @@ public class MemoryReplica implements Replica {
         synchronized (this) {
             lastSender = by;
             if (mode == Mode.REFUSE || !leading) {
-                Errors error = leading ? refusal : Errors.NOT_LEADER_OR_FOLLOWER;
-                return CompletableFuture.completedFuture(ProduceResult.refused(error, "refused by the test"));
+                return CompletableFuture.completedFuture(leading ? refusal : ProduceResult.NOT_WRITTEN);
             }
             appends++;
             ProduceResult done = new ProduceResult(Errors.NONE, log.append(records, epoch), -1, 0, null);

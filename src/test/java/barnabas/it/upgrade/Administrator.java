@@ -1,6 +1,7 @@
 package barnabas.it.upgrade;
 
 import barnabas.it.Clients;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** Creates, alters, extends and deletes topics continuously, with Kafka's own client. */
 final class Administrator implements AutoCloseable {
     private static final int KEPT = 3;
-    private static final long PAUSE_MS = 1000;
 
+    private final String prefix;
+    private final Duration pause;
     private final Admin admin;
     private final AtomicLong requests = new AtomicLong();
     private final AtomicLong longestNanos = new AtomicLong();
@@ -39,7 +41,13 @@ final class Administrator implements AutoCloseable {
     private final Thread thread = new Thread(this::work, "administrator");
     private volatile boolean stopped;
 
-    Administrator(Clients clients) {
+    /**
+     * @param prefix of the names of its topics
+     * @param pause between the changes of one topic and those of the next
+     */
+    Administrator(Clients clients, String prefix, Duration pause) {
+        this.prefix = prefix;
+        this.pause = pause;
         admin = clients.admin();
         thread.start();
     }
@@ -53,7 +61,7 @@ final class Administrator implements AutoCloseable {
                 } finally {
                     atWork.release();
                 }
-                Thread.sleep(PAUSE_MS);
+                Thread.sleep(pause.toMillis());
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
@@ -61,7 +69,7 @@ final class Administrator implements AutoCloseable {
     }
 
     private void changeTopics(int i) throws InterruptedException {
-        String topic = "altered-" + i;
+        String topic = prefix + i;
         ask("create " + topic, TopicExistsException.class, () -> admin.createTopics(
                         List.of(new NewTopic(topic, Optional.of(2), Optional.empty())))
                 .all());
@@ -71,7 +79,7 @@ final class Administrator implements AutoCloseable {
                         Map.of(topic, NewPartitions.increaseTo(3)))
                 .all());
         if (i >= KEPT) {
-            String old = "altered-" + (i - KEPT);
+            String old = prefix + (i - KEPT);
             ask("delete " + old, UnknownTopicOrPartitionException.class, () -> admin.deleteTopics(List.of(old))
                     .all());
         }
@@ -128,6 +136,10 @@ final class Administrator implements AutoCloseable {
     private static boolean isUnknown(@Nullable Throwable refusal) {
         return refusal instanceof TimeoutException
                 && String.valueOf(refusal.getMessage()).contains("The controller changed");
+    }
+
+    long requests() {
+        return requests.get();
     }
 
     /** Requests that took two attempts, because a broker died before it had answered the first. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Workload;
 import barnabas.it.cluster.history.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +23,11 @@ final class ClientsAtWork implements AutoCloseable {
     private static final int RECORDS_PER_SECOND = 100;
     private static final int MEMBERS = 2;
 
+    /** A step of an upgrade. */
+    interface Step {
+        void run() throws Exception;
+    }
+
     private final Cluster cluster;
     private final Workload workload;
     private final List<ReadingGroup> groups = new ArrayList<>();
@@ -37,7 +43,7 @@ final class ClientsAtWork implements AutoCloseable {
             group.join(MEMBERS);
             groups.add(group);
         }
-        administrator = new Administrator(cluster.clients());
+        administrator = new Administrator(cluster.clients(), "altered-", Duration.ofSeconds(1));
     }
 
     /** The longest time between two acknowledgements of a partition since the last call. */
@@ -52,14 +58,11 @@ final class ClientsAtWork implements AutoCloseable {
         }
     }
 
-    /**
-     * Runs something while no topics are created or altered. A new partition has no leader for a moment, which {@code
-     * barnabas doctor} would report.
-     */
-    void withoutNewTopics(Runnable examination) throws InterruptedException {
+    /** Runs something while no topics are created or altered. */
+    void withoutNewTopics(Step step) throws Exception {
         administrator.pause();
         try {
-            examination.run();
+            step.run();
         } finally {
             administrator.resume();
         }

@@ -89,13 +89,13 @@ final class MixedCluster implements AutoCloseable {
         return controller;
     }
 
-    /**
-     * Replaces a broker as described in docs/operating/upgrade.md: stops it, starts it in the other version, and waits
-     * until it is in sync before any other broker is touched.
-     */
-    void replace(Node node, Version to) throws Exception {
+    void stop(Node node) throws Exception {
         assertThat(node.terminate()).as(node.log()).isZero();
-        install(node, to);
+    }
+
+    /** Starts a broker in this version, and waits until it is in sync, as docs/operating/upgrade.md demands. */
+    void start(Node node, Version version) throws Exception {
+        install(node, version);
         node.start();
         awaitInSync(node);
     }

@@ -12,6 +12,7 @@ import barnabas.it.cluster.AccessSettings;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
 import barnabas.it.disk.FlushLogView;
+import barnabas.it.upgrade.ClientsAtWork.Step;
 import barnabas.it.upgrade.MixedCluster.Forwarded;
 import barnabas.metadata.AccessUpdates;
 import barnabas.model.FeatureLevel;
@@ -80,7 +81,7 @@ class RollingUpgradeIT {
             roll(brokers, Version.NEW, clients, levelRises);
             roll(brokers, old, clients, levelRises);
             assertThat(brokers.forwarded()).contains(new Forwarded(old, Version.NEW), new Forwarded(Version.NEW, old));
-            brokers.replace(brokers.next(Version.NEW), Version.NEW);
+            replace(brokers, brokers.next(Version.NEW), Version.NEW, clients);
             assertThat(clients.askedAgain()).isEmpty();
 
             killsInTheMiddleOfTheUpgrade(brokers, old, clients);
@@ -153,14 +154,7 @@ class RollingUpgradeIT {
         brokers.install(node, old);
         String advice = old.name().equals(OLDEST) ? "run a newer Barnabas on it" : "install a newer version";
         RefusedStart.assertRefused(broker, node.dataDir(), "has format version " + FeatureLevel.NEWEST, advice);
-        brokers.install(node, Version.NEW);
-        node.start();
-        brokers.awaitInSync(node);
-    }
-
-    /** A step of an upgrade. */
-    private interface Step {
-        void run() throws Exception;
+        brokers.start(node, Version.NEW);
     }
 
     private static void measured(String step, ClientsAtWork clients, Step work) throws Exception {
@@ -174,16 +168,30 @@ class RollingUpgradeIT {
         int count = brokers.cluster().nodes().size();
         for (int done = 1; done <= count; done++) {
             Node node = brokers.next(to);
-            measured("broker=" + node.id() + " becomes " + to, clients, () -> brokers.replace(node, to));
+            measured("broker=" + node.id() + " becomes " + to, clients, () -> replace(brokers, node, to, clients));
             clients.replaceMembers();
             brokers.everyBrokerAnswersForAll();
             if (done == 1) {
+                // A new partition has no leader for a moment, which `barnabas doctor` would report.
                 clients.withoutNewTopics(() -> brokers.commandsOfTheOtherVersionAsk(node));
                 if (levelRises) {
                     brokers.refusesToFinalize(node);
                 }
             }
         }
+    }
+
+    /**
+     * Brokers up to 0.1.0 can answer REQUEST_TIMED_OUT to a change of topics that meets the controller's hand-over. So
+     * the administrator waits for this moment. {@link ControllerHandOverIT} shows that newer brokers need no pause.
+     */
+    private static void replace(MixedCluster brokers, Node node, Version to, ClientsAtWork clients) throws Exception {
+        if (node == brokers.cluster().controller()) {
+            clients.withoutNewTopics(() -> brokers.stop(node));
+        } else {
+            brokers.stop(node);
+        }
+        brokers.start(node, to);
     }
 
     /**
@@ -196,7 +204,7 @@ class RollingUpgradeIT {
         measured("the controller is killed", clients, () -> kill(controller, Version.NEW, brokers));
         clients.replaceMembers();
         Node last = brokers.next(Version.NEW);
-        assertThat(last.terminate()).isZero();
+        clients.withoutNewTopics(() -> brokers.stop(last)); // it may have become the controller
         brokers.install(last, Version.NEW);
         last.start();
         measured("an upgraded broker is killed", clients, () -> kill(last, old, brokers));
@@ -204,14 +212,12 @@ class RollingUpgradeIT {
         brokers.everyBrokerAnswersForAll();
         // The controller may have had the new version already when it was killed.
         while (!brokers.allHave(Version.NEW)) {
-            brokers.replace(brokers.next(Version.NEW), Version.NEW);
+            replace(brokers, brokers.next(Version.NEW), Version.NEW, clients);
         }
     }
 
     private static void kill(Node node, Version next, MixedCluster brokers) throws Exception {
         node.kill();
-        brokers.install(node, next);
-        node.start();
-        brokers.awaitInSync(node);
+        brokers.start(node, next);
     }
 }
