@@ -9,8 +9,7 @@ import barnabas.broker.TransactionRepair;
 import barnabas.config.ConfigException;
 import barnabas.config.KnownKeys;
 import barnabas.config.TopicSettings.Flush;
-import barnabas.group.ConsumerSettings;
-import barnabas.group.InitialDelay;
+import barnabas.group.GroupSettings;
 import barnabas.log.CleanerSettings;
 import barnabas.management.Access;
 import barnabas.management.Tls;
@@ -121,15 +120,8 @@ public record NodeConfig(
     public record Groups(
             int offsetsPartitions,
             int offsetsReplicationFactor,
-            InitialDelay initialDelay,
-            Duration heartbeatWait,
             Set<String> heartbeatWaitClients,
-            Duration sessionTimeoutMin,
-            Duration sessionTimeoutMax,
-            int membersMax,
-            int offsetMetadataMax,
-            Duration offsetsRetention,
-            ConsumerSettings consumer) {}
+            GroupSettings settings) {}
 
     /**
      * The settings of transactions.

@@ -18,6 +18,7 @@ import barnabas.config.TopicSettings.Flush;
 import barnabas.config.TransactionRows;
 import barnabas.group.ConsumerSettings;
 import barnabas.group.ConsumerSettings.MigrationPolicy;
+import barnabas.group.GroupSettings;
 import barnabas.group.InitialDelay;
 import barnabas.log.CleanerSettings;
 import barnabas.management.Access;
@@ -273,15 +274,16 @@ record NodeConfigReader(Config node) {
         return new Groups(
                 read(GroupRows.OFFSETS_PARTITIONS),
                 read(GroupRows.OFFSETS_REPLICATION_FACTOR),
-                new InitialDelay(read(GroupRows.INITIAL_DELAY), GroupRows.INITIAL_DELAY.isSet(node)),
-                read(GroupRows.HEARTBEAT_WAIT),
                 Set.copyOf(read(GroupRows.HEARTBEAT_WAIT_CLIENTS)),
-                read(GroupRows.SESSION_TIMEOUT_MIN),
-                read(GroupRows.SESSION_TIMEOUT_MAX),
-                read(GroupRows.MEMBERS),
-                read(GroupRows.OFFSET_METADATA_BYTES),
-                read(GroupRows.OFFSETS_RETENTION),
-                consumerGroups());
+                new GroupSettings(
+                        read(GroupRows.SESSION_TIMEOUT_MIN),
+                        read(GroupRows.SESSION_TIMEOUT_MAX),
+                        new InitialDelay(read(GroupRows.INITIAL_DELAY), GroupRows.INITIAL_DELAY.isSet(node)),
+                        read(GroupRows.HEARTBEAT_WAIT),
+                        read(GroupRows.MEMBERS),
+                        read(GroupRows.OFFSET_METADATA_BYTES),
+                        read(GroupRows.OFFSETS_RETENTION),
+                        consumerGroups()));
     }
 
     private ConsumerSettings consumerGroups() {

@@ -20,7 +20,6 @@ import barnabas.coordinator.PartitionCoordinator;
 import barnabas.coordinator.TransactionCoordinator;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.events.EventLog;
-import barnabas.group.GroupSettings;
 import barnabas.metrics.Meters;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
@@ -163,21 +162,13 @@ final class NodeCoordinators {
     }
 
     private Behavior<PartitionCoordinator.Command> groupCoordinator(PartitionId id) {
-        NodeConfig.Groups settings = config.groups();
+
         return GroupCoordinator.create(
                 id,
                 () -> directory.find(id),
                 new GroupCoordinator.Parts(
                         groups,
-                        new GroupSettings(
-                                settings.sessionTimeoutMin(),
-                                settings.sessionTimeoutMax(),
-                                settings.initialDelay(),
-                                settings.heartbeatWait(),
-                                settings.membersMax(),
-                                settings.offsetMetadataMax(),
-                                settings.offsetsRetention(),
-                                settings.consumer()),
+                        config.groups().settings(),
                         clockWatch,
                         System::nanoTime,
                         cache::image,

@@ -68,8 +68,11 @@ class ConfigFileTest {
 
     @Test
     void onlyAnInitialDelayThatIsSetHasKafkasMeaning() {
-        assertThat(of("").groups().initialDelay()).isEqualTo(InitialDelay.DEFAULT);
-        assertThat(of("group.initial.rebalance.delay.ms = 3000").groups().initialDelay())
+        assertThat(of("").groups().settings().initialDelay()).isEqualTo(InitialDelay.DEFAULT);
+        assertThat(of("group.initial.rebalance.delay.ms = 3000")
+                        .groups()
+                        .settings()
+                        .initialDelay())
                 .isEqualTo(new InitialDelay(Duration.ofSeconds(3), true));
     }
 

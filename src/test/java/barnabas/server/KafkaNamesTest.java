@@ -39,7 +39,7 @@ class KafkaNamesTest {
         assertThat(config.topics().autoCreate()).isFalse();
         assertThat(config.log().retentionMs()).isEqualTo(Duration.ofDays(1).toMillis());
         assertThat(config.log().segmentBytes()).isEqualTo(1 << 20);
-        assertThat(config.groups().consumer().sessionTimeout()).hasSeconds(50);
+        assertThat(config.groups().settings().consumer().sessionTimeout()).hasSeconds(50);
         assertThat(of("log.retention.ms = -1").log().retentionMs()).isEqualTo(-1);
     }
 

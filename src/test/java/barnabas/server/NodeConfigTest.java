@@ -58,11 +58,13 @@ class NodeConfigTest {
         ConsumerSettings kafkas = ConsumerSettings.DEFAULTS;
         assertThat(of("barnabas.groups.consumer.heartbeat-interval-of-small-groups = 5s")
                         .groups()
+                        .settings()
                         .consumer())
                 .isEqualTo(kafkas);
         ConsumerSettings other =
                 of("barnabas.groups.consumer { session-timeout = 9s, session-timeout-min = 6s, assignors = [range], migration-policy = Upgrade }")
                         .groups()
+                        .settings()
                         .consumer();
         assertThat(other.sessionTimeout()).hasSeconds(9);
         assertThat(other.assignors()).containsExactly("range");
