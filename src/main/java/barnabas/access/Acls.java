@@ -66,11 +66,11 @@ public final class Acls {
             return this;
         }
         Resource resource = Resource.of(acl);
-        PSet<Acl> there = byResource.getOrDefault(resource, HashTreePSet.empty());
+        PSet<Acl> existing = byResource.getOrDefault(resource, HashTreePSet.empty());
         return new Acls(
                 all.plus(acl),
-                byResource.plus(resource, there.plus(acl)),
-                there.isEmpty() ? counted(resource, 1) : prefixLengths);
+                byResource.plus(resource, existing.plus(acl)),
+                existing.isEmpty() ? adjustPrefixLengths(resource, 1) : prefixLengths);
     }
 
     public Acls without(Acl acl) {
@@ -82,10 +82,10 @@ public final class Acls {
         return new Acls(
                 all.minus(acl),
                 left.isEmpty() ? byResource.minus(resource) : byResource.plus(resource, left),
-                left.isEmpty() ? counted(resource, -1) : prefixLengths);
+                left.isEmpty() ? adjustPrefixLengths(resource, -1) : prefixLengths);
     }
 
-    private PMap<ResourceType, PMap<Integer, Integer>> counted(Resource resource, int more) {
+    private PMap<ResourceType, PMap<Integer, Integer>> adjustPrefixLengths(Resource resource, int more) {
         if (resource.pattern() != PatternType.PREFIXED) {
             return prefixLengths;
         }
@@ -102,7 +102,7 @@ public final class Acls {
                 rules,
                 rule -> rule.permission() == AclPermissionType.DENY
                         && covers(rule.operation(), operation)
-                        && client.isMeantBy(rule));
+                        && client.matches(rule));
         if (denial != null) {
             return new Verdict(false, denial, true);
         }
@@ -110,7 +110,7 @@ public final class Acls {
                 rules,
                 rule -> rule.permission() == AclPermissionType.ALLOW
                         && (covers(rule.operation(), operation) || implies(rule.operation(), operation))
-                        && client.isMeantBy(rule));
+                        && client.matches(rule));
         return new Verdict(permission != null, permission, !rules.isEmpty() || this == NOT_LOADED);
     }
 
@@ -140,9 +140,9 @@ public final class Acls {
     }
 
     private void add(List<PSet<Acl>> rules, Resource resource) {
-        PSet<Acl> there = byResource.get(resource);
-        if (there != null) {
-            rules.add(there);
+        PSet<Acl> existing = byResource.get(resource);
+        if (existing != null) {
+            rules.add(existing);
         }
     }
 
@@ -172,7 +172,7 @@ public final class Acls {
         for (Map.Entry<Resource, PSet<Acl>> resource : byResource.entrySet()) {
             if (resource.getKey().type() == type) {
                 for (Acl rule : resource.getValue()) {
-                    if (covers(rule.operation(), operation) && client.isMeantBy(rule)) {
+                    if (covers(rule.operation(), operation) && client.matches(rule)) {
                         (rule.permission() == AclPermissionType.ALLOW ? allowed : denied).add(resource.getKey());
                     }
                 }

@@ -13,7 +13,7 @@ public record Client(KafkaPrincipal principal, InetAddress address) {
     /** A rule with this principal applies to everybody. */
     private static final String EVERYBODY = KafkaPrincipal.USER_TYPE + ":*";
 
-    boolean isMeantBy(Acl acl) {
+    boolean matches(Acl acl) {
         return (acl.principal().equals(EVERYBODY) || acl.principal().equals(principal.toString()))
                 && (acl.host().equals(ANY) || isAt(acl.host()));
     }

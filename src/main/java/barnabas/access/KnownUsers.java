@@ -49,18 +49,18 @@ public final class KnownUsers {
 
     /** Whether this was the user's password a moment ago and still is. */
     public boolean isRecent(String user, String password) {
-        return recall(user, password) != null;
+        return cachedProof(user, password) != null;
     }
 
-    private @Nullable Proof recall(String user, String password) {
+    private @Nullable Proof cachedProof(String user, String password) {
         Proof known = recent.find(user, password);
         return known != null && isCurrent(known) ? known : null;
     }
 
     /** The credential to which a password belongs, whatever its mechanism is; null if it is wrong. */
     @Nullable Proof check(String user, String password) {
-        Proof recalled = recall(user, password);
-        Proof proof = recalled == null ? prove(user, password) : recalled;
+        Proof recalled = cachedProof(user, password);
+        Proof proof = recalled == null ? verifyPassword(user, password) : recalled;
         if (proof != null && recalled == null) {
             recent.add(proof, password);
         }
@@ -68,7 +68,7 @@ public final class KnownUsers {
     }
 
     /** Takes as long for an unknown user. */
-    private @Nullable Proof prove(String user, String password) {
+    private @Nullable Proof verifyPassword(String user, String password) {
         for (ScramMechanism mechanism : Credentials.MECHANISMS) {
             ScramCredential credential = known(mechanism, user);
             if (credential != null) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The authentication of one connection.
  *
- * <p>new --{@link #begin}--> authenticating --{@link #answer}, one or more times--> open; authenticating --wrong
+ * <p>new --{@link #begin}--> authenticating --{@link #evaluateToken}, one or more times--> open; authenticating --wrong
  * password or token--> failed; open --{@link #begin}, for the same user--> authenticating (KIP-368). A connection without
  * SASL is always open. One thread at a time may change the state, and any may ask for it.
  */
@@ -59,7 +59,7 @@ public final class Login {
     private final @Nullable Authentication rules;
     private final LongSupplier nanoTime;
     private volatile State state;
-    private volatile boolean bare;
+    private volatile boolean headerless;
     private volatile @Nullable Opened opened;
     private @Nullable SaslServer server;
     private String mechanism = "";
@@ -127,8 +127,8 @@ public final class Login {
     }
 
     /** Whether the client sends tokens without Kafka's headers, as old clients do. */
-    public boolean isBare() {
-        return bare && state == State.AUTHENTICATING;
+    public boolean isHeaderless() {
+        return headerless && state == State.AUTHENTICATING;
     }
 
     /** The offered mechanisms. */
@@ -139,7 +139,7 @@ public final class Login {
     /**
      * Chooses a mechanism.
      *
-     * @param withoutHeaders see {@link #isBare}
+     * @param withoutHeaders see {@link #isHeaderless}
      */
     public Errors begin(String chosen, boolean withoutHeaders) {
         if (rules == null || !mayBegin(chosen)) {
@@ -151,7 +151,7 @@ public final class Login {
         mechanism = chosen;
         proving = null;
         server = server(rules, chosen);
-        bare = withoutHeaders;
+        headerless = withoutHeaders;
         state = State.AUTHENTICATING;
         return Errors.NONE;
     }
@@ -172,7 +172,7 @@ public final class Login {
     }
 
     /**
-     * Completes when {@link #answer} can evaluate this token without waiting for an OAuth provider. May take some
+     * Completes when {@link #evaluateToken} can evaluate this token without waiting for an OAuth provider. May take some
      * milliseconds itself.
      */
     public CompletionStage<Void> prepare(byte[] token) {
@@ -189,7 +189,7 @@ public final class Login {
      *     whether the user is unknown or the password is wrong
      * @throws KeysUnavailable if a token cannot be checked at the moment
      */
-    public byte[] answer(byte[] token) {
+    public byte[] evaluateToken(byte[] token) {
         SaslServer current = server;
         if (current == null || state != State.AUTHENTICATING) {
             throw new SaslAuthenticationException("no token is expected now");

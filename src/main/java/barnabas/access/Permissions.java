@@ -54,7 +54,7 @@ public final class Permissions {
      * @param request the name of the API
      */
     public boolean allow(String request, AclOperation operation, ResourceType type, String name) {
-        if (include(operation, type, name)) {
+        if (rulesAllow(operation, type, name)) {
             return true;
         }
         boolean refused = authorizer.mode() == Authorizer.Mode.ON;
@@ -82,7 +82,7 @@ public final class Permissions {
      * Whether the rules allow it, also if they are only observed. Reports nothing. Where either of two permissions is
      * enough, ask this for the first and {@link #allow} for the second.
      */
-    public boolean include(AclOperation operation, ResourceType type, String name) {
+    public boolean rulesAllow(AclOperation operation, ResourceType type, String name) {
         if (unlimited) {
             return true;
         }
@@ -104,14 +104,14 @@ public final class Permissions {
     }
 
     /** Whether the client may know of a resource that it has not named. Never decides whether a request is refused. */
-    public boolean show(AclOperation operation, ResourceType type, String name) {
-        return authorizer.mode() != Authorizer.Mode.ON || include(operation, type, name);
+    public boolean mayKnowOf(AclOperation operation, ResourceType type, String name) {
+        return authorizer.mode() != Authorizer.Mode.ON || rulesAllow(operation, type, name);
     }
 
     /** Whether the rules let the client write to at least one topic. That allows it to be an idempotent producer. */
     public boolean mayWriteToAnyTopic() {
         // Kafka asks for a topic with this name first. It decides for resources without a rule.
-        return include(AclOperation.WRITE, ResourceType.TOPIC, "hardcode")
+        return rulesAllow(AclOperation.WRITE, ResourceType.TOPIC, "hardcode")
                 || authorizer.acls().get().allowsOnAny(client, AclOperation.WRITE, ResourceType.TOPIC);
     }
 
@@ -120,7 +120,7 @@ public final class Permissions {
         int allowed = 0;
         for (AclOperation operation : AclOperation.values()) {
             int bit = 1 << operation.code();
-            if ((possible & bit) != 0 && show(operation, type, name)) {
+            if ((possible & bit) != 0 && mayKnowOf(operation, type, name)) {
                 allowed |= bit;
             }
         }

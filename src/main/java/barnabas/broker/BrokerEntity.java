@@ -279,7 +279,7 @@ public final class BrokerEntity {
         if (places.isGone(partition)) {
             context.getLog().info("partition={} was moved to other brokers, deleting the local replica", partition);
             replica.tell(new ReplicaCommand.Leave());
-            leftovers.moved(partition.group());
+            leftovers.moved(partition.topicIdPartition());
         }
     }
 

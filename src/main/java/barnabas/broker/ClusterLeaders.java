@@ -22,21 +22,21 @@ public final class ClusterLeaders implements Leaders {
 
     @Override
     public @Nullable Leader leader(PartitionId partition) {
-        return links.leader(partition.group())
+        return links.leader(partition.topicIdPartition())
                 .map(led -> new Leader(led.broker(), led.epoch(), led.inSync()))
                 .orElse(null);
     }
 
     @Override
     public Set<BrokerId> lastInSync(PartitionId partition) {
-        return links.lastLeader(partition.group())
-                .map(ReplicationLinks.Led::inSync)
+        return links.lastLeader(partition.topicIdPartition())
+                .map(ReplicationLinks.AnnouncedLeader::inSync)
                 .orElse(Set.of());
     }
 
     @Override
     public boolean isAlive(BrokerId broker) {
-        return links.isWithinReach(broker);
+        return links.isReachable(broker);
     }
 
     @Override

@@ -145,7 +145,7 @@ public final class ReplicaMoves {
     }
 
     private Behavior<Command> onTold(List<Outcome> outcomes) {
-        long done = outcomes.stream().filter(Outcome::done).count();
+        long done = outcomes.stream().filter(Outcome::succeeded).count();
         long late = outcomes.stream()
                 .filter(outcome -> outcome.error() == Errors.INVALID_REQUEST)
                 .count();

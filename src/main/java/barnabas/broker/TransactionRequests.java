@@ -94,17 +94,17 @@ public final class TransactionRequests implements TransactionCoordination {
         this.links = links;
         this.local = local;
         this.within = within;
-        links.answer(JOIN, body -> local.joins()
+        links.registerHandler(JOIN, body -> local.joins()
                 .apply(TransactionRequestCodec.joinRequest(body))
                 .thenApply(TransactionRequestCodec::encode));
-        links.answer(END, body -> {
+        links.registerHandler(END, body -> {
             TransactionRequestCodec.End end = TransactionRequestCodec.end(body);
             return local.ends().apply(end.partition(), end.request()).thenApply(TransactionRequestCodec::encode);
         });
-        links.answer(FIND, body -> local.finds()
+        links.registerHandler(FIND, body -> local.finds()
                 .apply(TransactionRequestCodec.openRequest(body))
                 .thenApply(TransactionRequestCodec::encode));
-        links.onLeader(this::announced);
+        links.addLeaderListener(this::announced);
     }
 
     @Override
@@ -238,11 +238,11 @@ public final class TransactionRequests implements TransactionCoordination {
     }
 
     private void awaitLeader(TopicPartition partition, PartitionId id, int triedEpoch) {
-        unreached.put(id.group(), partition);
+        unreached.put(id.topicIdPartition(), partition);
         // The next leader may have announced itself before this.
         Leaders.@Nullable Leader now = leaders.leader(id);
         if (now != null && now.epoch() > triedEpoch) {
-            announced(id.group());
+            announced(id.topicIdPartition());
         }
     }
 

@@ -127,7 +127,7 @@ final class GroupSeekCommand implements Callable<Integer> {
             Long timely = atTime.get(partition);
             found.put(
                     partition,
-                    position.within(
+                    position.resolve(
                             starts.getOrDefault(partition, 0L),
                             ends.getOrDefault(partition, 0L),
                             timely == null || timely < 0 ? null : timely));

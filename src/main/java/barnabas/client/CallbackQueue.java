@@ -31,14 +31,14 @@ final class CallbackQueue implements Executor {
     /** A thread that reads from a socket counts as runnable, like one that only lacks processor time. */
     private static final int CHECKS_OF_A_RUNNABLE_THREAD = 100;
 
-    private final boolean overtakes;
+    private final boolean allowsOvertaking;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private @Nullable Runner runner;
     private long begun;
     private boolean watching;
 
-    private CallbackQueue(boolean overtakes) {
-        this.overtakes = overtakes;
+    private CallbackQueue(boolean allowsOvertaking) {
+        this.allowsOvertaking = allowsOvertaking;
     }
 
     /** A queue in which each task waits until the one before it has returned. */
@@ -73,7 +73,7 @@ final class CallbackQueue implements Executor {
         if (runner == null) {
             startRunner();
         }
-        if (overtakes && !watching) {
+        if (allowsOvertaking && !watching) {
             watch(0);
         }
     }
@@ -97,7 +97,7 @@ final class CallbackQueue implements Executor {
         Thread thread = runner.thread;
         if (begun != begunBefore || thread == null) {
             watch(0);
-        } else if (waits(thread) || checks >= CHECKS_OF_A_RUNNABLE_THREAD) {
+        } else if (isBlocked(thread) || checks >= CHECKS_OF_A_RUNNABLE_THREAD) {
             startRunner();
             watch(0);
         } else {
@@ -105,16 +105,16 @@ final class CallbackQueue implements Executor {
         }
     }
 
-    private static boolean waits(Thread thread) {
+    private static boolean isBlocked(Thread thread) {
         Thread.State state = thread.getState();
         return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
     }
 
-    private synchronized @Nullable Runnable next(Runner asking) {
-        if (runner != asking) {
+    private synchronized @Nullable Runnable next(Runner caller) {
+        if (runner != caller) {
             return null; // overtaken
         }
-        asking.thread = Thread.currentThread();
+        caller.thread = Thread.currentThread();
         begun++;
         if (tasks.isEmpty()) {
             runner = null;

@@ -23,7 +23,7 @@ interface CommitHandle {
     CallbackQueue results();
 
     /** Whether the source waits for commits. If so, offsets must not wait to be committed together with others. */
-    boolean isHurrying();
+    boolean wantsCommitNow();
 
     /**
      * Announces a stage that commits the offsets of a partition.

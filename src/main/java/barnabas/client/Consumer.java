@@ -304,10 +304,7 @@ public final class Consumer {
                                     getOffsetsOnAssign,
                             java.util.function.Consumer<Set<TopicPartition>> onRevoke) {
         return Source.fromGraph(new PartitionedSourceStage<>(
-                settings,
-                subscription,
-                Elements.plain(),
-                new SourceRecipe.ManualOffsets(getOffsetsOnAssign, onRevoke)));
+                settings, subscription, Elements.plain(), new SourceSpec.ManualOffsets(getOffsetsOnAssign, onRevoke)));
     }
 
     /**
@@ -347,6 +344,6 @@ public final class Consumer {
                 settings,
                 subscription,
                 Elements.committable(record -> ""),
-                new SourceRecipe.ManualOffsets(getOffsetsOnAssign, onRevoke)));
+                new SourceSpec.ManualOffsets(getOffsetsOnAssign, onRevoke)));
     }
 }

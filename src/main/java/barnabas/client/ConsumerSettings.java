@@ -163,7 +163,7 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
                 connection.getConfig("kafka-clients"),
                 consumer.getConfig("kafka-clients"));
         return new ConsumerSettings<>(
-                Defaults.completed(consumer, configPath()),
+                Defaults.withMissingKeys(consumer, configPath()),
                 connection,
                 properties,
                 new Code<>(keyDeserializer, valueDeserializer, null));

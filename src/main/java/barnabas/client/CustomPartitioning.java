@@ -32,7 +32,7 @@ final class CustomPartitioning {
     private final Partitioner partitioner;
     private final Loop loop;
     private final ProduceOptions options;
-    private final OpenAnswers open = new OpenAnswers();
+    private final PendingResults open = new PendingResults();
     private final Set<String> topics = new HashSet<>();
     private @Nullable Brokers brokers;
     private volatile Cluster cluster = Cluster.empty();
@@ -85,11 +85,11 @@ final class CustomPartitioning {
         Failure refusal = UnplacedRecords.refusal(
                 options, topic, loop.nowMs() - sinceMs, all.metadata().error(topic));
         if (refusal == null) {
-            all.want(Set.of(topic));
+            all.addTopics(Set.of(topic));
             all.refreshSoon();
             loop.after(LOOKUP_PAUSE, () -> lookUp(topic, sinceMs, known));
         } else {
-            all.unwant(topic);
+            all.removeTopic(topic);
             known.completeExceptionally(ClientException.of(refusal));
         }
     }

@@ -26,7 +26,7 @@ final class Defaults {
      * Adds the keys that are younger than the program that wrote the section. Its {@code kafka-clients} stay as they
      * are: a property that the program left out has Kafka's default.
      */
-    static Config completed(Config section, String path) {
+    static Config withMissingKeys(Config section, String path) {
         return section.withFallback(reference(path).withoutPath("kafka-clients"));
     }
 }

@@ -101,16 +101,16 @@ abstract class EnvelopeWriter<K, V, P> implements ClientActor.Client {
 
     final void write(Slot<K, V, P> slot) {
         if (partitioning == null) {
-            handOver(slot);
+            submit(slot);
         } else {
             inbound.execute(() -> {
                 partitioning.place(slot);
-                handOver(slot);
+                submit(slot);
             });
         }
     }
 
-    private void handOver(Slot<K, V, P> slot) {
+    private void submit(Slot<K, V, P> slot) {
         ClientException refused;
         synchronized (outboxLock) {
             refused = refusal;

@@ -33,17 +33,17 @@ final class Interceptors {
         ConsumerRecords<K, V> one = new ConsumerRecords<>(
                 Map.of(partition, List.of(record)),
                 Map.of(partition, new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), "")));
-        return pass(interceptors, one, ConsumerInterceptor::onConsume).iterator();
+        return applyInTurn(interceptors, one, ConsumerInterceptor::onConsume).iterator();
     }
 
     static <K, V> void onCommit(
             List<ConsumerInterceptor<K, V>> interceptors, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        tell(interceptors, interceptor -> interceptor.onCommit(offsets));
+        notifyEach(interceptors, interceptor -> interceptor.onCommit(offsets));
     }
 
     static <K, V> ProducerRecord<K, V> onSend(
             List<ProducerInterceptor<K, V>> interceptors, ProducerRecord<K, V> record) {
-        return pass(interceptors, record, ProducerInterceptor::onSend);
+        return applyInTurn(interceptors, record, ProducerInterceptor::onSend);
     }
 
     static <K, V> void onAcknowledgement(
@@ -51,17 +51,17 @@ final class Interceptors {
             @Nullable RecordMetadata metadata,
             @Nullable Exception failure,
             Headers headers) {
-        tell(interceptors, interceptor -> interceptor.onAcknowledgement(metadata, failure, headers));
+        notifyEach(interceptors, interceptor -> interceptor.onAcknowledgement(metadata, failure, headers));
     }
 
-    private static <I> void tell(List<I> interceptors, Consumer<I> call) {
-        pass(interceptors, call, (interceptor, same) -> {
+    private static <I> void notifyEach(List<I> interceptors, Consumer<I> call) {
+        applyInTurn(interceptors, call, (interceptor, same) -> {
             same.accept(interceptor);
             return same;
         });
     }
 
-    private static <I, T> T pass(List<I> interceptors, T first, BiFunction<I, T, T> call) {
+    private static <I, T> T applyInTurn(List<I> interceptors, T first, BiFunction<I, T, T> call) {
         T passed = first;
         for (I interceptor : interceptors) {
             try {

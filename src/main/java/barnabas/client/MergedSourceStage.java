@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class MergedSourceStage<K, V, M>
         extends AbstractGraphStageWithMaterializedValue<SourceShape<M>, Consumer.Control> {
     private final SourceShape<M> shape = SourceShape.of(Outlet.create("Consumer.out"));
-    private final SourceRecipe<K, V> recipe;
+    private final SourceSpec<K, V> spec;
     private final Elements<K, V, M> elements;
 
     MergedSourceStage(ConsumerSettings<K, V> settings, Subscription subscription, Elements<K, V, M> elements) {
-        this.recipe = new SourceRecipe<>(settings, subscription, elements, null);
+        this.spec = new SourceSpec<>(settings, subscription, elements, null);
         this.elements = elements;
     }
 
@@ -42,15 +42,15 @@ final class MergedSourceStage<K, V, M>
         private @Nullable Runnable firstDemand;
 
         Logic(Inbox<Fetched> inbox, Supervised supervised) {
-            super(shape, recipe, new Outlets.Merged(inbox));
+            super(shape, spec, new Outlets.Merged(inbox));
             this.inbox = inbox;
             this.supervised = supervised;
         }
 
         @Override
         void onStarted(SourceActor source, ConsumerPlugins<K, V> plugins) {
-            reader = new RecordReader<>(inbox, plugins, elements, supervised, source::finished);
-            firstDemand = source::demanded;
+            reader = new RecordReader<>(inbox, plugins, elements, supervised, source::onChunkFinished);
+            firstDemand = source::onDemand;
         }
 
         @Override

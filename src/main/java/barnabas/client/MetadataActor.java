@@ -27,7 +27,7 @@ final class MetadataActor implements ClientActor.Client {
     /** Reading creates missing topics by default. Queries do so only if the user has asked for it. */
     private final boolean mayCreate;
 
-    private final OpenAnswers open = new OpenAnswers();
+    private final PendingResults open = new PendingResults();
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
     private ClientException whyEnded = closed();
     private @Nullable ClusterReader reader;
@@ -67,11 +67,11 @@ final class MetadataActor implements ClientActor.Client {
         return ask(reply -> reader().committed(partitions, reply));
     }
 
-    private <T> CompletionStage<T> ask(Consumer<Reply<T>> question) {
+    private <T> CompletionStage<T> ask(Consumer<Reply<T>> query) {
         if (closing) {
             return CompletableFuture.failedFuture(closed());
         }
-        CompletableFuture<T> answer = open.ask(actor, question);
+        CompletableFuture<T> answer = open.ask(actor, query);
         answer.whenComplete((found, failure) -> stopIfDone());
         return answer;
     }

@@ -62,8 +62,8 @@ public final class MetadataClient {
         return create(settings, Duration.ofNanos(timeout.duration().toNanos()), system);
     }
 
-    private synchronized <T> CompletionStage<T> ask(Function<MetadataActor, CompletionStage<T>> question) {
-        CompletableFuture<CompletionStage<T>> asked = last.handle((any, failure) -> actor.thenCompose(question));
+    private synchronized <T> CompletionStage<T> ask(Function<MetadataActor, CompletionStage<T>> query) {
+        CompletableFuture<CompletionStage<T>> asked = last.handle((any, failure) -> actor.thenCompose(query));
         last = asked;
         return results.relay(asked.thenCompose(answer -> answer));
     }

@@ -32,7 +32,7 @@ final class OffsetCollector {
     private final Map<CommitHandle, Set<TopicPartition>> seen = new HashMap<>();
     private final ArrayDeque<Commit> commits = new ArrayDeque<>();
     /** Always the same object, because the sources recognize the committer by it. */
-    private final Runnable hurried = this::commit;
+    private final Runnable commitNow = this::commit;
 
     private CompletionStage<Done> last = CompletableFuture.completedFuture(Done.getInstance());
     private @Nullable Cancellable timer;
@@ -63,9 +63,9 @@ final class OffsetCollector {
             seen.put(source, partitions);
         }
         if (partitions.add(partition)) {
-            source.attach(hurried, partition);
+            source.attach(commitNow, partition);
         }
-        due |= source.isHurrying(); // after attaching, so that the start of a hurry is never missed
+        due |= source.wantsCommitNow(); // after attaching, so that the start of a hurry is never missed
     }
 
     /** Commits what is gathered. Returns the result of the last commit, which may be an earlier one. */
@@ -96,7 +96,8 @@ final class OffsetCollector {
     /** Commits the rest. After the response, it tells the sources that no more commits will come. */
     synchronized void close() {
         CompletionStage<Done> rest = commit();
-        seen.forEach((source, partitions) -> rest.whenComplete((done, failure) -> source.detach(hurried, partitions)));
+        seen.forEach(
+                (source, partitions) -> rest.whenComplete((done, failure) -> source.detach(commitNow, partitions)));
         seen.clear();
     }
 }

@@ -51,18 +51,18 @@ final class OffsetGatheringStage<C extends Committable> extends GraphStage<FlowS
                 @Override
                 public void onPush() {
                     collector().add(grab(in));
-                    settle();
+                    advance();
                 }
 
                 @Override
                 public void onPull() {
-                    settle();
+                    advance();
                 }
 
                 @Override
                 public void onUpstreamFinish() {
                     collector().close();
-                    settle();
+                    advance();
                 }
 
                 @Override
@@ -84,7 +84,7 @@ final class OffsetGatheringStage<C extends Committable> extends GraphStage<FlowS
         @Override
         public void preStart() {
             collector = new OffsetCollector(
-                    settings, ClientRuntime.of(materializer().system()), new Wakeup(this, this::settle));
+                    settings, ClientRuntime.of(materializer().system()), new Wakeup(this, this::advance));
             pull(in);
         }
 
@@ -99,7 +99,7 @@ final class OffsetGatheringStage<C extends Committable> extends GraphStage<FlowS
             }
         }
 
-        private void settle() {
+        private void advance() {
             if (failing) {
                 return;
             }

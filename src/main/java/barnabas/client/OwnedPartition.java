@@ -65,12 +65,12 @@ final class OwnedPartition {
     }
 
     /** The application has chosen the starting offset, and may still change its mind. */
-    void willBeginAt(long offset) {
+    void setStartOffset(long offset) {
         begin = offset;
     }
 
     /** Fetching begins at this offset, or continues there because its offset was out of range. */
-    void located(long offset) {
+    void onLocated(long offset) {
         if (feed.emittedUpTo() < 0 && unreadChunks == 0) {
             begin = offset;
         }
@@ -78,7 +78,7 @@ final class OwnedPartition {
     }
 
     /** @param position the offset after the chunk */
-    void fetched(Chunk chunk, long position) {
+    void onFetched(Chunk chunk, long position) {
         unreadChunks++;
         fetchedUpTo = position;
         highWatermark = chunk.highWatermark();
@@ -109,12 +109,12 @@ final class OwnedPartition {
         return isFetchedToItsEnd() && unreadChunks == 0;
     }
 
-    void committed(long offset) {
+    void onCommitted(long offset) {
         committed = offset;
     }
 
     /** Whether the stages that have committed this partition's offsets have ended. */
-    void abandoned(boolean now) {
+    void setAbandoned(boolean now) {
         abandoned = now;
     }
 

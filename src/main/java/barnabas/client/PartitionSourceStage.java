@@ -42,7 +42,7 @@ final class PartitionSourceStage<K, V, M> extends GraphStage<SourceShape<M>> {
 
         Logic(Supervised supervised) {
             super(shape, feed.inbox());
-            this.reader = new RecordReader<>(feed.inbox(), plugins, elements, supervised, source::finished);
+            this.reader = new RecordReader<>(feed.inbox(), plugins, elements, supervised, source::onChunkFinished);
         }
 
         @Override

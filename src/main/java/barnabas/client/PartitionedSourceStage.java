@@ -18,15 +18,15 @@ final class PartitionedSourceStage<K, V, M>
                 SourceShape<Pair<TopicPartition, Source<M, NotUsed>>>, Consumer.Control> {
     private final SourceShape<Pair<TopicPartition, Source<M, NotUsed>>> shape =
             SourceShape.of(Outlet.create("Partitions.out"));
-    private final SourceRecipe<K, V> recipe;
+    private final SourceSpec<K, V> spec;
     private final Elements<K, V, M> elements;
 
     PartitionedSourceStage(
             ConsumerSettings<K, V> settings,
             Subscription subscription,
             Elements<K, V, M> elements,
-            SourceRecipe.@Nullable ManualOffsets offsets) {
-        this.recipe = new SourceRecipe<>(settings, subscription, elements, offsets);
+            SourceSpec.@Nullable ManualOffsets offsets) {
+        this.spec = new SourceSpec<>(settings, subscription, elements, offsets);
         this.elements = elements;
     }
 
@@ -46,13 +46,13 @@ final class PartitionedSourceStage<K, V, M>
         private @Nullable Function<PartitionFeed, Source<M, NotUsed>> sources;
 
         Logic(Inbox<PartitionFeed> feeds) {
-            super(shape, recipe, new Outlets.Partitioned(feeds));
+            super(shape, spec, new Outlets.Partitioned(feeds));
             this.feeds = feeds;
         }
 
         @Override
         void onStarted(SourceActor source, ConsumerPlugins<K, V> plugins) {
-            if (recipe.subscribed().until() != null) {
+            if (spec.subscribed().until() != null) {
                 throw ClientException.giveUp("partitioned sources do not support until(...)", null);
             }
             sources = feed -> Source.fromGraph(new PartitionSourceStage<>(source, feed, plugins, elements));

@@ -21,17 +21,17 @@ final class PlainWriter<K, V, P> extends EnvelopeWriter<K, V, P> {
 
     @Override
     void onFlush() {
-        sender.hurry();
+        sender.flush();
     }
 
     @Override
     void onStreamFailure(Throwable reason) {
-        sender.hurry();
+        sender.flush();
     }
 
     @Override
     void onClose() {
-        sender.hurry();
+        sender.flush();
         whenIdle(() -> stop(null));
     }
 }

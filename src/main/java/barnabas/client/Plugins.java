@@ -34,7 +34,7 @@ final class Plugins {
             return passed;
         }
         if (properties.get(name).isBlank()) {
-            throw failed(
+            throw closeAndFail(
                     name + " is not set: name a class there, or pass a " + type.getSimpleName()
                             + " when you create the settings",
                     null);
@@ -86,7 +86,7 @@ final class Plugins {
             cause = wrapped ? thrown.getCause() : thrown;
             problem = "could not be created: " + cause;
         }
-        throw failed(name + " has class=" + className + ", which " + problem, cause);
+        throw closeAndFail(name + " has class=" + className + ", which " + problem, cause);
     }
 
     private static ClassLoader loader() {
@@ -94,7 +94,7 @@ final class Plugins {
                 Thread.currentThread().getContextClassLoader(), Plugins.class.getClassLoader());
     }
 
-    private ClientException failed(String message, @Nullable Throwable cause) {
+    private ClientException closeAndFail(String message, @Nullable Throwable cause) {
         close();
         return ClientException.giveUp(message, cause);
     }

@@ -141,7 +141,7 @@ public final class ProducerSettings<K, V> {
                 connection.getConfig("kafka-clients"),
                 producer.getConfig("kafka-clients"));
         return new ProducerSettings<>(
-                Defaults.completed(producer, configPath()),
+                Defaults.withMissingKeys(producer, configPath()),
                 connection,
                 properties,
                 new Code<>(keySerializer, valueSerializer, null));

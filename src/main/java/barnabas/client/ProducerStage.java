@@ -63,7 +63,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
 
     private final class Logic extends GraphStageLogic implements EnvelopeWriter.Listener<K, V, P> {
         private final Supervised supervised;
-        private final Wakeup wakeup = new Wakeup(this, this::settle);
+        private final Wakeup wakeup = new Wakeup(this, this::advance);
         private final ArrayDeque<Slot<K, V, P>> slots = new ArrayDeque<>();
         /** Slots that have failed in the writer. The stage must stop pulling before it is their turn. */
         private final Queue<Slot<K, V, P>> refused = new ConcurrentLinkedQueue<>();
@@ -83,13 +83,13 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
             setHandlers(in, out, new AbstractInOutHandler() {
                 @Override
                 public void onPush() {
-                    take(grab(in));
-                    settle();
+                    encodeAndWrite(grab(in));
+                    advance();
                 }
 
                 @Override
                 public void onPull() {
-                    settle();
+                    advance();
                 }
 
                 @Override
@@ -98,7 +98,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
                         completeStage();
                     } else {
                         running.writer().flush();
-                        settle();
+                        advance();
                     }
                 }
 
@@ -108,7 +108,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
                         failStage(reason);
                     } else {
                         failLater(running.writer().stopped().getNow(reason));
-                        settle();
+                        advance();
                     }
                 }
             });
@@ -134,7 +134,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
                 EnvelopeWriter<K, V, P> writer = writers.create(parts, this, supervised);
                 running = new Running<>(parts, parts.encoder(), writer);
                 writer.start();
-                settle();
+                advance();
             } catch (RuntimeException refusal) {
                 if (parts != null && running == null) {
                     parts.plugins().close();
@@ -179,7 +179,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
             return Objects.requireNonNull(running, "the stage has not started");
         }
 
-        private void take(Envelope<K, V, P> envelope) {
+        private void encodeAndWrite(Envelope<K, V, P> envelope) {
             Slot<K, V, P> slot = running().encoder().encode(envelope);
             ClientException refusal = slot.failure();
             if (refusal != null) {
@@ -194,7 +194,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
             running().writer().write(slot); // also if it is skipped: a transaction commits its offset
         }
 
-        private void decide(Slot<K, V, P> slot) {
+        private void superviseFailure(Slot<K, V, P> slot) {
             ClientException refusal = slot.failure();
             if (refusal == null || slot.isSkipped()) {
                 return;
@@ -220,14 +220,14 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
             }
         }
 
-        private void settle() {
+        private void advance() {
             if (running == null) {
                 return;
             }
             // Read first: whatever is done before the writer stops must be emitted before the stream fails.
             Throwable stopped = running.writer().stopped().getNow(null);
             for (Slot<K, V, P> slot = refused.poll(); slot != null; slot = refused.poll()) {
-                decide(slot);
+                superviseFailure(slot);
             }
             boolean waitsForDemand = emit();
             if (isClosed(in) && slots.isEmpty()) {
@@ -237,7 +237,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
                 if (!waitsForDemand) {
                     end();
                 }
-            } else if (!isClosed(in) && !hasBeenPulled(in) && hasRoom()) {
+            } else if (!isClosed(in) && !hasBeenPulled(in) && hasCapacity()) {
                 pull(in);
             }
         }
@@ -246,7 +246,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
         private boolean emit() {
             for (Slot<K, V, P> first = slots.peekFirst(); first != null && first.isDone(); first = slots.peekFirst()) {
                 if (first.failure() != null && !first.isSkipped()) {
-                    decide(first);
+                    superviseFailure(first);
                 } else if (first.isSkipped() || isAvailable(out)) {
                     bytes -= slots.removeFirst().bytes();
                     if (!first.isSkipped()) {
@@ -259,7 +259,7 @@ final class ProducerStage<K, V, P, IN extends Envelope<K, V, P>> extends GraphSt
             return false;
         }
 
-        private boolean hasRoom() {
+        private boolean hasCapacity() {
             ProducerSettings<K, V> limits = running().parts().settings();
             return slots.size() < limits.parallelism()
                     && bytes < limits.bufferBytes()

@@ -1,7 +1,7 @@
 package barnabas.client;
 
 import akka.actor.ActorRef;
-import barnabas.client.SourceRecipe.ManualOffsets;
+import barnabas.client.SourceSpec.ManualOffsets;
 import barnabas.client.consume.Start;
 import barnabas.client.net.Loop;
 import java.time.Duration;
@@ -31,20 +31,20 @@ final class RebalanceCallbacks {
     private final CallbackQueue queue = CallbackQueue.inOrder();
 
     /** @param failed gets what a callback has thrown */
-    RebalanceCallbacks(Loop loop, SourceRecipe<?, ?> recipe, RestrictedConsumer consumer, Consumer<Throwable> failed) {
+    RebalanceCallbacks(Loop loop, SourceSpec<?, ?> spec, RestrictedConsumer consumer, Consumer<Throwable> failed) {
         this.loop = loop;
-        this.subscription = recipe.subscription();
+        this.subscription = spec.subscription();
         this.listener = subscription instanceof AutoSubscription shared ? shared.listener() : null;
         this.handler = subscription instanceof AutoSubscription shared ? shared.handler() : null;
-        this.offsets = recipe.offsets();
+        this.offsets = spec.offsets();
         this.consumer = consumer;
         this.failed = failed;
     }
 
     /** @param then gets the starting offsets that the application has stored */
-    void assigned(Set<TopicPartition> partitions, Consumer<Map<TopicPartition, Start>> then) {
+    void notifyAssigned(Set<TopicPartition> partitions, Consumer<Map<TopicPartition, Start>> then) {
         Set<TopicPartition> named = Set.copyOf(partitions);
-        tell(new TopicPartitionsAssigned(subscription, scalaSet(named)));
+        notifyListener(new TopicPartitionsAssigned(subscription, scalaSet(named)));
         if (handler == null && offsets == null) {
             then.accept(Map.of());
             return;
@@ -80,17 +80,18 @@ final class RebalanceCallbacks {
         return starts;
     }
 
-    void revoked(Set<TopicPartition> partitions, Runnable then) {
-        givenUp(partitions, each -> each.onRevoke(partitions, consumer), then);
+    void notifyRevoked(Set<TopicPartition> partitions, Runnable then) {
+        runRevocationCallbacks(partitions, each -> each.onRevoke(partitions, consumer), then);
     }
 
-    void lost(Set<TopicPartition> partitions) {
+    void notifyLost(Set<TopicPartition> partitions) {
         Set<TopicPartition> named = Set.copyOf(partitions);
-        givenUp(named, each -> each.onLost(named, consumer), () -> {});
+        runRevocationCallbacks(named, each -> each.onLost(named, consumer), () -> {});
     }
 
-    private void givenUp(Set<TopicPartition> partitions, Consumer<PartitionAssignmentHandler> call, Runnable then) {
-        tell(new TopicPartitionsRevoked(subscription, scalaSet(partitions)));
+    private void runRevocationCallbacks(
+            Set<TopicPartition> partitions, Consumer<PartitionAssignmentHandler> call, Runnable then) {
+        notifyListener(new TopicPartitionsRevoked(subscription, scalaSet(partitions)));
         if (handler == null && offsets == null) {
             then.run();
             return;
@@ -107,9 +108,9 @@ final class RebalanceCallbacks {
     }
 
     /** @param limit after this time, {@code then} runs although the handler has not returned */
-    void stopped(Set<TopicPartition> partitions, Duration limit, Runnable then) {
+    void notifyStopped(Set<TopicPartition> partitions, Duration limit, Runnable then) {
         if (!partitions.isEmpty()) {
-            tell(new TopicPartitionsRevoked(subscription, scalaSet(partitions)));
+            notifyListener(new TopicPartitionsRevoked(subscription, scalaSet(partitions)));
         }
         PartitionAssignmentHandler called = handler;
         if (called == null) {
@@ -136,7 +137,7 @@ final class RebalanceCallbacks {
         }));
     }
 
-    private void tell(ConsumerRebalanceEvent event) {
+    private void notifyListener(ConsumerRebalanceEvent event) {
         if (listener != null) {
             listener.tell(event, ActorRef.noSender());
         }

@@ -118,15 +118,15 @@ final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
     }
 
     /** From now on, batches do not wait for more records. */
-    void hurry() {
+    void flush() {
         sender.hurry();
     }
 
     /** Disconnects, and fails all records without a result. */
-    void abandon(Failure why) {
+    void abandon(Failure reason) {
         closed = true;
         sender.close();
         brokers.close(); // first, because a request that was not sent yet has written nothing
-        sender.abandon(why);
+        sender.abandon(reason);
     }
 }

@@ -39,11 +39,11 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
     private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
 
     private final ClientActor actor;
-    private final SourceRecipe<?, ?> recipe;
+    private final SourceSpec<?, ?> spec;
     private final ConsumerSettings<?, ?> settings;
     private final ConsumerPlugins<?, ?> plugins;
     private final Outlets outlets;
-    private final OpenAnswers open = new OpenAnswers();
+    private final PendingResults open = new PendingResults();
     private final CallbackQueue intercepting = CallbackQueue.inOrder();
     private final SourceEnding ending = new SourceEnding();
     private final SourceMetrics metrics;
@@ -58,13 +58,13 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
     @SuppressWarnings("NullAway") // the parts only keep `this` for later
     SourceActor(
             ClientRuntime runtime,
-            SourceRecipe<?, ?> recipe,
+            SourceSpec<?, ?> spec,
             ConsumerSettings.Resolved resolved,
             ConsumerPlugins<?, ?> plugins,
             Outlets outlets) {
         this.actor = new ClientActor(runtime);
-        this.recipe = recipe;
-        this.settings = recipe.settings();
+        this.spec = spec;
+        this.settings = spec.settings();
         this.plugins = plugins;
         this.outlets = outlets;
         this.metrics = new SourceMetrics(resolved.connection().clientId());
@@ -76,19 +76,16 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
                 this::partitions,
                 () -> resolved.reader(actor, settings.commitTimeout(), partitions()::onFailed));
         this.callbacks = new RebalanceCallbacks(
-                actor,
-                recipe,
-                new RestrictedConsumer(queries, resolved.consume().reset()),
-                this::onFailure);
-        this.partitions = new SourcePartitions(actor, recipe, outlets, commits, callbacks, metrics, this);
+                actor, spec, new RestrictedConsumer(queries, resolved.consume().reset()), this::onFailure);
+        this.partitions = new SourcePartitions(actor, spec, outlets, commits, callbacks, metrics, this);
         this.consumption = new Consumption(
                 actor,
                 actor.links(resolved.connection()),
                 resolved.connection(),
                 resolved.consume(),
                 resolved.group(),
-                recipe.subscribed(),
-                callbacks::assigned,
+                spec.subscribed(),
+                callbacks::notifyAssigned,
                 partitions);
     }
 
@@ -108,15 +105,15 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
      * Downstream has demanded a record. A transactional flow demands none before its producer has its identity. Getting
      * it ends the transaction of a previous stream, and the group's offsets cannot be fetched before (rule X45).
      */
-    void demanded() {
-        if (recipe.elements().transactional()) {
+    void onDemand() {
+        if (spec.elements().transactional()) {
             actor.execute(this::connect);
         }
     }
 
     /** A stage needs this chunk no longer. */
-    void finished(Fetched fetched) {
-        actor.execute(() -> partitions.finished(fetched));
+    void onChunkFinished(Fetched fetched) {
+        actor.execute(() -> partitions.onChunkFinished(fetched));
     }
 
     void partitionStageStarted() {
@@ -127,7 +124,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         actor.execute(() -> {
             ending.stageEnded();
             partitions.stageEnded(feed);
-            onSign();
+            onActivity();
         });
     }
 
@@ -138,7 +135,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
             if (!cleanly) {
                 endAfterFailure(null);
             } else if (partitions.isStopped()) {
-                onSign();
+                onActivity();
             } else {
                 end(null, Wait.FOR_RECORDS, settings.stopTimeout());
             }
@@ -146,7 +143,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
     }
 
     /** The stage was stopped from outside, so the rest of its stream is probably gone too. */
-    void streamGone() {
+    void onAbruptStop() {
         actor.execute(() -> endAfterFailure(null));
     }
 
@@ -177,7 +174,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
 
     @Override
     public void onStarted() {
-        if (!recipe.elements().transactional()) {
+        if (!spec.elements().transactional()) {
             connect();
         }
     }
@@ -204,7 +201,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         if (!plugins.interceptors().isEmpty()) {
             intercepting.execute(() -> Interceptors.onCommit(plugins.interceptors(), offsets));
         }
-        onSign();
+        onActivity();
     }
 
     @Override
@@ -224,24 +221,24 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         if (!partitions.isStopped()) {
             endAfterFailure(failure);
         }
-        partitions.abandoned(partitions.names(), true);
+        partitions.setAbandoned(partitions.names(), true);
         leaveIfDone();
     }
 
     @Override
     public void onCommitterSeen(TopicPartition partition) {
-        partitions.abandoned(outlets instanceof Outlets.Merged ? partitions.names() : Set.of(partition), false);
+        partitions.setAbandoned(outlets instanceof Outlets.Merged ? partitions.names() : Set.of(partition), false);
     }
 
     /** The records of a merged source take one way, so its last committer was also the one for all other partitions. */
     @Override
     public void onCommitterEnded(Set<TopicPartition> seen) {
         if (outlets instanceof Outlets.Partitioned) {
-            partitions.abandoned(seen, true);
+            partitions.setAbandoned(seen, true);
         } else if (!commits.hasCommitters()) {
-            partitions.abandoned(partitions.names(), true);
+            partitions.setAbandoned(partitions.names(), true);
         }
-        onSign();
+        onActivity();
     }
 
     @Override
@@ -290,12 +287,12 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
             ending.limitTo(Wait.FOR_NOTHING);
             leaveIfDone();
         });
-        onSign();
+        onActivity();
     }
 
-    private void onSign() {
+    private void onActivity() {
         if (ending.hasBegun()) {
-            long sign = ending.sign();
+            long sign = ending.recordActivity();
             actor.after(ending.quietMax(), () -> {
                 ending.stayedQuietSince(sign);
                 leaveIfDone();
@@ -306,9 +303,10 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
 
     private void leaveIfDone() {
         if (ending.hasBegun()
-                && ending.leaves(
+                && ending.shouldLeave(
                         new SourceEnding.Stream(partitions.areSettled(), !commits.isIdle(), commits.hasCommitters()))) {
-            callbacks.stopped(partitions.names(), settings.stopTimeout().plus(settings.commitTimeout()), this::leave);
+            callbacks.notifyStopped(
+                    partitions.names(), settings.stopTimeout().plus(settings.commitTimeout()), this::leave);
         }
     }
 

@@ -42,14 +42,14 @@ final class SourceCommits implements CommitHandle {
     private final Loop loop;
     private final String groupId;
     private final Owner owner;
-    private final OpenAnswers open = new OpenAnswers();
+    private final PendingResults open = new PendingResults();
     private final CallbackQueue results = CallbackQueue.forResults();
     /** The answers of {@link #open} whose offsets may be committed by now. */
     private final IdentityHashMap<CompletableFuture<?>, Boolean> sent = new IdentityHashMap<>();
 
     private final Set<Runnable> committers = ConcurrentHashMap.newKeySet();
     private final SourceTransactions transactions;
-    private volatile boolean hurrying;
+    private volatile boolean wantsCommitNow;
     private volatile boolean refusing;
 
     SourceCommits(Loop loop, String groupId, Owner owner) {
@@ -114,8 +114,8 @@ final class SourceCommits implements CommitHandle {
     }
 
     @Override
-    public boolean isHurrying() {
-        return hurrying;
+    public boolean wantsCommitNow() {
+        return wantsCommitNow;
     }
 
     @Override
@@ -142,9 +142,9 @@ final class SourceCommits implements CommitHandle {
     }
 
     /** Whether the source waits for commits from now on. */
-    void hurry(boolean now) {
-        boolean begins = now && !hurrying;
-        hurrying = now;
+    void setWantsCommitNow(boolean now) {
+        boolean begins = now && !wantsCommitNow;
+        wantsCommitNow = now;
         if (begins) {
             committers.forEach(Runnable::run);
         }

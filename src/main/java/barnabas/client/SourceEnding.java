@@ -31,7 +31,7 @@ final class SourceEnding {
 
     private Wait wait = Wait.FOR_SHUTDOWN;
     private int stages = 1;
-    private long signs;
+    private long activityCount;
     private boolean quiet;
     private boolean left;
 
@@ -56,9 +56,9 @@ final class SourceEnding {
     }
 
     /** The stream has given a sign of life. Returns a number for {@link #stayedQuietSince}. */
-    long sign() {
+    long recordActivity() {
         quiet = false;
-        return ++signs;
+        return ++activityCount;
     }
 
     /** How long a stream without a committer may stay silent before the source gives up on its commits. */
@@ -67,12 +67,12 @@ final class SourceEnding {
     }
 
     /** {@link #quietMax} has passed since this sign. */
-    void stayedQuietSince(long sign) {
-        quiet |= sign == signs;
+    void stayedQuietSince(long activity) {
+        quiet |= activity == activityCount;
     }
 
     /** Whether the source leaves now. True once. */
-    boolean leaves(Stream stream) {
+    boolean shouldLeave(Stream stream) {
         boolean waits =
                 switch (wait) {
                     case FOR_SHUTDOWN -> true;

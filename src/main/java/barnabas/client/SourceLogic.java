@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The logic of the stage that an application materializes. It starts the source's actor, and reports its own end. */
 abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
-    private final SourceRecipe<K, V> recipe;
+    private final SourceSpec<K, V> spec;
     private final Outlets outlets;
     private final SourceControl control = new SourceControl();
     private @Nullable SourceActor source;
 
-    SourceLogic(SourceShape<M> shape, SourceRecipe<K, V> recipe, Outlets outlets) {
+    SourceLogic(SourceShape<M> shape, SourceSpec<K, V> spec, Outlets outlets) {
         super(shape, outlets.main());
-        this.recipe = recipe;
+        this.spec = spec;
         this.outlets = outlets;
     }
 
@@ -31,7 +31,7 @@ abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
         setKeepGoing(true);
         attach();
         CompletableFuture<ConsumerSettings<K, V>> enriched =
-                recipe.settings().enriched().toCompletableFuture();
+                spec.settings().enriched().toCompletableFuture();
         if (enriched.isDone()) {
             start(enriched);
         } else {
@@ -44,13 +44,13 @@ abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
     private void start(CompletableFuture<ConsumerSettings<K, V>> enriched) {
         try {
             ConsumerSettings<K, V> settings = enriched.join();
-            ConsumerSettings.Resolved resolved = recipe.resolve(settings);
+            ConsumerSettings.Resolved resolved = spec.resolve(settings);
             ClientRuntime runtime = ClientRuntime.of(materializer().system());
             if (runtime.isTerminating()) {
                 throw SourceActor.terminating();
             }
             ConsumerPlugins<K, V> plugins = settings.openPlugins();
-            SourceActor started = new SourceActor(runtime, recipe.with(settings), resolved, plugins, outlets);
+            SourceActor started = new SourceActor(runtime, spec.with(settings), resolved, plugins, outlets);
             source = started;
             started.start();
             control.connect(started);
@@ -88,7 +88,7 @@ abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
     public final void postStop() {
         super.postStop();
         if (source != null) {
-            source.streamGone();
+            source.onAbruptStop();
         }
     }
 }

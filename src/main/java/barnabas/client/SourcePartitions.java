@@ -38,7 +38,7 @@ final class SourcePartitions implements Consumption.Listener {
     }
 
     private final Loop loop;
-    private final SourceRecipe<?, ?> recipe;
+    private final SourceSpec<?, ?> spec;
     private final Outlets outlets;
     private final SourceCommits commits;
     private final RebalanceCallbacks callbacks;
@@ -49,14 +49,14 @@ final class SourcePartitions implements Consumption.Listener {
 
     SourcePartitions(
             Loop loop,
-            SourceRecipe<?, ?> recipe,
+            SourceSpec<?, ?> spec,
             Outlets outlets,
             SourceCommits commits,
             RebalanceCallbacks callbacks,
             SourceMetrics metrics,
             Owner owner) {
         this.loop = loop;
-        this.recipe = recipe;
+        this.spec = spec;
         this.outlets = outlets;
         this.commits = commits;
         this.callbacks = callbacks;
@@ -85,7 +85,7 @@ final class SourcePartitions implements Consumption.Listener {
         metrics.rebalanced();
         for (TopicPartition partition : partitions) {
             PartitionFeed feed = open(partition, new PartitionLease());
-            owned.put(partition, new OwnedPartition(feed, recipe.elements().committable()));
+            owned.put(partition, new OwnedPartition(feed, spec.elements().committable()));
         }
         if (stopped) {
             owner.consumption().pause(partitions);
@@ -93,7 +93,7 @@ final class SourcePartitions implements Consumption.Listener {
     }
 
     private PartitionFeed open(TopicPartition partition, PartitionLease lease) {
-        Map<TopicPartition, Long> ends = recipe.subscribed().until();
+        Map<TopicPartition, Long> ends = spec.subscribed().until();
         long end = ends == null ? Long.MAX_VALUE : ends.getOrDefault(partition, 0L);
         PartitionFeed feed = new PartitionFeed(partition, outlets.inboxOfNewFeed(), commits, lease, end);
         if (stopped) {
@@ -113,7 +113,7 @@ final class SourcePartitions implements Consumption.Listener {
     public void onLocated(TopicPartition name) {
         OwnedPartition partition = owned.get(name);
         if (partition != null) {
-            partition.located(owner.consumption().position(name));
+            partition.onLocated(owner.consumption().position(name));
             checkEnd(partition);
         }
     }
@@ -128,22 +128,22 @@ final class SourcePartitions implements Consumption.Listener {
         if (chunk == null) {
             return;
         }
-        if (partition.isResetTooFar(chunk, recipe.settings().resetProtectionSettings())) {
+        if (partition.isResetTooFar(chunk, spec.settings().resetProtectionSettings())) {
             long offset = chunk.records().nextOffset();
             String message = "partition=" + name + " was reset to offset=" + offset
                     + ", which is further back than offset-reset-protection allows";
             owner.onFailure(ClientException.giveUp(message, name, offset, null));
             return;
         }
-        partition.fetched(chunk, owner.consumption().position(name));
+        partition.onFetched(chunk, owner.consumption().position(name));
         metrics.fetched(chunk.bytes());
         partition.feed().inbox().add(new Fetched(partition.feed(), chunk));
         checkEnd(partition);
     }
 
     /** A stage has finished this chunk. */
-    void finished(Fetched fetched) {
-        OwnedPartition partition = reading(fetched.feed());
+    void onChunkFinished(Fetched fetched) {
+        OwnedPartition partition = ownerOf(fetched.feed());
         if (partition != null) {
             partition.read();
             owner.consumption().release(fetched.chunk());
@@ -152,7 +152,7 @@ final class SourcePartitions implements Consumption.Listener {
     }
 
     /** Null if the feed is closed, or was replaced. */
-    private @Nullable OwnedPartition reading(PartitionFeed feed) {
+    private @Nullable OwnedPartition ownerOf(PartitionFeed feed) {
         return feed.isClosed() ? null : owned.get(feed.partition());
     }
 
@@ -176,12 +176,12 @@ final class SourcePartitions implements Consumption.Listener {
      * a commit of later ones would cover them. So its successor waits for the last commits, and begins after them.
      */
     void stageEnded(PartitionFeed feed) {
-        OwnedPartition partition = reading(feed);
+        OwnedPartition partition = ownerOf(feed);
         if (partition != null) {
             close(partition);
             partition.enter(Phase.REWINDING);
             afterTimeout(partition, () -> rewind(partition));
-            settle();
+            continueWaiting();
         }
     }
 
@@ -194,7 +194,7 @@ final class SourcePartitions implements Consumption.Listener {
     /** Has no effect on a partition that is not read any more. */
     void seek(OwnedPartition partition, long offset) {
         if (owner.consumption().isStarting(partition.partition())) {
-            partition.willBeginAt(offset);
+            partition.setStartOffset(offset);
             owner.consumption().seek(partition.partition(), offset);
         } else if (!stopped && (partition.phase() == Phase.READING || partition.phase() == Phase.REWINDING)) {
             close(partition);
@@ -209,7 +209,7 @@ final class SourcePartitions implements Consumption.Listener {
         if (offset >= 0) {
             owner.consumption().seek(partition.partition(), offset);
         }
-        updateHurry();
+        updateWantsCommitNow();
     }
 
     @Override
@@ -220,7 +220,7 @@ final class SourcePartitions implements Consumption.Listener {
             partition.enter(Phase.REVOKING);
             afterTimeout(partition, () -> onRevocationTimeout(partition));
         }
-        settle();
+        continueWaiting();
         checkEnds();
     }
 
@@ -228,7 +228,7 @@ final class SourcePartitions implements Consumption.Listener {
     private void afterTimeout(OwnedPartition partition, Runnable task) {
         Phase phase = partition.phase();
         PartitionFeed feed = partition.feed();
-        loop.after(recipe.settings().revocationTimeout(), () -> {
+        loop.after(spec.settings().revocationTimeout(), () -> {
             if (isOwned(partition) && partition.phase() == phase && partition.feed() == feed) {
                 task.run();
             }
@@ -245,29 +245,29 @@ final class SourcePartitions implements Consumption.Listener {
      * owner.
      */
     private void onRevocationTimeout(OwnedPartition partition) {
-        if (recipe.elements().transactional()) {
+        if (spec.elements().transactional()) {
             partition.closeLease();
             afterTimeout(partition, () -> release(List.of(partition)));
-            settle();
+            continueWaiting();
         } else {
             release(List.of(partition));
         }
     }
 
     /** Gets on with the partitions that have waited for commits, and need not wait any longer. */
-    void settle() {
-        updateHurry();
-        List<OwnedPartition> settled = select(partition -> waits(partition) && partition.isSettled());
+    void continueWaiting() {
+        updateWantsCommitNow();
+        List<OwnedPartition> settled = select(partition -> awaitsCommits(partition) && partition.isSettled());
         settled.stream().filter(each -> each.phase() == Phase.REWINDING).forEach(this::rewind);
         release(settled.stream().filter(each -> each.phase() == Phase.REVOKING).toList());
     }
 
-    private static boolean waits(OwnedPartition partition) {
+    private static boolean awaitsCommits(OwnedPartition partition) {
         return partition.phase() == Phase.REVOKING || partition.phase() == Phase.REWINDING;
     }
 
-    private void updateHurry() {
-        commits.hurry(stopped || all().stream().anyMatch(SourcePartitions::waits));
+    private void updateWantsCommitNow() {
+        commits.setWantsCommitNow(stopped || all().stream().anyMatch(SourcePartitions::awaitsCommits));
     }
 
     private void release(List<OwnedPartition> partitions) {
@@ -275,13 +275,13 @@ final class SourcePartitions implements Consumption.Listener {
             return;
         }
         partitions.forEach(partition -> partition.enter(Phase.RELEASING));
-        callbacks.revoked(names(partitions), () -> {
+        callbacks.notifyRevoked(names(partitions), () -> {
             // Some may have been lost while the application's callback ran.
             List<OwnedPartition> still =
                     partitions.stream().filter(this::isOwned).toList();
             if (!still.isEmpty()) {
                 forget(still);
-                owner.consumption().givenUp(names(still));
+                owner.consumption().releaseRevoked(names(still));
                 owner.onFewerPartitions();
             }
         });
@@ -295,7 +295,7 @@ final class SourcePartitions implements Consumption.Listener {
             owner.consumption().resumeAt(partition.partition(), partition.resumesAt());
         }
         forget(lost);
-        callbacks.lost(partitions);
+        callbacks.notifyLost(partitions);
         owner.onFewerPartitions();
     }
 
@@ -305,7 +305,7 @@ final class SourcePartitions implements Consumption.Listener {
             partition.feed().lease().end();
             metrics.retire(partition.feed());
         }
-        updateHurry();
+        updateWantsCommitNow();
     }
 
     @Override
@@ -313,17 +313,17 @@ final class SourcePartitions implements Consumption.Listener {
         offsets.forEach((name, offset) -> {
             OwnedPartition partition = owned.get(name);
             if (partition != null) {
-                partition.committed(offset.offset());
+                partition.onCommitted(offset.offset());
             }
         });
-        settle();
+        continueWaiting();
         owner.onCommitted(offsets);
     }
 
     /** Whether the stages that have committed the offsets of these partitions have ended. */
-    void abandoned(Set<TopicPartition> partitions, boolean now) {
-        named(partitions).forEach(partition -> partition.abandoned(now));
-        settle();
+    void setAbandoned(Set<TopicPartition> partitions, boolean now) {
+        named(partitions).forEach(partition -> partition.setAbandoned(now));
+        continueWaiting();
     }
 
     @Override
@@ -337,7 +337,7 @@ final class SourcePartitions implements Consumption.Listener {
             stopped = true;
             all().forEach(partition -> partition.feed().close());
             owner.consumption().pause(names());
-            updateHurry();
+            updateWantsCommitNow();
         }
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Passes the application's questions from any thread to the actor of a source. The results complete there. */
 final class SourceQueries {
     private final Loop loop;
-    private final OpenAnswers open;
+    private final PendingResults open;
     private final CommitHandle commits;
     private final Supplier<SourcePartitions> partitions;
     private final Supplier<ClusterReader> readers;
@@ -24,7 +24,7 @@ final class SourceQueries {
     /** @param readers called at the first question that brokers must answer */
     SourceQueries(
             Loop loop,
-            OpenAnswers open,
+            PendingResults open,
             CommitHandle commits,
             Supplier<SourcePartitions> partitions,
             Supplier<ClusterReader> readers) {
@@ -35,9 +35,9 @@ final class SourceQueries {
         this.readers = readers;
     }
 
-    <T> CompletionStage<T> ask(Supplier<T> question) {
+    <T> CompletionStage<T> ask(Supplier<T> query) {
         CompletableFuture<T> answer = open.open();
-        loop.execute(() -> answer.completeAsync(question, Runnable::run));
+        loop.execute(() -> answer.completeAsync(query, Runnable::run));
         return answer;
     }
 

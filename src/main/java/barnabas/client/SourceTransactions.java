@@ -17,11 +17,11 @@ import org.apache.kafka.common.TopicPartition;
 final class SourceTransactions implements TransactionHandle {
     private final Loop loop;
     private final CommitHandle commits;
-    private final OpenAnswers open;
+    private final PendingResults open;
     private final SourceCommits.Owner owner;
 
     /** @param open the answers that fail when the source ends */
-    SourceTransactions(Loop loop, CommitHandle commits, OpenAnswers open, SourceCommits.Owner owner) {
+    SourceTransactions(Loop loop, CommitHandle commits, PendingResults open, SourceCommits.Owner owner) {
         this.loop = loop;
         this.commits = commits;
         this.open = open;

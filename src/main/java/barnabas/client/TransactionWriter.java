@@ -37,7 +37,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
     /** Envelopes that have arrived while the transaction before them was ending. */
     private final ArrayDeque<Slot<K, V, TransactionalOffset>> early = new ArrayDeque<>();
     /** Always the same object, because the sources recognize the committer by it. */
-    private final Runnable hurried = this::hurry;
+    private final Runnable commitNow = this::requestCommit;
 
     private GatheredTransaction<K, V> gathering = new GatheredTransaction<>();
     private @Nullable Cancellable timer;
@@ -71,13 +71,13 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
             ready = true;
             listener().onChange();
         }
-        settle();
+        advance();
     }
 
     @Override
     void onEnvelope(Slot<K, V, TransactionalOffset> slot) {
         early.add(slot);
-        settle();
+        advance();
     }
 
     @Override
@@ -87,13 +87,13 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
     }
 
     /** Called in the actor of a source. */
-    private void hurry() {
+    private void requestCommit() {
         actor().execute(this::onDue);
     }
 
     private void onDue() {
         cycle.due();
-        settle();
+        advance();
     }
 
     @Override
@@ -101,7 +101,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         if (failure == null) {
             failure = reason;
             cycle.fail();
-            settle();
+            advance();
         }
     }
 
@@ -119,19 +119,19 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         });
     }
 
-    private void settle() {
+    private void advance() {
         while (cycle.accepts() && !early.isEmpty()) {
-            take(early.removeFirst());
+            addToTransaction(early.removeFirst());
         }
         switch (cycle.next()) {
-            case FLUSH -> sender.hurry();
+            case FLUSH -> sender.flush();
             case COMMIT -> commit();
             case ABORT -> sender.abort(this::onAborted);
             case WAIT -> {}
         }
     }
 
-    private void take(Slot<K, V, TransactionalOffset> slot) {
+    private void addToTransaction(Slot<K, V, TransactionalOffset> slot) {
         TransactionalOffset offset = slot.passThrough();
         if (!offset.joinTransaction()) {
             LOG.warn("records made from {} are not written, because its partition was revoked", offset);
@@ -146,7 +146,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         cycle.add();
         CommitHandle source = offset.handle().commits();
         if (sources.add(offset.handle())) {
-            source.attach(hurried, offset.partition());
+            source.attach(commitNow, offset.partition());
         }
         if (slot.isSkipped() || slot.parts().isEmpty()) {
             cycle.acknowledge();
@@ -155,7 +155,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         }
         boolean full =
                 gathering.slots().size() >= settings.parallelism() || gathering.bytes() >= settings.bufferBytes();
-        if (full || (early.isEmpty() && (flushing || source.isHurrying()))) {
+        if (full || (early.isEmpty() && (flushing || source.wantsCommitNow()))) {
             cycle.due();
         }
     }
@@ -167,7 +167,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         }
         if (refusal == null) {
             cycle.acknowledge();
-            settle();
+            advance();
         } else if (slot.parts().size() > 1) {
             onStreamFailure(refusal); // only an abort takes back the envelope's other records
         } else {
@@ -183,7 +183,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         } else {
             slot.skip(); // its offset is committed, so it is not processed again
             cycle.acknowledge();
-            settle();
+            advance();
         }
     }
 
@@ -202,17 +202,17 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
                 ending.sources().forEach(source -> source.committed(ending.offsets(source)));
                 ending.slots().forEach(slot -> finish(slot));
                 cycle.commitEnded();
-                settle();
+                advance();
             }
 
             @Override
             public void failed(Failure reason) {
                 cycle.commitEnded();
                 onStreamFailure(ClientException.of(reason));
-                settle();
+                advance();
             }
         });
-        settle(); // the next transaction gathers meanwhile
+        advance(); // the next transaction gathers meanwhile
     }
 
     private TransactionSession.Participant participant(
@@ -257,7 +257,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         stopped()
                 .thenRun(() -> sources.forEach(source -> {
                     source.end();
-                    source.commits().detach(hurried, Set.of());
+                    source.commits().detach(commitNow, Set.of());
                 }));
     }
 }

@@ -20,7 +20,7 @@ final class Bootstrap {
      * @param tls for connections to other brokers' management ports. Either all brokers use TLS there, or none
      */
     static void begin(ActorSystem<?> system, @Nullable HttpsConnectionContext tls) {
-        Http.get(system).setDefaultClientHttpsContext(tls == null ? none() : tls);
+        Http.get(system).setDefaultClientHttpsContext(tls == null ? plaintextContext() : tls);
         ClusterBootstrap.get(system).start();
     }
 
@@ -28,7 +28,7 @@ final class Bootstrap {
      * The client settings for contact points without TLS. Otherwise each client would read all trusted certificates, in
      * vain.
      */
-    private static HttpsConnectionContext none() {
+    private static HttpsConnectionContext plaintextContext() {
         return ConnectionContext.httpsClient((host, port) -> {
             throw new IllegalStateException("contact point=" + host + ":" + port + " is not contacted over TLS");
         });

@@ -43,7 +43,7 @@ class BootstrapPromise {
     /** There is nothing to do now. {@code why} is a text for people. */
     record Wait(String why) implements Step {}
 
-    /** These brokers must be asked, each for at most {@code waitMs}. {@link #concluded} evaluates their replies. */
+    /** These brokers must be asked, each for at most {@code waitMs}. {@link #onReplies} evaluates their replies. */
     record Ask(Request request, Set<String> nodes, long waitMs, long askedMs) implements Step {}
 
     /** This broker must begin a cluster. */
@@ -78,7 +78,7 @@ class BootstrapPromise {
     private @Nullable String promisedTo;
     private int failures;
     private @Nullable Long nextAttemptMs;
-    private boolean heldBack;
+    private boolean postponed;
     private boolean begun;
     private Set<String> joining = Set.of();
     private boolean beside;
@@ -96,18 +96,18 @@ class BootstrapPromise {
     }
 
     /** The port of this seed refuses connections. */
-    synchronized void refused(String seed) {
-        seeds.refused(seed);
+    synchronized void onSeedRefused(String seed) {
+        seeds.onRefused(seed);
     }
 
-    /** See {@link SeedStates#failed}. */
-    synchronized void failed(String seed, String why) {
-        seeds.failed(seed, why);
+    /** See {@link SeedStates#onFailed}. */
+    synchronized void onSeedFailed(String seed, String reason) {
+        seeds.onFailed(seed, reason);
     }
 
     /** The seeds whose ports must be tested. This broker need not wait for a seed whose port refuses connections. */
-    synchronized List<String> doubtful(long nowMs) {
-        return seeds.doubtful(nowMs);
+    synchronized List<String> seedsToProbe(long nowMs) {
+        return seeds.seedsToProbe(nowMs);
     }
 
     // promises to other brokers
@@ -118,13 +118,13 @@ class BootstrapPromise {
      * @param cluster the members of this broker's cluster that it can reach, including itself; empty while it is in
      *     none
      */
-    synchronized Reply asked(Request request, Set<String> cluster, long nowMs) {
-        seeds.asked(request.candidate(), nowMs);
+    synchronized Reply onRequest(Request request, Set<String> cluster, long nowMs) {
+        seeds.onPromiseRequest(request.candidate(), nowMs);
         known.add(request.candidate());
         boolean promised = isFree(request.candidate(), cluster, nowMs) && mayPromise(request, round, promisedTo);
         if (promised) {
             promise(request);
-            holdBack(nowMs);
+            postponeAttempt(nowMs);
         }
         Set<String> members = begun && cluster.isEmpty() ? Set.of(self) : cluster;
         return new Reply(promised, round, seeds.present(nowMs), members);
@@ -134,9 +134,9 @@ class BootstrapPromise {
      * Answers a request from a broker of the first release. It contains no round, and only the broker with the lowest
      * address of all sends it. That broker begins after a while even if it is refused.
      */
-    synchronized boolean askedByFirstRelease(String candidate, Set<String> cluster, long nowMs) {
+    synchronized boolean onFirstReleaseRequest(String candidate, Set<String> cluster, long nowMs) {
         return candidate.compareTo(self) < 0
-                && asked(new Request(round + 1, candidate), cluster, nowMs).promised();
+                && onRequest(new Request(round + 1, candidate), cluster, nowMs).promised();
     }
 
     /**
@@ -146,20 +146,20 @@ class BootstrapPromise {
         return !begun
                 && cluster.isEmpty()
                 && (joining.isEmpty() || joining.contains(candidate))
-                && hasLookedAround(seeds, nowMs);
+                && knowsAllSeeds(seeds, nowMs);
     }
 
-    boolean hasLookedAround(SeedStates seeds, long nowMs) {
-        return seeds.count() > 0 && seeds.unclear(nowMs).isEmpty();
+    boolean knowsAllSeeds(SeedStates seeds, long nowMs) {
+        return seeds.count() > 0 && seeds.undetermined(nowMs).isEmpty();
     }
 
     /**
      * Postpones this broker's own attempt after a promise, but only once between two attempts. Otherwise, brokers that
      * never get enough promises could postpone it for ever.
      */
-    private void holdBack(long nowMs) {
-        if (!heldBack) {
-            heldBack = true;
+    private void postponeAttempt(long nowMs) {
+        if (!postponed) {
+            postponed = true;
             nextAttemptMs = nowMs + pauses.applyAsLong(SeedStates.SILENT_MS, 2 * SeedStates.SILENT_MS);
         }
     }
@@ -182,16 +182,16 @@ class BootstrapPromise {
      * Must be called repeatedly.
      *
      * @param answers the last answer of each seed, by the seed's name; null if it never answered
-     * @param cluster as in {@link #asked}
+     * @param cluster as in {@link #onRequest}
      */
-    synchronized Step look(Map<String, SeedStates.@Nullable Answer> answers, Set<String> cluster, long nowMs) {
+    synchronized Step nextStep(Map<String, SeedStates.@Nullable Answer> answers, Set<String> cluster, long nowMs) {
         seeds.update(answers, nowMs);
         known.addAll(seeds.present(nowMs));
         return seeds.clusters(nowMs).stream()
                 .filter(members -> !members.equals(Set.of(self)))
                 .max(STRENGTH)
                 .map(this::join)
-                .orElseGet(() -> attempt(nowMs));
+                .orElseGet(() -> beginAttempt(nowMs));
     }
 
     /** Leaves out this broker's own address. As a member, it stands for the previous process. */
@@ -201,17 +201,17 @@ class BootstrapPromise {
         return new Join(joining);
     }
 
-    private Step attempt(long nowMs) {
+    private Step beginAttempt(long nowMs) {
         Set<String> present = seeds.present(nowMs);
         if (!isMajority(present.size())) {
             nextAttemptMs = null;
-            return new Wait("waits for a majority of the " + seeds.count() + " seeds" + missing(nowMs));
+            return new Wait("waits for a majority of the " + seeds.count() + " seeds" + describeMissingSeeds(nowMs));
         }
-        if (!seeds.unclear(nowMs).isEmpty()) {
-            return new Wait("waits for a first response from the seeds " + seeds.unclear(nowMs));
+        if (!seeds.undetermined(nowMs).isEmpty()) {
+            return new Wait("waits for a first response from the seeds " + seeds.undetermined(nowMs));
         }
         if (!seeds.isSeed(self, nowMs)) {
-            return new Wait("is not a seed and waits for the seeds to begin a cluster" + missing(nowMs));
+            return new Wait("is not a seed and waits for the seeds to begin a cluster" + describeMissingSeeds(nowMs));
         }
         if (nextAttemptMs == null) {
             long before =
@@ -219,9 +219,9 @@ class BootstrapPromise {
             nextAttemptMs = nowMs + pauses.applyAsLong(before * STAGGER_MS, before * STAGGER_MS);
         }
         if (nowMs < nextAttemptMs) {
-            return new Wait(waitsForPromised());
+            return new Wait(describeWait());
         }
-        heldBack = false;
+        postponed = false;
         promise(new Request(round + 1, self));
         Set<String> others = new TreeSet<>(present);
         others.remove(self);
@@ -234,7 +234,7 @@ class BootstrapPromise {
      *
      * @param replies by the address of the seed. Seeds that did not reply in time are missing
      */
-    synchronized Step concluded(Ask ask, Map<String, Reply> replies, long nowMs) {
+    synchronized Step onReplies(Ask ask, Map<String, Reply> replies, long nowMs) {
         Set<String> needed = new TreeSet<>(ask.nodes());
         needed.addAll(seeds.present(nowMs));
         Set<String> promised = new TreeSet<>(Set.of(self));
@@ -252,7 +252,7 @@ class BootstrapPromise {
         }
         needed.removeAll(promised);
         if (ask.request().round() != round || !self.equals(promisedTo)) {
-            return new Wait(waitsForPromised());
+            return new Wait(describeWait());
         }
         boolean inTime = nowMs - ask.askedMs() < SeedStates.SILENT_MS;
         if (inTime && needed.isEmpty() && isMajority(promised.size())) {
@@ -265,8 +265,8 @@ class BootstrapPromise {
         }
         failures++;
         nextAttemptMs = nowMs + pauseMs();
-        return new Wait("waits for the promise of " + places(needed) + " that this broker may begin a cluster"
-                + missing(nowMs));
+        return new Wait("waits for the promise of " + hostPorts(needed) + " that this broker may begin a cluster"
+                + describeMissingSeeds(nowMs));
     }
 
     boolean isMajority(int promises) {
@@ -282,25 +282,25 @@ class BootstrapPromise {
     // steps of a member that does not serve clients yet
 
     /** Asks a seed for its cluster, not for a promise. The round is lower than any other. */
-    static Request question(String self) {
+    static Request membershipQuery(String self) {
         return new Request(-1, self);
     }
 
     /**
      * The seeds whose brokers may be outside of the cluster. The caller asks them for their addresses, and passes these
-     * to {@link #found}.
+     * to {@link #addNode}.
      */
     synchronized List<String> seedsOutside(Set<String> cluster) {
-        return seeds.outside(cluster);
+        return seeds.seedsOutside(cluster);
     }
 
     /** Adds the address of a broker that answers at a seed. */
-    synchronized void found(String node) {
+    synchronized void addNode(String node) {
         known.add(node);
     }
 
     /** The brokers to ask whether the same seeds have formed another cluster. */
-    synchronized Set<String> outside(Set<String> cluster) {
+    synchronized Set<String> nodesOutside(Set<String> cluster) {
         Set<String> outside = new TreeSet<>(known);
         outside.removeAll(cluster);
         outside.remove(self);
@@ -312,9 +312,9 @@ class BootstrapPromise {
      * without the lowest address ends. Both sides come to the same result. This broker must see the other cluster twice
      * in a row, because gossip takes time to inform all members of each other.
      *
-     * @param replies of the brokers that {@link #outside} returned
+     * @param replies of the brokers that {@link #nodesOutside} returned
      */
-    synchronized Optional<String> leaves(Collection<Reply> replies, Set<String> cluster) {
+    synchronized Optional<String> reasonToLeave(Collection<Reply> replies, Set<String> cluster) {
         Optional<Set<String>> stronger = replies.stream()
                 .map(Reply::members)
                 .filter(members -> !members.isEmpty() && !cluster.isEmpty() && !isSame(members, cluster))
@@ -324,7 +324,7 @@ class BootstrapPromise {
         beside = stronger.isPresent();
         return stronger.filter(members -> again)
                 .map(members ->
-                        "the same seeds have formed another cluster, which this broker joins: " + places(members));
+                        "the same seeds have formed another cluster, which this broker joins: " + hostPorts(members));
     }
 
     /**
@@ -337,23 +337,23 @@ class BootstrapPromise {
 
     // texts for people
 
-    private String waitsForPromised() {
+    private String describeWait() {
         return promisedTo == null || promisedTo.equals(self)
                 ? "waits for its next attempt to begin a cluster"
-                : "waits for " + place(promisedTo) + " to begin a cluster, as this broker has promised it";
+                : "waits for " + hostPort(promisedTo) + " to begin a cluster, as this broker has promised it";
     }
 
-    private String missing(long nowMs) {
-        List<String> missing = seeds.missing(nowMs);
+    private String describeMissingSeeds(long nowMs) {
+        List<String> missing = seeds.describeMissing(nowMs);
         return missing.isEmpty() ? "" : ": " + String.join(", ", missing);
     }
 
-    static List<String> places(Collection<String> nodes) {
-        return nodes.stream().map(BootstrapPromise::place).sorted().toList();
+    static List<String> hostPorts(Collection<String> nodes) {
+        return nodes.stream().map(BootstrapPromise::hostPort).sorted().toList();
     }
 
     /** The host and port of an Akka address. */
-    private static String place(String node) {
+    private static String hostPort(String node) {
         return node.substring(node.indexOf('@') + 1);
     }
 }

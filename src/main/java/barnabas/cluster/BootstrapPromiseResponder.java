@@ -64,7 +64,7 @@ final class BootstrapPromiseResponder {
 
     private static Answer answer(Ask ask, BootstrapPromise promise, Set<String> cluster, long nowMs) {
         return ask.round() == 0
-                ? new Answer(promise.askedByFirstRelease(ask.node(), cluster, nowMs), 0, null, null)
-                : Answer.of(promise.asked(new Request(ask.round(), ask.node()), cluster, nowMs));
+                ? new Answer(promise.onFirstReleaseRequest(ask.node(), cluster, nowMs), 0, null, null)
+                : Answer.of(promise.onRequest(new Request(ask.round(), ask.node()), cluster, nowMs));
     }
 }

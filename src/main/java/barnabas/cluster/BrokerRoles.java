@@ -48,7 +48,7 @@ public final class BrokerRoles {
     }
 
     /** The address where other brokers reach a member. Empty if it has no port for replication. */
-    public static Optional<Place> place(Member member) {
+    public static Optional<Place> replicationAddress(Member member) {
         Optional<String> host = member.address().getHost();
         Optional<Integer> port = member.address().getPort();
         OptionalInt replication = number(member.getRoles(), REPLICATION);

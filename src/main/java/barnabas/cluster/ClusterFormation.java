@@ -39,14 +39,14 @@ final class ClusterFormation {
     /** There is nothing to do but wait. {@code why} is a text for people. */
     record Wait(String why) implements Step {}
 
-    private record Heard(Introduced introduced, long atMs) {}
+    private record Received(Introduced introduced, long atMs) {}
 
     private final Voter self;
     private final List<BrokerId> configured;
     private final boolean votes;
     private final long freshMs;
     /** By address, because two brokers may have the same number. */
-    private final Map<String, Heard> heard = new HashMap<>();
+    private final Map<String, Received> introductions = new HashMap<>();
 
     /**
      * @param configured the voters in the configuration, in their order
@@ -60,16 +60,16 @@ final class ClusterFormation {
         this.freshMs = freshMs;
     }
 
-    void heard(String address, Introduced introduced, long nowMs) {
-        heard.put(address, new Heard(introduced, nowMs));
+    void onIntroduction(String address, Introduced introduced, long nowMs) {
+        introductions.put(address, new Received(introduced, nowMs));
     }
 
     /** What a broker without a cluster must do. */
-    Step step(long nowMs) {
-        heard.values().removeIf(said -> nowMs - said.atMs() > freshMs);
-        List<Introduced> formed = heard.values().stream()
-                .map(Heard::introduced)
-                .filter(said -> said.clusterId() != null)
+    Step nextStep(long nowMs) {
+        introductions.values().removeIf(introduction -> nowMs - introduction.atMs() > freshMs);
+        List<Introduced> formed = introductions.values().stream()
+                .map(Received::introduced)
+                .filter(introduction -> introduction.clusterId() != null)
                 .toList();
         long clusters = formed.stream().map(Introduced::clusterId).distinct().count();
         if (clusters > 1) {
@@ -84,27 +84,28 @@ final class ClusterFormation {
             return new Wait("this broker is not a voter, and no broker of a cluster can be reached:"
                     + " see barnabas.cluster.voters");
         }
-        return found();
+        return tryToFound();
     }
 
-    private Step found() {
+    private Step tryToFound() {
         List<Voter> founders = new ArrayList<>();
         List<BrokerId> missing = new ArrayList<>();
         for (BrokerId voter : configured) {
-            List<Introduced> said = said(voter);
-            if (said.size() > 1) {
-                return new Wait(said.size() + " brokers have broker-id " + voter + ": set another barnabas.broker-id"
-                        + " for all but one");
+            List<Introduced> introduction = introductionsOf(voter);
+            if (introduction.size() > 1) {
+                return new Wait(introduction.size() + " brokers have broker-id " + voter
+                        + ": set another barnabas.broker-id" + " for all but one");
             }
-            if (said.isEmpty()) {
+            if (introduction.isEmpty()) {
                 missing.add(voter);
                 continue;
             }
-            if (!said.get(0).configured().equals(configured)) {
-                return new Wait("barnabas.cluster.voters is " + said.get(0).configured() + " on broker " + voter
-                        + ", but " + configured + " on this broker: make them equal");
+            if (!introduction.get(0).configured().equals(configured)) {
+                return new Wait(
+                        "barnabas.cluster.voters is " + introduction.get(0).configured() + " on broker " + voter
+                                + ", but " + configured + " on this broker: make them equal");
             }
-            founders.add(said.get(0).self());
+            founders.add(introduction.get(0).self());
         }
         if (!missing.isEmpty()) {
             return new Wait("voters " + missing + " of " + configured + " are missing");
@@ -114,13 +115,13 @@ final class ClusterFormation {
                 : new Wait("broker " + configured.get(0) + ", the first voter, has not created the cluster yet");
     }
 
-    private List<Introduced> said(BrokerId voter) {
+    private List<Introduced> introductionsOf(BrokerId voter) {
         if (voter.equals(self.broker())) {
             return List.of(new Introduced(self, configured, null, List.of()));
         }
-        return heard.values().stream()
-                .map(Heard::introduced)
-                .filter(said -> said.self().broker().equals(voter))
+        return introductions.values().stream()
+                .map(Received::introduced)
+                .filter(introduction -> introduction.self().broker().equals(voter))
                 .toList();
     }
 
@@ -130,14 +131,14 @@ final class ClusterFormation {
      *
      * @param newcomer whether the others were here first. If so, equal numbers count against this broker
      */
-    Optional<String> stranger(String clusterId, boolean newcomer, long nowMs) {
-        List<Introduced> formed = heard.values().stream()
-                .filter(said -> nowMs - said.atMs() <= freshMs)
-                .map(Heard::introduced)
-                .filter(said -> said.clusterId() != null)
+    Optional<String> reasonForWrongCluster(String clusterId, boolean newcomer, long nowMs) {
+        List<Introduced> formed = introductions.values().stream()
+                .filter(introduction -> nowMs - introduction.atMs() <= freshMs)
+                .map(Received::introduced)
+                .filter(introduction -> introduction.clusterId() != null)
                 .toList();
         List<Introduced> others = formed.stream()
-                .filter(said -> !clusterId.equals(said.clusterId()))
+                .filter(introduction -> !clusterId.equals(introduction.clusterId()))
                 .toList();
         int ours = 1 + formed.size() - others.size();
         if (others.isEmpty() || others.size() < ours || (others.size() == ours && !newcomer)) {

@@ -92,7 +92,7 @@ public final class ClusterFormationActor {
         void verified();
 
         /** This broker does not belong here. The message says why. */
-        void refused(String why);
+        void refused(String reason);
     }
 
     public static final String NAME = "forming";
@@ -121,7 +121,7 @@ public final class ClusterFormationActor {
     private final DataDirectory directory;
     private final Executor blocking;
     private final Listener listener;
-    private final ClusterFormation founding;
+    private final ClusterFormation formation;
     private final PeerHandshakes introductions;
     /**
      * The brokers that answer at the contact points. They introduce themselves even before it is decided which broker
@@ -130,9 +130,9 @@ public final class ClusterFormationActor {
     private Set<String> present = Set.of();
 
     private final long began = System.nanoTime();
-    private long tellAt = began + TELL_AFTER.toNanos();
+    private long reportAt = began + TELL_AFTER.toNanos();
     private @Nullable Long memberSince;
-    private @Nullable Long twinSince;
+    private @Nullable Long duplicateSince;
     private boolean recording;
     private boolean verified;
 
@@ -150,7 +150,7 @@ public final class ClusterFormationActor {
         this.blocking = blocking;
         this.listener = listener;
         this.introductions = new PeerHandshakes(directory.meta().isFormed());
-        this.founding =
+        this.formation =
                 new ClusterFormation(directory.meta().self(), settings.voters(), settings.founder(), FRESH.toMillis());
     }
 
@@ -164,7 +164,7 @@ public final class ClusterFormationActor {
 
     private Behavior<Command> start(TimerScheduler<Command> timers) {
         if (directory.meta().isFormed()) {
-            noteOtherVoters();
+            logIfVotersDiffer();
             listener.formed();
         }
         if (settings.alone() && new KnownPeers(directory).read().isEmpty()) {
@@ -185,7 +185,7 @@ public final class ClusterFormationActor {
     }
 
     /** Rule M2: once there is a cluster, its data names the voters. */
-    private void noteOtherVoters() {
+    private void logIfVotersDiffer() {
         List<BrokerId> recorded =
                 directory.meta().founders().stream().map(Voter::broker).toList();
         if (!recorded.equals(settings.voters())) {
@@ -200,15 +200,15 @@ public final class ClusterFormationActor {
 
     private Behavior<Command> onTick() {
         CurrentClusterState state = cluster.state();
-        Set<Member> others = others(state);
-        Set<String> known = known(others);
-        introductions.keepOnly(known);
-        known.stream().filter(introductions::asks).forEach(this::introduceTo);
+        Set<Member> others = otherBrokers(state);
+        Set<String> known = knownNodes(others);
+        introductions.retainOnly(known);
+        known.stream().filter(introductions::needsReplyFrom).forEach(this::introduceTo);
         if (!directory.meta().isFormed()) {
             form();
         }
         if (!verified && memberSince() != null) {
-            judge(state, others);
+            checkMembership(state, others);
         }
         return Behaviors.same();
     }
@@ -219,7 +219,7 @@ public final class ClusterFormationActor {
         return Behaviors.same();
     }
 
-    private Set<String> known(Set<Member> others) {
+    private Set<String> knownNodes(Set<Member> others) {
         Set<String> known = new HashSet<>(present);
         others.forEach(member -> known.add(node(member)));
         return known;
@@ -229,7 +229,7 @@ public final class ClusterFormationActor {
         return present.nodes().stream().map(Address::toString).collect(Collectors.toSet());
     }
 
-    private static Set<Member> others(CurrentClusterState state, Cluster cluster) {
+    private static Set<Member> otherBrokers(CurrentClusterState state, Cluster cluster) {
         Set<Member> others = new HashSet<>();
         for (Member member : state.getMembers()) {
             if (!member.uniqueAddress().equals(cluster.selfUniqueAddress())
@@ -240,8 +240,8 @@ public final class ClusterFormationActor {
         return others;
     }
 
-    private Set<Member> others(CurrentClusterState state) {
-        return others(state, cluster);
+    private Set<Member> otherBrokers(CurrentClusterState state) {
+        return otherBrokers(state, cluster);
     }
 
     private static String node(Member member) {
@@ -254,7 +254,7 @@ public final class ClusterFormationActor {
         theirs.tell(
                 new Introduction(
                         cluster.selfAddress().toString(),
-                        introductions.asks(address),
+                        introductions.needsReplyFrom(address),
                         meta.brokerId().value(),
                         meta.directoryId().toString(),
                         settings.voters().stream().map(BrokerId::value).toList(),
@@ -268,26 +268,26 @@ public final class ClusterFormationActor {
                 akka.actor.ActorRef.noSender());
     }
 
-    private Behavior<Command> onIntroduction(Introduction said) {
-        Optional<String> unsupported = FeatureLevel.whyUnsupported(said.featureLevel());
+    private Behavior<Command> onIntroduction(Introduction introduction) {
+        Optional<String> unsupported = FeatureLevel.whyUnsupported(introduction.featureLevel());
         if (!verified && unsupported.isPresent()) {
-            listener.refused(
-                    "this broker cannot join the cluster of broker " + said.broker() + ": " + unsupported.get());
+            listener.refused("this broker cannot join the cluster of broker " + introduction.broker() + ": "
+                    + unsupported.get());
             return Behaviors.ignore();
         }
-        founding.heard(
-                said.from(),
+        formation.onIntroduction(
+                introduction.from(),
                 new ClusterFormation.Introduced(
-                        new Voter(new BrokerId(said.broker()), Uuid.fromString(said.directory())),
-                        said.configured().stream().map(BrokerId::new).toList(),
-                        said.clusterId(),
-                        said.founders().stream()
+                        new Voter(new BrokerId(introduction.broker()), Uuid.fromString(introduction.directory())),
+                        introduction.configured().stream().map(BrokerId::new).toList(),
+                        introduction.clusterId(),
+                        introduction.founders().stream()
                                 .map(founder ->
                                         new Voter(new BrokerId(founder.broker()), Uuid.fromString(founder.directory())))
                                 .toList()),
                 nowMs());
-        if (introductions.heard(said.from(), said.asks())) {
-            introduceTo(said.from());
+        if (introductions.onIntroduction(introduction.from(), introduction.asks())) {
+            introduceTo(introduction.from());
         }
         if (!directory.meta().isFormed()) {
             form();
@@ -296,31 +296,31 @@ public final class ClusterFormationActor {
     }
 
     private void form() {
-        ClusterFormation.Step step = founding.step(nowMs());
+        ClusterFormation.Step step = formation.nextStep(nowMs());
         if (recording) {
             return;
         }
         if (step instanceof ClusterFormation.Found found) {
-            record(Uuid.randomUuid().toString(), found.founders());
+            storeClusterId(Uuid.randomUuid().toString(), found.founders());
         } else if (step instanceof ClusterFormation.Adopt adopt) {
-            record(adopt.clusterId(), adopt.founders());
+            storeClusterId(adopt.clusterId(), adopt.founders());
         } else if (step instanceof ClusterFormation.Wait wait) {
-            tellWaiting(wait.why());
+            reportWaiting(wait.why());
         }
     }
 
     /** A broker that is not a member yet waits for its seeds, and {@link QuorumJoinDecider} reports that. */
-    private void tellWaiting(String why) {
-        if (isLetIn(cluster)) {
-            status.waitsFor("waits for its cluster: " + why);
+    private void reportWaiting(String reason) {
+        if (isAdmitted(cluster)) {
+            status.waitsFor("waits for its cluster: " + reason);
         }
-        if (System.nanoTime() - tellAt > 0) {
-            tellAt = System.nanoTime() + TELL_EVERY.toNanos();
-            context.getLog().info("this broker waits for its cluster: {}", why);
+        if (System.nanoTime() - reportAt > 0) {
+            reportAt = System.nanoTime() + TELL_EVERY.toNanos();
+            context.getLog().info("this broker waits for its cluster: {}", reason);
         }
     }
 
-    private void record(String clusterId, List<Voter> founders) {
+    private void storeClusterId(String clusterId, List<Voter> founders) {
         recording = true;
         context.pipeToSelf(
                 CompletableFuture.runAsync(() -> directory.joinCluster(clusterId, founders), blocking),
@@ -341,29 +341,32 @@ public final class ClusterFormationActor {
                         directory.meta().clusterId().orElseThrow(),
                         directory.meta().founders().stream().map(Voter::broker).toList());
         status.waitsFor(null);
-        noteOtherVoters();
+        logIfVotersDiffer();
         introductions.formed();
-        known(others(cluster.state())).forEach(this::introduceTo);
+        knownNodes(otherBrokers(cluster.state())).forEach(this::introduceTo);
         listener.formed();
         return Behaviors.same();
     }
 
     // whether this broker belongs to the cluster
 
-    private void judge(CurrentClusterState state, Set<Member> others) {
-        Optional<String> refusal = twin(state, others);
+    private void checkMembership(CurrentClusterState state, Set<Member> others) {
+        Optional<String> refusal = duplicateIdReason(state, others);
         if (refusal.isEmpty() && directory.meta().isFormed()) {
-            refusal = founding.stranger(directory.meta().clusterId().orElseThrow(), isNewcomer(others), nowMs());
+            refusal = formation.reasonForWrongCluster(
+                    directory.meta().clusterId().orElseThrow(), isNewcomer(others), nowMs());
         }
         if (refusal.isPresent()) {
             verified = true;
             listener.refused(refusal.get());
             return;
         }
-        boolean allHeard = others.stream()
+        boolean allIntroduced = others.stream()
                 .filter(member -> !state.getUnreachable().contains(member))
-                .noneMatch(member -> introductions.asks(node(member)));
-        if (directory.meta().isFormed() && twinSince == null && (allHeard || elapsed(memberSince(), VERIFY_MAX))) {
+                .noneMatch(member -> introductions.needsReplyFrom(node(member)));
+        if (directory.meta().isFormed()
+                && duplicateSince == null
+                && (allIntroduced || elapsed(memberSince(), VERIFY_MAX))) {
             verify();
         }
     }
@@ -374,23 +377,23 @@ public final class ClusterFormationActor {
     }
 
     /** Another live broker with the same number that was here before this one. */
-    private Optional<String> twin(CurrentClusterState state, Set<Member> others) {
-        Optional<Member> twin = others.stream()
+    private Optional<String> duplicateIdReason(CurrentClusterState state, Set<Member> others) {
+        Optional<Member> duplicate = others.stream()
                 .filter(member -> member.hasRole(roleOfSelf()))
                 .filter(member -> !member.status().equals(MemberStatus.down()))
                 .filter(member -> !state.getUnreachable().contains(member))
                 .filter(member -> member.isOlderThan(cluster.selfMember()))
                 .findFirst();
-        if (twin.isEmpty()) {
-            twinSince = null;
+        if (duplicate.isEmpty()) {
+            duplicateSince = null;
             return Optional.empty();
         }
-        if (twinSince == null) {
-            twinSince = System.nanoTime();
+        if (duplicateSince == null) {
+            duplicateSince = System.nanoTime();
         }
-        return elapsed(twinSince, TWIN_MAX)
+        return elapsed(duplicateSince, TWIN_MAX)
                 ? Optional.of("broker-id " + directory.meta().brokerId() + " is already used by the broker at "
-                        + twin.get().address().hostPort() + ": set another barnabas.broker-id for this broker")
+                        + duplicate.get().address().hostPort() + ": set another barnabas.broker-id for this broker")
                 : Optional.empty();
     }
 
@@ -403,7 +406,7 @@ public final class ClusterFormationActor {
     }
 
     private @Nullable Long memberSince() {
-        if (memberSince == null && isLetIn(cluster)) {
+        if (memberSince == null && isAdmitted(cluster)) {
             memberSince = System.nanoTime();
         }
         return memberSince;
@@ -413,7 +416,7 @@ public final class ClusterFormationActor {
      * Whether this broker is a member. New members count, too: Akka calls a member {@code Up} only after all others
      * have seen it, and that waits as long as one of them is unreachable.
      */
-    public static boolean isLetIn(Cluster cluster) {
+    public static boolean isAdmitted(Cluster cluster) {
         return LET_IN.contains(cluster.selfMember().status());
     }
 

@@ -77,13 +77,14 @@ public final class ClusterPort extends AbstractActor {
      * once for each actor system.
      */
     public static CompletionStage<Done> start(ActorSystem system, Settings settings) {
-        Address akkas =
+        Address remotingAddress =
                 BoundAddressesExtension.get(system).boundAddresses().head()._2().head();
         Config artery = system.settings().config().getConfig("akka.remote.artery.advanced");
         RemotingConnection.Shared shared = new RemotingConnection.Shared(
                 settings,
                 new InetSocketAddress(
-                        akkas.getHost().orElseThrow(), akkas.getPort().orElseThrow()),
+                        remotingAddress.getHost().orElseThrow(),
+                        remotingAddress.getPort().orElseThrow()),
                 Math.max(artery.getBytes("maximum-frame-size"), artery.getBytes("maximum-large-frame-size")),
                 new RemotingSenders(system),
                 new ThrottledWarnings("cluster"));

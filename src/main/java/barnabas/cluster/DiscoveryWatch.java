@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 record DiscoveryWatch(ActorSystem system, BooleanSupplier waits, Consumer<String> tell) {
     static final String SETTINGS = "akka.management.cluster.bootstrap.contact-point-discovery.";
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
 
-    void lookLater() {
-        system.scheduler().scheduleOnce(LOOK_EVERY, this::look, system.dispatcher());
+    void scheduleCheck() {
+        system.scheduler().scheduleOnce(CHECK_INTERVAL, this::check, system.dispatcher());
     }
 
-    private void look() {
+    private void check() {
         if (!waits.getAsBoolean()) {
             return;
         }
@@ -36,11 +36,11 @@ record DiscoveryWatch(ActorSystem system, BooleanSupplier waits, Consumer<String
         CompletableFuture.completedFuture(method)
                 .thenComposeAsync(this::lookUp, system.dispatchers().lookup(QuorumJoinDecider.BLOCKING_DISPATCHER))
                 .orTimeout(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)
-                .handle(DiscoveryWatch::outcome)
+                .handle(DiscoveryWatch::describeOutcome)
                 .thenAccept(outcome -> {
                     if (waits.getAsBoolean()) {
                         tell.accept("waits for its seeds from the discovery " + method + ", which " + outcome);
-                        lookLater();
+                        scheduleCheck();
                     }
                 });
     }
@@ -50,7 +50,7 @@ record DiscoveryWatch(ActorSystem system, BooleanSupplier waits, Consumer<String
         return Discovery.get(system).loadServiceDiscovery(method).lookup(system.name(), ANSWER_MAX);
     }
 
-    private static String outcome(@Nullable Resolved found, Throwable failure) {
+    private static String describeOutcome(@Nullable Resolved found, Throwable failure) {
         if (found != null) {
             return "has found " + found.getAddresses().size();
         }

@@ -26,7 +26,7 @@ final class Downing {
     record Peer(String node, BrokerId broker, boolean unreachable, boolean up) {}
 
     /** What is known about the other brokers at one moment. */
-    record Sight(Set<BrokerId> voters, Map<BrokerId, Contact> contacts, Collection<Peer> peers, long nowMs) {}
+    record ClusterView(Set<BrokerId> voters, Map<BrokerId, Contact> contacts, Collection<Peer> peers, long nowMs) {}
 
     private static final long DEAD_MS = 3_000;
     private static final long SILENT_MS = 60_000;
@@ -39,59 +39,59 @@ final class Downing {
         this.self = self;
     }
 
-    /** The nodes to remove now. {@code sight.peers} must contain all other brokers, but not this one. */
-    Set<String> toDown(Sight sight) {
+    /** The nodes to remove now. {@code view.peers} must contain all other brokers, but not this one. */
+    Set<String> toDown(ClusterView view) {
         Set<String> unreachable =
-                sight.peers().stream().filter(Peer::unreachable).map(Peer::node).collect(Collectors.toSet());
+                view.peers().stream().filter(Peer::unreachable).map(Peer::node).collect(Collectors.toSet());
         unreachableSince.keySet().retainAll(unreachable);
-        unreachable.forEach(node -> unreachableSince.putIfAbsent(node, sight.nowMs()));
-        if (!inTouchWithMajority(sight)) {
+        unreachable.forEach(node -> unreachableSince.putIfAbsent(node, view.nowMs()));
+        if (!isConnectedToMajority(view)) {
             return Set.of();
         }
-        long silentMs = othersWait(sight) ? SILENT_WHILE_OTHERS_WAIT_MS : SILENT_MS;
-        return sight.peers().stream()
+        long silentMs = isAnotherJoining(view) ? SILENT_WHILE_OTHERS_WAIT_MS : SILENT_MS;
+        return view.peers().stream()
                 .filter(Peer::unreachable)
-                .filter(peer -> isGone(peer, sight, silentMs))
+                .filter(peer -> isGone(peer, view, silentMs))
                 .map(Peer::node)
                 .collect(Collectors.toSet());
     }
 
-    private boolean inTouchWithMajority(Sight sight) {
-        long touched = sight.voters().stream()
-                .filter(voter -> voter.equals(self) || isConnected(sight, voter))
+    private boolean isConnectedToMajority(ClusterView view) {
+        long connected = view.voters().stream()
+                .filter(voter -> voter.equals(self) || isConnected(view, voter))
                 .count();
-        return touched > sight.voters().size() / 2;
+        return connected > view.voters().size() / 2;
     }
 
-    private static boolean isConnected(Sight sight, BrokerId broker) {
-        Contact contact = sight.contacts().get(broker);
+    private static boolean isConnected(ClusterView view, BrokerId broker) {
+        Contact contact = view.contacts().get(broker);
         return contact != null && contact.connected();
     }
 
     /** Whether a connected broker waits to be admitted. It cannot serve clients as long as a silent member stays. */
-    private static boolean othersWait(Sight sight) {
-        return sight.contacts().entrySet().stream()
+    private static boolean isAnotherJoining(ClusterView view) {
+        return view.contacts().entrySet().stream()
                 .filter(contact -> contact.getValue().connected())
-                .anyMatch(contact -> sight.peers().stream()
+                .anyMatch(contact -> view.peers().stream()
                         .noneMatch(peer -> peer.broker().equals(contact.getKey()) && !peer.unreachable() && peer.up()));
     }
 
-    private boolean isGone(Peer peer, Sight sight, long silentMs) {
-        long unreachableMs = sight.nowMs() - unreachableSince.getOrDefault(peer.node(), sight.nowMs());
-        Contact contact = sight.contacts().get(peer.broker());
-        if (isReplaced(peer, sight)) {
+    private boolean isGone(Peer peer, ClusterView view, long silentMs) {
+        long unreachableMs = view.nowMs() - unreachableSince.getOrDefault(peer.node(), view.nowMs());
+        Contact contact = view.contacts().get(peer.broker());
+        if (isReplaced(peer, view)) {
             return unreachableMs >= DEAD_MS;
         }
         if (contact == null) {
             return unreachableMs >= silentMs;
         }
-        long sinceMs = sight.nowMs() - contact.sinceMs();
+        long sinceMs = view.nowMs() - contact.sinceMs();
         return !contact.connected()
                 && ((contact.knownDead() && sinceMs >= DEAD_MS) || (sinceMs >= silentMs && unreachableMs >= silentMs));
     }
 
     /** Whether the broker has started again at another address. If so, the connection belongs to the new process. */
-    private static boolean isReplaced(Peer peer, Sight sight) {
-        return sight.peers().stream().anyMatch(other -> other.broker().equals(peer.broker()) && !other.unreachable());
+    private static boolean isReplaced(Peer peer, ClusterView view) {
+        return view.peers().stream().anyMatch(other -> other.broker().equals(peer.broker()) && !other.unreachable());
     }
 }

@@ -29,7 +29,7 @@ import scala.concurrent.duration.FiniteDuration;
 /**
  * Removes dead brokers from the Akka cluster, as {@link Downing} decides. Akka creates this class by its name
  * ({@code akka.cluster.downing-provider-class}), so the broker passes in what it knows through an extension of the
- * actor system ({@link Known}).
+ * actor system ({@link DowningInputs}).
  */
 public class LinkDowning extends DowningProvider {
     private static final Logger LOG = LoggerFactory.getLogger(LinkDowning.class);
@@ -54,14 +54,14 @@ public class LinkDowning extends DowningProvider {
     }
 
     /** What the broker knows apart from Akka's membership. Until this is set, it removes no member. */
-    public static final class Known implements Extension {
+    public static final class DowningInputs implements Extension {
         private record Sources(BrokerId self, Supplier<Set<BrokerId>> voters, ReplicationLinks links) {}
 
         private static final Id ID = new Id();
 
         private volatile @Nullable Sources sources;
 
-        public static Known of(ActorSystem system) {
+        public static DowningInputs of(ActorSystem system) {
             return ID.get(system);
         }
 
@@ -70,37 +70,37 @@ public class LinkDowning extends DowningProvider {
         }
     }
 
-    private static final class Id extends AbstractExtensionId<Known> {
+    private static final class Id extends AbstractExtensionId<DowningInputs> {
         @Override
-        public Known createExtension(ExtendedActorSystem system) {
-            return new Known();
+        public DowningInputs createExtension(ExtendedActorSystem system) {
+            return new DowningInputs();
         }
     }
 
     private static final class Downer extends AbstractActorWithTimers {
-        private record Look() {}
+        private record Check() {}
 
         private final Cluster cluster = Cluster.get(getContext().getSystem());
-        private final Known known = Known.of(getContext().getSystem());
+        private final DowningInputs known = DowningInputs.of(getContext().getSystem());
         private @Nullable Downing downing;
 
         @Override
         public void preStart() {
-            timers().startTimerWithFixedDelay("look", new Look(), LOOK_EVERY);
+            timers().startTimerWithFixedDelay("look", new Check(), LOOK_EVERY);
         }
 
         @Override
         public Receive createReceive() {
-            return receiveBuilder().match(Look.class, look -> look()).build();
+            return receiveBuilder().match(Check.class, look -> check()).build();
         }
 
-        private void look() {
-            Known.Sources sources = known.sources;
+        private void check() {
+            DowningInputs.Sources sources = known.sources;
             if (sources == null) {
                 return;
             }
-            Downing decides = downing == null ? new Downing(sources.self()) : downing;
-            downing = decides;
+            Downing policy = downing == null ? new Downing(sources.self()) : downing;
+            downing = policy;
             Map<String, Downing.Peer> peers = new HashMap<>();
             Map<String, Address> addresses = new HashMap<>();
             CurrentClusterState state = cluster.state();
@@ -116,7 +116,7 @@ public class LinkDowning extends DowningProvider {
                     addresses.put(node, member.address());
                 }
             }
-            decides.toDown(new Downing.Sight(
+            policy.toDown(new Downing.ClusterView(
                             sources.voters().get(),
                             sources.links().contacts(),
                             peers.values(),

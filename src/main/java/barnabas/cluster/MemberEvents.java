@@ -15,18 +15,18 @@ public final class MemberEvents {
 
     /** Empty for changes that concern this broker itself, or no broker. */
     public static Optional<Event> of(ClusterDomainEvent event, BrokerId self, long nowMs) {
-        if (event instanceof ClusterEvent.UnreachableMember away) {
-            return of(EventKind.BROKER_DOUBTED, away.member(), self, "its heartbeats have stopped", nowMs);
-        } else if (event instanceof ClusterEvent.ReachableMember back) {
-            return of(EventKind.BROKER_BACK, back.member(), self, "its heartbeats have resumed", nowMs);
+        if (event instanceof ClusterEvent.UnreachableMember unreachable) {
+            return of(EventKind.BROKER_DOUBTED, unreachable.member(), self, "its heartbeats have stopped", nowMs);
+        } else if (event instanceof ClusterEvent.ReachableMember reachable) {
+            return of(EventKind.BROKER_BACK, reachable.member(), self, "its heartbeats have resumed", nowMs);
         } else if (event instanceof ClusterEvent.MemberUp up) {
             return of(EventKind.BROKER_JOINED, up.member(), self, "it has found the cluster", nowMs);
         } else if (event instanceof ClusterEvent.MemberRemoved removed) {
             boolean down = removed.previousStatus().equals(MemberStatus.down());
-            String why = down
+            String reason = down
                     ? "it was removed from the cluster: its process is gone, or was silent for too long"
                     : "it was told to stop";
-            return of(EventKind.BROKER_LEFT, removed.member(), self, why, nowMs);
+            return of(EventKind.BROKER_LEFT, removed.member(), self, reason, nowMs);
         }
         return Optional.empty();
     }

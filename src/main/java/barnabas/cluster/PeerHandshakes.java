@@ -13,7 +13,7 @@ import java.util.Set;
  * brokers that join their cluster at different moments learn about each other, and there are no answers to answers.
  */
 final class PeerHandshakes {
-    private final Set<String> heard = new HashSet<>();
+    private final Set<String> introduced = new HashSet<>();
     private boolean formed;
 
     /** @param formed whether this broker already belongs to a cluster */
@@ -24,27 +24,27 @@ final class PeerHandshakes {
     /** Earlier introductions no longer count, because they do not say which brokers belong to this cluster. */
     void formed() {
         formed = true;
-        heard.clear();
+        introduced.clear();
     }
 
     /** Whether this broker must introduce itself to {@code node} and ask for an answer. */
-    boolean asks(String node) {
-        return !formed || !heard.contains(node);
+    boolean needsReplyFrom(String node) {
+        return !formed || !introduced.contains(node);
     }
 
     /**
      * Records an introduction.
      *
-     * @param asks whether {@code node} wants an answer
+     * @param wantsReply whether {@code node} wants an answer
      * @return whether it gets one
      */
-    boolean heard(String node, boolean asks) {
-        heard.add(node);
-        return formed && asks;
+    boolean onIntroduction(String node, boolean wantsReply) {
+        introduced.add(node);
+        return formed && wantsReply;
     }
 
     /** Forgets all other brokers. They introduce themselves again when they come back. */
-    void keepOnly(Collection<String> nodes) {
-        heard.retainAll(nodes);
+    void retainOnly(Collection<String> nodes) {
+        introduced.retainAll(nodes);
     }
 }

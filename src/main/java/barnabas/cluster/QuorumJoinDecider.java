@@ -82,11 +82,11 @@ public final class QuorumJoinDecider implements JoinDecider {
     private final BootstrapPromise promise;
     private final SeedRequests requests;
     /** The seeds that are being asked why they do not answer. */
-    private final Set<String> examined = ConcurrentHashMap.newKeySet();
+    private final Set<String> diagnosed = ConcurrentHashMap.newKeySet();
 
     private final long began = System.nanoTime();
-    private long toldNanos = began;
-    private String told = "";
+    private long loggedNanos = began;
+    private String loggedReason = "";
     private Set<Address> present = Set.of();
     private volatile boolean hasSeeds;
 
@@ -106,7 +106,7 @@ public final class QuorumJoinDecider implements JoinDecider {
                         BootstrapPromiseResponder.create(promise, this::members, this::nowMs),
                         BootstrapPromiseResponder.NAME,
                         Props.empty());
-        new DiscoveryWatch(system, () -> !hasSeeds && !status.isServing(), this::tell).lookLater();
+        new DiscoveryWatch(system, () -> !hasSeeds && !status.isServing(), this::reportWaiting).scheduleCheck();
     }
 
     /**
@@ -116,22 +116,22 @@ public final class QuorumJoinDecider implements JoinDecider {
     @Override
     public Future<JoinDecision> decide(SeedNodesInformation information) {
         hasSeeds = true;
-        tellPresent(information);
+        publishPresent(information);
         Map<String, ResolvedTarget> seeds = new HashMap<>();
         information.getContactPoints().forEach(seed -> seeds.put(name(seed), seed));
         Map<String, SeedStates.@Nullable Answer> answers = new HashMap<>();
         seeds.keySet().forEach(seed -> answers.put(seed, null));
-        information.getSeedNodesObservations().forEach(seen -> answers.put(name(seen.contactPoint()), answer(seen)));
-        Step step = promise.look(answers, members(), nowMs());
-        List<String> doubtful = promise.doubtful(nowMs());
+        information.getSeedNodesObservations().forEach(seen -> answers.put(name(seen.contactPoint()), toAnswer(seen)));
+        Step step = promise.nextStep(answers, members(), nowMs());
+        List<String> toProbe = promise.seedsToProbe(nowMs());
         seeds.forEach((name, seed) -> {
-            if (doubtful.contains(name)) {
+            if (toProbe.contains(name)) {
                 tryPort(name, seed);
             }
         });
         return step instanceof Ask ask
                 ? FutureConverters.asScala(ask(ask.request(), ask.nodes(), ask.waitMs())
-                        .thenApply(replies -> decision(promise.concluded(ask, replies, nowMs()))))
+                        .thenApply(replies -> decision(promise.onReplies(ask, replies, nowMs()))))
                 : Future.successful(decision(step));
     }
 
@@ -139,18 +139,18 @@ public final class QuorumJoinDecider implements JoinDecider {
         if (step instanceof BootstrapPromise.Begin) {
             LOG.info("this broker begins a cluster");
             status.waitsFor(null);
-            lookOutside();
+            watchForOtherCluster();
             return JoinSelf$.MODULE$;
         }
         if (step instanceof BootstrapPromise.Join join) {
             LOG.info("this broker asks to join the cluster of {}", join.nodes());
-            status.waitsFor("waits to join the cluster of " + BootstrapPromise.places(join.nodes()));
-            lookOutside();
+            status.waitsFor("waits to join the cluster of " + BootstrapPromise.hostPorts(join.nodes()));
+            watchForOtherCluster();
             return new JoinOtherSeedNodes(
                     join.nodes().stream().map(AddressFromURIString::parse).collect(Collectors.toSet()));
         }
         if (step instanceof BootstrapPromise.Wait wait) {
-            tell(wait.why());
+            reportWaiting(wait.why());
         }
         return KeepProbing$.MODULE$;
     }
@@ -175,33 +175,36 @@ public final class QuorumJoinDecider implements JoinDecider {
      * Looks for another cluster of the same seeds, until this broker serves clients. By then it is in the right one,
      * because the controller is there.
      */
-    private void lookOutside() {
+    private void watchForOtherCluster() {
         system.scheduler()
                 .scheduleOnce(
                         LOOK_OUTSIDE_EVERY,
                         () -> {
                             if (!status.isServing()) {
-                                askOutside();
+                                askNodesOutside();
                             }
                         },
                         system.dispatcher());
     }
 
-    private void askOutside() {
+    private void askNodesOutside() {
         Set<String> cluster = members();
-        Set<String> outside = cluster.isEmpty() ? Set.of() : promise.outside(cluster);
+        Set<String> outside = cluster.isEmpty() ? Set.of() : promise.nodesOutside(cluster);
         if (!cluster.isEmpty()) {
             promise.seedsOutside(cluster).forEach(this::identify);
         }
-        ask(BootstrapPromise.question(self.toString()), outside, OUTSIDE_MAX_MS).thenAccept(replies -> {
-            promise.leaves(replies.values(), members())
-                    .ifPresentOrElse(why -> system.eventStream().publish(new Leaves(why)), this::lookOutside);
-        });
+        ask(BootstrapPromise.membershipQuery(self.toString()), outside, OUTSIDE_MAX_MS)
+                .thenAccept(replies -> {
+                    promise.reasonToLeave(replies.values(), members())
+                            .ifPresentOrElse(
+                                    reason -> system.eventStream().publish(new Leaves(reason)),
+                                    this::watchForOtherCluster);
+                });
     }
 
     /** Asks a seed for its broker's address. Cluster Bootstrap does this only as long as there is no cluster. */
     private void identify(String seed) {
-        requests.node(seed).thenAccept(node -> node.ifPresent(promise::found));
+        requests.nodeAt(seed).thenAccept(node -> node.ifPresent(promise::addNode));
     }
 
     /** Distinguishes a process that has ended from a slow one: if it has ended, its port refuses connections. */
@@ -213,11 +216,11 @@ public final class QuorumJoinDecider implements JoinDecider {
                                 .map(address -> new InetSocketAddress(address, port(seed)))
                                 .orElseGet(() -> new InetSocketAddress(seed.host(), port(seed))),
                         CONNECT_MAX_MS);
-                examine(name);
+                diagnose(name);
             } catch (UnknownHostException unknown) {
-                promise.failed(name, "is an unknown host name");
+                promise.onSeedFailed(name, "is an unknown host name");
             } catch (ConnectException refused) {
-                promise.refused(name);
+                promise.onSeedRefused(name);
             } catch (IOException silent) {
                 LOG.debug("seed={} does not answer: {}", name, silent.toString());
             }
@@ -225,16 +228,16 @@ public final class QuorumJoinDecider implements JoinDecider {
     }
 
     /** In the first seconds, seeds are just busy with their own start. */
-    private void examine(String seed) {
-        if (nowMs() >= SeedStates.SILENT_MS && examined.add(seed)) {
-            requests.obstacle(seed).thenAccept(obstacle -> {
-                obstacle.ifPresent(why -> promise.failed(seed, why));
-                examined.remove(seed);
+    private void diagnose(String seed) {
+        if (nowMs() >= SeedStates.SILENT_MS && diagnosed.add(seed)) {
+            requests.failureReason(seed).thenAccept(obstacle -> {
+                obstacle.ifPresent(reason -> promise.onSeedFailed(seed, reason));
+                diagnosed.remove(seed);
             });
         }
     }
 
-    private void tellPresent(SeedNodesInformation information) {
+    private void publishPresent(SeedNodesInformation information) {
         Set<Address> now = information.getSeedNodesObservations().stream()
                 .map(SeedNodesObservation::sourceAddress)
                 .filter(node -> !node.equals(self))
@@ -245,7 +248,7 @@ public final class QuorumJoinDecider implements JoinDecider {
         }
     }
 
-    private static SeedStates.Answer answer(SeedNodesObservation seen) {
+    private static SeedStates.Answer toAnswer(SeedNodesObservation seen) {
         return new SeedStates.Answer(
                 seen.sourceAddress().toString(),
                 seen.getSeedNodes().stream().map(Address::toString).collect(Collectors.toSet()),
@@ -277,12 +280,12 @@ public final class QuorumJoinDecider implements JoinDecider {
     }
 
     /** Logs a new reason soon, and the same one rarely. */
-    private synchronized void tell(String why) {
-        status.waitsFor(why);
-        if (System.nanoTime() - toldNanos > (why.equals(told) ? TELL_EVERY_NANOS : TELL_AFTER_NANOS)) {
-            toldNanos = System.nanoTime();
-            told = why;
-            LOG.info("this broker {}", why);
+    private synchronized void reportWaiting(String reason) {
+        status.waitsFor(reason);
+        if (System.nanoTime() - loggedNanos > (reason.equals(loggedReason) ? TELL_EVERY_NANOS : TELL_AFTER_NANOS)) {
+            loggedNanos = System.nanoTime();
+            loggedReason = reason;
+            LOG.info("this broker {}", reason);
         }
     }
 }

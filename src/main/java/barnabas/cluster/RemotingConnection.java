@@ -59,8 +59,8 @@ final class RemotingConnection extends AbstractActorWithTimers {
             long frameBytesMax,
             RemotingSenders senders,
             ThrottledWarnings warnings) {
-        void warn(InetAddress peer, String why) {
-            warnings.about(peer.getHostAddress(), why, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        void warn(InetAddress peer, String reason) {
+            warnings.closed(peer.getHostAddress(), reason, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         }
     }
 
@@ -81,7 +81,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
     private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
 
     private boolean authenticated;
-    private @Nullable ActorRef akkasTcp;
+    private @Nullable ActorRef remotingTcp;
     private @Nullable WireChannel akka;
 
     RemotingConnection(Shared shared, Accepted accepted) throws IOException {
@@ -91,7 +91,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
         this.accepted = accepted;
         this.frames = new RemotingFrames(shared.frameBytesMax());
         accepted.tcp().tell(TcpMessage.register(self), self);
-        this.peer = (certificates == null ? Channels.PLAIN : Channels.tls(certificates::server))
+        this.peer = (certificates == null ? Channels.PLAIN : Channels.tls(certificates::serverEngine))
                 .open(accepted.socket(), () -> self.tell(Signal.PEER_READY, self));
         this.entry = accepted.unauthenticated().add(accepted.from(), () -> self.tell(PoisonPill.getInstance(), self));
     }
@@ -110,9 +110,9 @@ final class RemotingConnection extends AbstractActorWithTimers {
         entry.remove();
         peer.close();
         accepted.tcp().tell(TcpMessage.close(), getSelf());
-        if (akka != null && akkasTcp != null) {
+        if (akka != null && remotingTcp != null) {
             akka.close();
-            akkasTcp.tell(TcpMessage.close(), getSelf());
+            remotingTcp.tell(TcpMessage.close(), getSelf());
         }
     }
 
@@ -139,7 +139,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
         } catch (SSLException refused) {
             String reason = RefusedCertificate.reason(refused);
             if (signal == Signal.PEER_READY && reason != null) {
-                report(reason);
+                reportFailedLogin(reason);
             }
             close((signal == Signal.PEER_READY ? "TLS: " : "TLS to this broker's own remoting: ")
                     + refused.getMessage());
@@ -149,7 +149,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
     }
 
     private void onPeerReady() throws IOException {
-        entry.heard();
+        entry.onReceived();
         if (unsent.isEmpty()) {
             frames.add(ReceiveBuffer.read(peer, READ_MAX));
             if (!authenticated && certificates != null && peer.isEstablished()) {
@@ -163,12 +163,12 @@ final class RemotingConnection extends AbstractActorWithTimers {
             if (!authenticated && (!unsent.isEmpty() || frames.heldBytes() >= READ_MAX)) {
                 connect();
             }
-            passOn();
+            forwardFrames();
         }
     }
 
     private void requireBroker(BrokerCertificates brokers) throws ProtocolException {
-        if (!brokers.areOfABroker(peer.certificate())) {
+        if (!brokers.isBrokerCertificate(peer.certificate())) {
             throw refusal("its certificate does not contain the DNS name " + brokers.name()
                     + ", so it is not that of a broker");
         }
@@ -177,7 +177,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
     private void requireOwnId(ByteBuffer envelope) throws ProtocolException {
         if (certificates != null) {
             for (BrokerId claimed : shared.senders().claimedBy(envelope)) {
-                if (!certificates.areOf(claimed.value(), peer.certificate())) {
+                if (!certificates.isCertificateOf(claimed.value(), peer.certificate())) {
                     throw refusal("its certificate is not that of broker-id=" + claimed);
                 }
             }
@@ -207,8 +207,8 @@ final class RemotingConnection extends AbstractActorWithTimers {
             getContext().stop(self); // closed already
             return;
         }
-        akkasTcp = getSender();
-        akkasTcp.tell(TcpMessage.register(self), self);
+        remotingTcp = getSender();
+        remotingTcp.tell(TcpMessage.register(self), self);
         BrokerCertificates own = certificates;
         akka = (own == null ? Channels.PLAIN : Channels.tls(() -> own.files().toItself(true)))
                 .open(socket, () -> self.tell(Signal.AKKA_READY, self));
@@ -220,11 +220,11 @@ final class RemotingConnection extends AbstractActorWithTimers {
         if (akka != null) {
             ReceiveBuffer.read(akka, READ_MAX);
             akka.awaitReadable();
-            passOn();
+            forwardFrames();
         }
     }
 
-    private void passOn() throws IOException {
+    private void forwardFrames() throws IOException {
         while (akka != null && !unsent.isEmpty()) {
             akka.write(unsent.element());
             if (unsent.element().hasRemaining()) {
@@ -239,16 +239,16 @@ final class RemotingConnection extends AbstractActorWithTimers {
     }
 
     private ProtocolException refusal(String reason) {
-        report(reason);
+        reportFailedLogin(reason);
         return new ProtocolException(reason);
     }
 
-    private void report(String reason) {
+    private void reportFailedLogin(String reason) {
         shared.settings().events().tell(FailedLogin.event("cluster", accepted.from(), reason));
     }
 
-    private void close(String why) {
-        shared.warn(accepted.from(), why);
+    private void close(String reason) {
+        shared.warn(accepted.from(), reason);
         getContext().stop(getSelf());
     }
 }

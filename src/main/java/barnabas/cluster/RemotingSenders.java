@@ -61,14 +61,14 @@ final class RemotingSenders {
             }
         }
         try {
-            roles.addAll(announced(envelope));
+            roles.addAll(announcedRoles(envelope));
         } catch (IOException | RuntimeException unreadable) {
             throw new ProtocolException("a message cannot be read: " + unreadable);
         }
         return BrokerRoles.brokers(roles);
     }
 
-    private Collection<String> announced(ByteBuffer envelope) throws IOException {
+    private Collection<String> announcedRoles(ByteBuffer envelope) throws IOException {
         int serializer = envelope.getInt(SERIALIZER_AT);
         if (serializer != CLUSTER_SERIALIZER && serializer != SELECTION_SERIALIZER) {
             return List.of();
@@ -76,7 +76,7 @@ final class RemotingSenders {
         String manifest = skipToMessage(envelope);
         if (serializer == CLUSTER_SERIALIZER) {
             return JOIN_AND_WELCOME.contains(manifest)
-                    ? roles(manifest, take(envelope, envelope.remaining()))
+                    ? roles(manifest, readBytes(envelope, envelope.remaining()))
                     : List.of();
         }
         SelectionEnvelope selection = SelectionEnvelope.parseFrom(envelope);
@@ -96,12 +96,12 @@ final class RemotingSenders {
         String text = "";
         for (int tagAt = TAGS_AT; tagAt < ENVELOPE_HEAD; tagAt += Integer.BYTES) {
             boolean compressed = (envelope.getInt(tagAt) & COMPRESSED) != 0;
-            text = compressed ? "" : new String(take(envelope, envelope.getShort()), StandardCharsets.US_ASCII);
+            text = compressed ? "" : new String(readBytes(envelope, envelope.getShort()), StandardCharsets.US_ASCII);
         }
         return text;
     }
 
-    private static byte[] take(ByteBuffer from, int length) {
+    private static byte[] readBytes(ByteBuffer from, int length) {
         byte[] bytes = new byte[length];
         from.get(bytes);
         return bytes;

@@ -40,14 +40,14 @@ final class SeedRequests {
     }
 
     /** The address of the broker at a seed; empty if it does not say. Never fails. */
-    CompletionStage<Optional<String>> node(String seed) {
+    CompletionStage<Optional<String>> nodeAt(String seed) {
         return ask(seed).handle((response, silent) -> Optional.ofNullable(response)
                 .map(answer -> answer.body().path("selfNode").asText())
                 .filter(node -> !node.isEmpty()));
     }
 
     /** Why a seed with an open port gives no answer; empty if it does, or is only slow. Never fails. */
-    CompletionStage<Optional<String>> obstacle(String seed) {
+    CompletionStage<Optional<String>> failureReason(String seed) {
         return ask(seed).handle((response, failure) -> response == null ? of(failure) : of(response));
     }
 

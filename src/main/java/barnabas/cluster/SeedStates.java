@@ -57,23 +57,23 @@ final class SeedStates {
             return nowMs - sinceMs >= SILENT_MS;
         }
 
-        @Nullable Answer heard(long nowMs) {
+        @Nullable Answer currentAnswer(long nowMs) {
             return refuses || isSilent(nowMs) ? null : answer;
         }
     }
 
     private final Map<String, Seed> seeds = new LinkedHashMap<>();
-    private final Map<String, Long> askers = new HashMap<>();
-    private long lookedMs;
+    private final Map<String, Long> requesters = new HashMap<>();
+    private long updatedMs;
 
     /** Applies the current answers. Null means that the seed never answered. Each answer counts once. */
     void update(Map<String, @Nullable Answer> answers, long nowMs) {
-        long before = lookedMs;
+        long before = updatedMs;
         long sleptMs = nowMs - before;
-        lookedMs = nowMs;
+        updatedMs = nowMs;
         if (sleptMs > ASLEEP_MS) {
             seeds.values().forEach(seed -> seed.sinceMs += sleptMs);
-            askers.replaceAll((node, askedMs) -> askedMs > before ? askedMs : askedMs + sleptMs);
+            requesters.replaceAll((node, askedMs) -> askedMs > before ? askedMs : askedMs + sleptMs);
         }
         seeds.keySet().retainAll(answers.keySet());
         answers.forEach((name, answer) -> {
@@ -85,14 +85,14 @@ final class SeedStates {
                 seed.sinceMs = nowMs;
             }
         });
-        askers.values().removeIf(askedMs -> nowMs - askedMs >= SILENT_MS);
+        requesters.values().removeIf(askedMs -> nowMs - askedMs >= SILENT_MS);
     }
 
     /**
      * The seed's port refuses connections, so its process is gone or has not started yet. This holds until the seed
      * answers.
      */
-    void refused(String name) {
+    void onRefused(String name) {
         Seed seed = seeds.get(name);
         if (seed != null) {
             seed.refuses = true;
@@ -101,20 +101,20 @@ final class SeedStates {
     }
 
     /**
-     * A request to the seed has failed although its port is not closed. This only changes what {@link #missing} says.
+     * A request to the seed has failed although its port is not closed. This only changes what {@link #describeMissing} says.
      *
-     * @param why follows the seed's name in a sentence
+     * @param reason follows the seed's name in a sentence
      */
-    void failed(String name, String why) {
+    void onFailed(String name, String reason) {
         Seed seed = seeds.get(name);
         if (seed != null) {
-            seed.failure = why;
+            seed.failure = reason;
         }
     }
 
     /** A broker that asks for a promise is present, whether or not it has answered yet. */
-    void asked(String node, long nowMs) {
-        askers.put(node, nowMs);
+    void onPromiseRequest(String node, long nowMs) {
+        requesters.put(node, nowMs);
     }
 
     int count() {
@@ -129,7 +129,7 @@ final class SeedStates {
     /** The brokers that are present: those that answer, and those that have asked for a promise. */
     Set<String> present(long nowMs) {
         Set<String> present = new TreeSet<>();
-        askers.forEach((node, askedMs) -> {
+        requesters.forEach((node, askedMs) -> {
             if (nowMs - askedMs < SILENT_MS) {
                 present.add(node);
             }
@@ -139,7 +139,7 @@ final class SeedStates {
     }
 
     /** The seeds that have neither answered nor turned out to be absent: any of them may be in a cluster. */
-    List<String> unclear(long nowMs) {
+    List<String> undetermined(long nowMs) {
         List<String> unclear = new ArrayList<>();
         seeds.forEach((name, seed) -> {
             if (seed.answer == null && !seed.refuses && !seed.isSilent(nowMs)) {
@@ -149,21 +149,21 @@ final class SeedStates {
         return unclear;
     }
 
-    /** The seeds whose ports must be tested now, see {@link #refused}. */
-    List<String> doubtful(long nowMs) {
-        List<String> doubtful = new ArrayList<>();
+    /** The seeds whose ports must be tested now, see {@link #onRefused}. */
+    List<String> seedsToProbe(long nowMs) {
+        List<String> toProbe = new ArrayList<>();
         seeds.forEach((name, seed) -> {
             boolean quiet = seed.answer == null || nowMs - seed.sinceMs >= DOUBT_MS;
             if (quiet && nowMs - seed.triedMs >= TRY_EVERY_MS) {
                 seed.triedMs = nowMs;
-                doubtful.add(name);
+                toProbe.add(name);
             }
         });
-        return doubtful;
+        return toProbe;
     }
 
     /** The seeds at which no broker of the cluster has answered. */
-    List<String> outside(Set<String> cluster) {
+    List<String> seedsOutside(Set<String> cluster) {
         List<String> outside = new ArrayList<>();
         seeds.forEach((name, seed) -> {
             if (seed.answer == null || !cluster.contains(seed.answer.node())) {
@@ -174,10 +174,10 @@ final class SeedStates {
     }
 
     /** A text for people: the seeds that are missing, each with what is known about it. */
-    List<String> missing(long nowMs) {
+    List<String> describeMissing(long nowMs) {
         List<String> missing = new ArrayList<>();
         seeds.forEach((name, seed) -> {
-            if (seed.heard(nowMs) == null) {
+            if (seed.currentAnswer(nowMs) == null) {
                 String silence = seed.refuses ? "refuses connections" : "does not answer";
                 missing.add(name + " " + Objects.requireNonNullElse(seed.failure, silence));
             }
@@ -210,7 +210,7 @@ final class SeedStates {
     private List<Answer> answers(long nowMs) {
         List<Answer> answers = new ArrayList<>();
         for (Seed seed : seeds.values()) {
-            Answer answer = seed.heard(nowMs);
+            Answer answer = seed.currentAnswer(nowMs);
             if (answer != null) {
                 answers.add(answer);
             }

@@ -25,14 +25,15 @@ public final class DoubtfulTimes {
     public static void requireHarmless(Config node) {
         Setting<Duration> offsets = GroupRows.OFFSETS_RETENTION;
         if (offsets.read(node).isNegative()) {
-            throw offsets.bad(
+            throw offsets.invalidValue(
                     node, "a negative time would delete the offsets of an empty group at once: write one such as 7d");
         }
         for (Setting<?> retention : RETENTIONS) {
             String text = text(retention, node);
             Duration time = node.getDuration(retention.name());
             if (lacksUnit(text) && !time.isNegative() && time.compareTo(RETENTION_WITHOUT_UNIT_MIN) < 0) {
-                throw retention.bad(node, "it " + withoutUnit(text, " and would delete almost everything at once"));
+                throw retention.invalidValue(
+                        node, "it " + withoutUnit(text, " and would delete almost everything at once"));
             }
         }
     }
@@ -45,11 +46,12 @@ public final class DoubtfulTimes {
     public static List<String> warnings(Config node) {
         return Settings.ofFile()
                 .filter(setting -> setting.type().isTime())
-                .flatMap(setting -> doubt(setting, node).map(doubt -> place(setting, node) + " " + doubt).stream())
+                .flatMap(setting ->
+                        warningFor(setting, node).map(doubt -> describeOrigin(setting, node) + " " + doubt).stream())
                 .toList();
     }
 
-    private static Optional<String> doubt(Setting<?> setting, Config node) {
+    private static Optional<String> warningFor(Setting<?> setting, Config node) {
         String text = text(setting, node);
         Duration time = node.getDuration(setting.name());
         if (time.isNegative()) {
@@ -86,7 +88,7 @@ public final class DoubtfulTimes {
         return node.getString(setting.name()).strip();
     }
 
-    private static String place(Setting<?> setting, Config node) {
+    private static String describeOrigin(Setting<?> setting, Config node) {
         return "barnabas." + setting.name() + " ("
                 + node.getValue(setting.name()).origin().description() + ")";
     }

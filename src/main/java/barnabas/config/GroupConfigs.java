@@ -53,8 +53,8 @@ public final class GroupConfigs {
     private static Outcome validateTimes(
             Time heartbeat, Time session, Map<String, String> configs, BrokerConfigLayers broker) {
         Outcome outcome = heartbeat.validateBounds(configs, broker);
-        outcome = outcome.done() ? session.validateBounds(configs, broker) : outcome;
-        if (!outcome.done()) {
+        outcome = outcome.succeeded() ? session.validateBounds(configs, broker) : outcome;
+        if (!outcome.succeeded()) {
             return outcome;
         }
         Duration interval = time(configs, heartbeat.setting(), broker.value(heartbeat.setting()));

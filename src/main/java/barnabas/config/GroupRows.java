@@ -24,47 +24,47 @@ public final class GroupRows {
     public static final Setting<Integer> OFFSETS_PARTITIONS = ROWS.integer("groups.offsets-partitions", 50)
             .limits(atLeast(1))
             .kafka("offsets.topic.num.partitions")
-            .says("The number of partitions of __consumer_offsets.");
+            .doc("The number of partitions of __consumer_offsets.");
 
     public static final Setting<Integer> OFFSETS_REPLICATION_FACTOR = ROWS.integer(
                     "groups.offsets-replication-factor", 3)
             .limits(between(1, (int) Short.MAX_VALUE))
             .kafka("offsets.topic.replication.factor", SHORT)
-            .says("The number of replicas of the partitions of __consumer_offsets.");
+            .doc("The number of replicas of the partitions of __consumer_offsets.");
 
     public static final Setting<Duration> OFFSETS_RETENTION = time(
                     "groups.offsets-retention", ofDays(7), "offsets.retention.minutes")
-            .says("How long the offsets of an empty group are kept.");
+            .doc("How long the offsets of an empty group are kept.");
 
     public static final Setting<Integer> OFFSET_METADATA_BYTES = ROWS.integer("groups.offset-metadata-bytes", 4096)
             .limits(atLeast(0))
             .kafka("offset.metadata.max.bytes")
-            .says("The longest metadata that a client may store with an offset.");
+            .doc("The longest metadata that a client may store with an offset.");
 
     public static final Setting<Duration> INITIAL_DELAY = time(
                     "groups.initial-delay", ofSeconds(3), "group.initial.rebalance.delay.ms")
-            .says("How long a new group waits for further members. Unless it is set, this is only the upper limit, and"
+            .doc("How long a new group waits for further members. Unless it is set, this is only the upper limit, and"
                     + " a single member does not wait.");
 
     public static final Setting<Duration> HEARTBEAT_WAIT = ROWS.time("groups.heartbeat-wait", ofMillis(2500))
-            .says("How long the response to a classic member's heartbeat waits for news");
+            .doc("How long the response to a classic member's heartbeat waits for news");
 
     public static final Setting<List<String>> HEARTBEAT_WAIT_CLIENTS = ROWS.setting(
                     "groups.heartbeat-wait-clients", ValueType.LIST, List.of("apache-kafka-java"))
-            .says("Software names (KIP-511) of clients whose heartbeats may wait.");
+            .doc("Software names (KIP-511) of clients whose heartbeats may wait.");
 
     public static final Setting<Duration> SESSION_TIMEOUT_MIN = time(
                     "groups.session-timeout-min", ofSeconds(6), "group.min.session.timeout.ms")
-            .says("The shortest session timeout that a classic member may request.");
+            .doc("The shortest session timeout that a classic member may request.");
 
     public static final Setting<Duration> SESSION_TIMEOUT_MAX = time(
                     "groups.session-timeout-max", ofMinutes(30), "group.max.session.timeout.ms")
-            .says("The longest session timeout that a classic member may request.");
+            .doc("The longest session timeout that a classic member may request.");
 
     public static final Setting<Integer> MEMBERS = ROWS.integer("groups.members", Integer.MAX_VALUE)
             .limits(atLeast(1))
             .kafka("group.max.size")
-            .says("The largest number of members in a classic group.");
+            .doc("The largest number of members in a classic group.");
 
     // Groups of the consumer protocol (KIP-848).
 
@@ -74,49 +74,49 @@ public final class GroupRows {
                     "consumer.session.timeout.ms",
                     "A member that sends no heartbeat for this time is removed from the group.")
             .kafkaLimits(Range.atLeast(1))
-            .says("The session timeout of consumer groups that do not set their own.");
+            .doc("The session timeout of consumer groups that do not set their own.");
 
     public static final Setting<Duration> CONSUMER_SESSION_TIMEOUT_MIN = time(
                     "groups.consumer.session-timeout-min", ofSeconds(45), "group.consumer.min.session.timeout.ms")
-            .says("The shortest session timeout of a consumer group.");
+            .doc("The shortest session timeout of a consumer group.");
 
     public static final Setting<Duration> CONSUMER_SESSION_TIMEOUT_MAX = time(
                     "groups.consumer.session-timeout-max", ofSeconds(60), "group.consumer.max.session.timeout.ms")
-            .says("The longest session timeout of a consumer group.");
+            .doc("The longest session timeout of a consumer group.");
 
     public static final Setting<Duration> CONSUMER_HEARTBEAT_INTERVAL = time(
                     "groups.consumer.heartbeat-interval", ofSeconds(5), "group.consumer.heartbeat.interval.ms")
             .group("consumer.heartbeat.interval.ms", "How often members send heartbeats.")
             .kafkaLimits(Range.atLeast(1))
-            .says("How often members of consumer groups send heartbeats.");
+            .doc("How often members of consumer groups send heartbeats.");
 
     public static final Setting<Duration> CONSUMER_HEARTBEAT_INTERVAL_MIN = time(
                     "groups.consumer.heartbeat-interval-min", ofSeconds(5), "group.consumer.min.heartbeat.interval.ms")
-            .says("The shortest heartbeat interval.");
+            .doc("The shortest heartbeat interval.");
 
     public static final Setting<Duration> CONSUMER_HEARTBEAT_INTERVAL_MAX = time(
                     "groups.consumer.heartbeat-interval-max", ofSeconds(15), "group.consumer.max.heartbeat.interval.ms")
-            .says("The longest heartbeat interval.");
+            .doc("The longest heartbeat interval.");
 
     public static final Setting<Duration> CONSUMER_HEARTBEAT_INTERVAL_OF_SMALL_GROUPS = ROWS.time(
                     "groups.consumer.heartbeat-interval-of-small-groups", ofSeconds(1))
-            .says("Groups of fewer than a hundred members send heartbeats more often, so that they rebalance faster");
+            .doc("Groups of fewer than a hundred members send heartbeats more often, so that they rebalance faster");
 
     public static final Setting<Integer> CONSUMER_MEMBERS = ROWS.integer("groups.consumer.members", Integer.MAX_VALUE)
             .limits(atLeast(1))
             .kafka("group.consumer.max.size")
-            .says("The largest number of members in a consumer group.");
+            .doc("The largest number of members in a consumer group.");
 
     public static final Setting<List<String>> CONSUMER_ASSIGNORS = ROWS.setting(
                     "groups.consumer.assignors", ValueType.LIST, List.of("uniform", "range"))
             .shown("group.consumer.assignors")
-            .says("The assignors that members can choose. The first one is the default.");
+            .doc("The assignors that members can choose. The first one is the default.");
 
     public static final Setting<String> CONSUMER_MIGRATION_POLICY = ROWS.setting(
                     "groups.consumer.migration-policy", ValueType.WORD, "bidirectional")
             .limits(Limits.oneOf("bidirectional", "upgrade", "downgrade", "disabled"))
             .kafka("group.consumer.migration.policy")
-            .says("Whether groups change their protocol while their clients are upgraded or downgraded.");
+            .doc("Whether groups change their protocol while their clients are upgraded or downgraded.");
 
     static {
         ROWS.onlyKafka(ValueType.INTEGER, 1_000)
@@ -126,7 +126,7 @@ public final class GroupRows {
                         "consumer.assignment.interval.ms",
                         "Stored, not used: new assignments are computed at once when they are needed.")
                 .kafkaLimits(Range.atLeast(0))
-                .says("Stored, not used: a group gets a new assignment as soon as it needs one.");
+                .doc("Stored, not used: a group gets a new assignment as soon as it needs one.");
     }
 
     private GroupRows() {}
@@ -134,7 +134,7 @@ public final class GroupRows {
     /** Kafka's tools read these times as numbers of 31 bits. */
     private static SettingBuilder<Duration> time(String name, Duration byDefault, String kafka) {
         return ROWS.time(name, byDefault)
-                .limits(Limits.atMost(KafkaUnit.of(kafka).most()))
+                .limits(Limits.atMost(KafkaUnit.of(kafka).maxIntDuration()))
                 .kafka(kafka, INT);
     }
 

@@ -30,13 +30,13 @@ public enum KafkaUnit {
     }
 
     /** Kafka's value as our configuration file writes it; -1 means "no limit" in every unit. */
-    public String own(String kafkas) {
+    public String toConfigValue(String kafkas) {
         String value = kafkas.trim();
         return value.equals("-1") ? value : value + suffix;
     }
 
     /** The longest time that fits into a number of 31 bits, as which Kafka's tools read many times. */
-    Duration most() {
+    Duration maxIntDuration() {
         return Duration.of(Integer.MAX_VALUE, unit);
     }
 

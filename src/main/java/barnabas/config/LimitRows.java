@@ -15,63 +15,63 @@ public final class LimitRows {
     public static final Setting<Integer> REQUEST_BYTES = ROWS.buffer("limits.request-bytes", 100 << 20)
             .limits(Limits.bytes(1024))
             .kafka("socket.request.max.bytes")
-            .says("The largest request that is accepted.");
+            .doc("The largest request that is accepted.");
 
     public static final Setting<Integer> BATCH_BYTES = ROWS.buffer("limits.batch-bytes", 1_048_588)
             .limits(Limits.bytes(64))
             .kafka("message.max.bytes")
             .topic(TopicConfig.MAX_MESSAGE_BYTES_CONFIG)
             .kafkaLimits(Range.atLeast(0))
-            .kafkaSays(TopicConfig.MAX_MESSAGE_BYTES_DOC)
-            .says("The largest record batch of a topic without `max.message.bytes`.");
+            .kafkaDoc(TopicConfig.MAX_MESSAGE_BYTES_DOC)
+            .doc("The largest record batch of a topic without `max.message.bytes`.");
 
     public static final Setting<Integer> CONNECTIONS = ROWS.integer("limits.connections", 10_000)
             .limits(atLeast(1))
             .unusable("max.connections")
             .changeable(Change.SINCE_LEVEL_2)
-            .says("The largest number of connections from Kafka clients at a time, on each listener.");
+            .doc("The largest number of connections from Kafka clients at a time, on each listener.");
 
     public static final Setting<Integer> CONNECTIONS_PER_IP = ROWS.integer("limits.connections-per-ip", 5_000)
             .limits(atLeast(1))
             .unusable("max.connections.per.ip")
             .changeable(Change.SINCE_LEVEL_2)
-            .says("The largest number of connections from one address.");
+            .doc("The largest number of connections from one address.");
 
     public static final Setting<Long> INFLIGHT_BYTES = ROWS.bytes("limits.inflight-bytes", 0)
             .limits(Limits.bytes(0))
             .variable("BARNABAS_INFLIGHT_BYTES")
-            .says("Memory for requests and responses of all connections.");
+            .doc("Memory for requests and responses of all connections.");
 
     public static final Setting<Integer> INFLIGHT_REQUESTS = ROWS.integer("limits.inflight-requests", 100)
             .limits(atLeast(1))
-            .says("Requests of one connection without a response.");
+            .doc("Requests of one connection without a response.");
 
     public static final Setting<Duration> IDLE_TIMEOUT = ROWS.time("limits.idle-timeout", Duration.ofMinutes(10))
             .kafka("connections.max.idle.ms")
-            .says("Connections that are idle for this time are closed.");
+            .doc("Connections that are idle for this time are closed.");
 
     public static final Setting<Duration> REQUEST_TIMEOUT = ROWS.time("limits.request-timeout", Duration.ofSeconds(60))
-            .says("A request must arrive completely within this time.");
+            .doc("A request must arrive completely within this time.");
 
     public static final Setting<Duration> AUTHENTICATION_TIMEOUT = ROWS.time(
                     "limits.authentication-timeout", Duration.ofSeconds(10))
             .limits(atLeast(Duration.ofSeconds(1)))
-            .says("A client must have authenticated within this time.");
+            .doc("A client must have authenticated within this time.");
 
     public static final Setting<Long> PRODUCER_BYTES = ROWS.bytes("limits.producer-bytes", 0)
             .limits(Limits.bytes(0))
-            .says("Memory for the idempotent producers of all partitions, about 250 bytes for each producer in each"
+            .doc("Memory for the idempotent producers of all partitions, about 250 bytes for each producer in each"
                     + " partition.");
 
     public static final Setting<Integer> PRODUCERS_PER_PARTITION = ROWS.integer("limits.producers-per-partition", 0)
             .limits(atLeast(0))
-            .says("Idempotent producers that one partition remembers.");
+            .doc("Idempotent producers that one partition remembers.");
 
     public static final Setting<Duration> PRODUCER_AGE = ROWS.time("limits.producer-age", Duration.ofDays(1))
             .shown("producer.id.expiration.ms")
             .changeable(Change.SINCE_LEVEL_2)
             .kafkaLimits(Range.atLeast(1))
-            .says("How long an idempotent producer is remembered after its last batch.");
+            .doc("How long an idempotent producer is remembered after its last batch.");
 
     /** The bytes per second that a broker sends to replicas that are new to their partitions (KIP-73). */
     public static final Setting<Long> LEADER_THROTTLED_RATE = throttled("leader.replication.throttled.rate");
@@ -86,9 +86,8 @@ public final class LimitRows {
                 .limits(atLeast(0L))
                 .shown(name)
                 .changeable(Change.SINCE_FIRST_RELEASE)
-                .says(
-                        "Limit in bytes per second for replicas that are new to their partition and listed in the topic's "
-                                + name.replace(".rate", ".replicas") + ".");
+                .doc("Limit in bytes per second for replicas that are new to their partition and listed in the topic's "
+                        + name.replace(".rate", ".replicas") + ".");
     }
 
     static List<Setting<?>> all() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Which values of its type a setting can have. */
 interface Limits<T> {
     /** What is wrong with a value from the configuration file. Null if the value is allowed. */
-    @Nullable String fault(T value);
+    @Nullable String violation(T value);
 
     /** The same limits for Kafka's tools. Null if they can set any value of the type. */
     default @Nullable Validator ofKafka() {
@@ -47,7 +47,7 @@ interface Limits<T> {
     /** Both ends are allowed. Null is no limit. */
     record Between<T extends Comparable<T>>(@Nullable T least, @Nullable T most) implements Limits<T> {
         @Override
-        public @Nullable String fault(T value) {
+        public @Nullable String violation(T value) {
             if (least != null && value.compareTo(least) < 0) {
                 return "it is " + text(value) + " and must be at least " + text(least);
             }
@@ -78,7 +78,7 @@ interface Limits<T> {
     /** Numbers of bytes. */
     record Bytes(long least, long below) implements Limits<Number> {
         @Override
-        public @Nullable String fault(Number value) {
+        public @Nullable String violation(Number value) {
             long bytes = value.longValue();
             if (bytes < least) {
                 return "it is " + bytes + " bytes and must be at least " + size(least);
@@ -105,7 +105,7 @@ interface Limits<T> {
     /** An empty text can be one of the choices. */
     record OneOf(List<String> choices) implements Limits<String> {
         @Override
-        public @Nullable String fault(String value) {
+        public @Nullable String violation(String value) {
             return choices.contains(value)
                     ? null
                     : "it is '" + value + "' and must be "
@@ -123,7 +123,7 @@ interface Limits<T> {
     /** A list with at least one of the choices, and nothing else. */
     record SomeOf(List<String> choices) implements Limits<List<String>> {
         @Override
-        public @Nullable String fault(List<String> value) {
+        public @Nullable String violation(List<String> value) {
             return !value.isEmpty() && choices.containsAll(value)
                     ? null
                     : "it is " + value + " and must be some of " + choices;
@@ -135,7 +135,7 @@ interface Limits<T> {
         private static final Pattern HOST = Pattern.compile("[^\\s/@?#\"'\\\\]*");
 
         @Override
-        public @Nullable String fault(String value) {
+        public @Nullable String violation(String value) {
             return HOST.matcher(value).matches() ? null : "'" + value + "' is not the name or address of a host";
         }
     }

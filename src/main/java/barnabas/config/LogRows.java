@@ -22,33 +22,33 @@ public final class LogRows {
             .limits(Limits.oneOf(TopicConfigs.FLUSH_ACKED, TopicConfigs.FLUSH_OS))
             .shown(TopicConfigs.FLUSH)
             .topic(TopicConfigs.FLUSH)
-            .kafkaSays(
+            .kafkaDoc(
                     "acked: a batch counts as written on a replica when it is flushed to the disk, and no consumer sees"
                             + " it before that. os: the operating system decides when to flush, as in Apache Kafka.")
-            .says("When records are flushed to the disk.");
+            .doc("When records are flushed to the disk.");
 
     /** The lower limit is from KIP-1030. */
     public static final Setting<Long> SEGMENT_BYTES = ROWS.bytes("log.segment-bytes", 1 << 30)
             .limits(Limits.bytes(1 << 20, 2L << 30))
             .kafka("log.segment.bytes", INT)
             .topic(SEGMENT_BYTES_CONFIG)
-            .kafkaSays(SEGMENT_BYTES_DOC)
-            .says("The largest size of a segment file. Retention deletes whole segments.");
+            .kafkaDoc(SEGMENT_BYTES_DOC)
+            .doc("The largest size of a segment file. Retention deletes whole segments.");
 
     public static final Setting<Duration> SEGMENT_AGE = ROWS.time("log.segment-age", ofDays(7))
             .kafka("log.roll.ms")
             .alias("log.roll.hours")
             .topic(SEGMENT_MS_CONFIG)
-            .kafkaSays(SEGMENT_MS_DOC)
+            .kafkaDoc(SEGMENT_MS_DOC)
             .kafkaLimits(Range.atLeast(1))
-            .says("A segment of this age is closed even if it is not full.");
+            .doc("A segment of this age is closed even if it is not full.");
 
     public static final Setting<Long> RETENTION_BYTES = ROWS.setting(
                     "log.retention-bytes", ValueType.BYTES_OR_UNLIMITED, -1L)
             .kafka("log.retention.bytes")
             .topic(RETENTION_BYTES_CONFIG)
-            .kafkaSays(RETENTION_BYTES_DOC)
-            .says("The size of a partition from which old segments are deleted.");
+            .kafkaDoc(RETENTION_BYTES_DOC)
+            .doc("The size of a partition from which old segments are deleted.");
 
     public static final Setting<Long> RETENTION_MS = ROWS.setting(
                     "log.retention-age",
@@ -58,49 +58,49 @@ public final class LogRows {
             .alias("log.retention.minutes")
             .alias("log.retention.hours")
             .topic(RETENTION_MS_CONFIG)
-            .kafkaSays(RETENTION_MS_DOC)
+            .kafkaDoc(RETENTION_MS_DOC)
             .kafkaLimits(Range.atLeast(-1))
-            .says("The age from which segments are deleted.");
+            .doc("The age from which segments are deleted.");
 
     public static final Setting<Duration> RETENTION_CHECK_INTERVAL = ROWS.time(
                     "log.retention-check-interval", ofMinutes(5))
             .kafka("log.retention.check.interval.ms")
-            .says("How often a broker looks for segments that retention deletes.");
+            .doc("How often a broker looks for segments that retention deletes.");
 
     public static final Setting<Integer> CLEANER_THREADS = ROWS.integer("log.cleaner.threads", 1)
             .limits(atLeast(1))
             .shown("log.cleaner.threads")
             .changeable(Change.SINCE_LEVEL_2)
-            .says("How many logs are compacted at a time.");
+            .doc("How many logs are compacted at a time.");
 
     public static final Setting<Long> CLEANER_BUFFER_BYTES = ROWS.bytes("log.cleaner.dedupe-buffer-bytes", 16 << 20)
             .limits(Limits.bytes(64 << 10))
             .kafka("log.cleaner.dedupe.buffer.size")
             .changeable(Change.SINCE_LEVEL_2)
-            .kafkaSays("The memory in which all compaction threads together keep the keys of logs.")
-            .says("Memory of each thread for the keys of one pass, 24 bytes for each key.");
+            .kafkaDoc("The memory in which all compaction threads together keep the keys of logs.")
+            .doc("Memory of each thread for the keys of one pass, 24 bytes for each key.");
 
     public static final Setting<Long> CLEANER_BYTES_PER_SECOND = ROWS.bytes("log.cleaner.bytes-per-second", 64 << 20)
             .limits(Limits.bytes(64 << 10))
             .kafka("log.cleaner.io.max.bytes.per.second", DOUBLE)
             .changeable(Change.SINCE_LEVEL_2)
-            .says("Limit on the bytes per second that compaction reads and writes.");
+            .doc("Limit on the bytes per second that compaction reads and writes.");
 
     public static final Setting<Duration> CLEANER_CHECK_INTERVAL = ROWS.time(
                     "log.cleaner.check-interval", ofSeconds(15))
             .kafka("log.cleaner.backoff.ms")
             .changeable(Change.SINCE_LEVEL_2)
             .kafkaLimits(Range.atLeast(0))
-            .kafkaSays("How often the broker checks whether logs need compaction. Values below 100 count as 100.")
-            .says("How often the broker checks whether logs need compaction, at most ten times a second.");
+            .kafkaDoc("How often the broker checks whether logs need compaction. Values below 100 count as 100.")
+            .doc("How often the broker checks whether logs need compaction, at most ten times a second.");
 
     public static final Setting<Long> SCRUBBER_BYTES_PER_SECOND = ROWS.bytes("log.scrubber.bytes-per-second", 4 << 20)
             .limits(Limits.bytes(0))
-            .says("How fast the broker reads its logs to find damage before consumers do.");
+            .doc("How fast the broker reads its logs to find damage before consumers do.");
 
     public static final Setting<Duration> SCRUBBER_INTERVAL = ROWS.time("log.scrubber.interval", ofDays(7))
             .limits(atLeast(ofSeconds(1)))
-            .says("The shortest time between the beginnings of two passes over all logs.");
+            .doc("The shortest time between the beginnings of two passes over all logs.");
 
     // The configuration file does not have the settings below.
 
@@ -108,44 +108,44 @@ public final class LogRows {
             .limits(atLeast(0))
             .shown("log.index.interval.bytes")
             .topic(INDEX_INTERVAL_BYTES_CONFIG)
-            .says(INDEX_INTERVAL_BYTES_DOC);
+            .doc(INDEX_INTERVAL_BYTES_DOC);
 
     static final Setting<Long> FLUSH_MESSAGES = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(1L))
             .shown("log.flush.interval.messages")
             .topic(FLUSH_MESSAGES_INTERVAL_CONFIG)
-            .says("1 means " + TopicConfigs.FLUSH + "=" + TopicConfigs.FLUSH_ACKED + ". Other values have no effect.");
+            .doc("1 means " + TopicConfigs.FLUSH + "=" + TopicConfigs.FLUSH_ACKED + ". Other values have no effect.");
 
     static final Setting<List<String>> CLEANUP_POLICY = ROWS.onlyKafka(ValueType.LIST, List.of(CLEANUP_POLICY_DELETE))
             .shown("log.cleanup.policy")
             .topic(CLEANUP_POLICY_CONFIG)
             .kafkaLimits(ValidList.in(CLEANUP_POLICY_COMPACT, CLEANUP_POLICY_DELETE))
-            .says(CLEANUP_POLICY_DOC);
+            .doc(CLEANUP_POLICY_DOC);
 
     static final Setting<Long> DELETE_RETENTION_MS = ROWS.onlyKafka(
                     ValueType.LONG, ofDays(1).toMillis())
             .limits(atLeast(0L))
             .shown("log.cleaner.delete.retention.ms")
             .topic(DELETE_RETENTION_MS_CONFIG)
-            .says(DELETE_RETENTION_MS_DOC);
+            .doc(DELETE_RETENTION_MS_DOC);
 
     static final Setting<Long> MIN_COMPACTION_LAG_MS = ROWS.onlyKafka(ValueType.LONG, 0L)
             .limits(atLeast(0L))
             .shown("log.cleaner.min.compaction.lag.ms")
             .topic(MIN_COMPACTION_LAG_MS_CONFIG)
-            .says(MIN_COMPACTION_LAG_MS_DOC);
+            .doc(MIN_COMPACTION_LAG_MS_DOC);
 
     static final Setting<Long> MAX_COMPACTION_LAG_MS = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(1L))
             .shown("log.cleaner.max.compaction.lag.ms")
             .topic(MAX_COMPACTION_LAG_MS_CONFIG)
-            .says(MAX_COMPACTION_LAG_MS_DOC);
+            .doc(MAX_COMPACTION_LAG_MS_DOC);
 
     static final Setting<Double> MIN_CLEANABLE_DIRTY_RATIO = ROWS.onlyKafka(ValueType.FRACTION, 0.5)
             .kafkaLimits(Range.between(0, 1))
             .shown("log.cleaner.min.cleanable.ratio")
             .topic(MIN_CLEANABLE_DIRTY_RATIO_CONFIG)
-            .says(MIN_CLEANABLE_DIRTY_RATIO_DOC);
+            .doc(MIN_CLEANABLE_DIRTY_RATIO_DOC);
 
     private LogRows() {}
 

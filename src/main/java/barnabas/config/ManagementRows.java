@@ -8,47 +8,47 @@ public final class ManagementRows {
 
     public static final Setting<String> HOST = ROWS.host("management.host", "127.0.0.1")
             .variable("BARNABAS_MANAGEMENT_HOST")
-            .says("Where the broker serves the HTTP API, metrics and the console.");
+            .doc("Where the broker serves the HTTP API, metrics and the console.");
 
     public static final Setting<Integer> PORT = ROWS.port("management.port", 8558)
             .variable("BARNABAS_MANAGEMENT_PORT")
-            .says("The port for HTTP.");
+            .doc("The port for HTTP.");
 
-    public static final Setting<Boolean> WRITABLE = ROWS.yesOrNo("management.writable", false)
+    public static final Setting<Boolean> WRITABLE = ROWS.bool("management.writable", false)
             .variable("BARNABAS_MANAGEMENT_WRITABLE")
-            .says("Whether topics, groups, leaders and replicas can be changed there.");
+            .doc("Whether topics, groups, leaders and replicas can be changed there.");
 
     public static final Setting<String> USER = ROWS.text("management.user", "admin")
             .variable("BARNABAS_MANAGEMENT_USER")
-            .says("The name that belongs to the password.");
+            .doc("The name that belongs to the password.");
 
     public static final Setting<String> PASSWORD = ROWS.text("management.password", "")
             .variable("BARNABAS_MANAGEMENT_PASSWORD", "BARNABAS_MANAGEMENT_PASSWORD_HASH")
-            .says("The password, or its hash from `barnabas hash-password`.");
+            .doc("The password, or its hash from `barnabas hash-password`.");
 
-    public static final Setting<Boolean> INSECURE = ROWS.yesOrNo("management.insecure", false)
+    public static final Setting<Boolean> INSECURE = ROWS.bool("management.insecure", false)
             .variable("BARNABAS_MANAGEMENT_INSECURE")
-            .says("Allows an address that others can reach without a password or a certificate.");
+            .doc("Allows an address that others can reach without a password or a certificate.");
 
     public static final Setting<String> CERTIFICATE = ROWS.text("management.tls.certificate", "")
             .variable("BARNABAS_MANAGEMENT_TLS_CERTIFICATE")
-            .says("A PEM file with the broker's certificate and those between it and the CA.");
+            .doc("A PEM file with the broker's certificate and those between it and the CA.");
 
     public static final Setting<String> KEY = ROWS.text("management.tls.key", "")
             .variable("BARNABAS_MANAGEMENT_TLS_KEY")
-            .says("Its key, in PEM or DER.");
+            .doc("Its key, in PEM or DER.");
 
     public static final Setting<String> KEY_PASSWORD = ROWS.text("management.tls.key-password", "")
             .variable("BARNABAS_MANAGEMENT_TLS_KEY_PASSWORD")
-            .says("Needed if the key is encrypted.");
+            .doc("Needed if the key is encrypted.");
 
     public static final Setting<String> CA = ROWS.text("management.tls.ca", "")
             .variable("BARNABAS_MANAGEMENT_TLS_CA")
-            .says("Who signs the brokers' certificates.");
+            .doc("Who signs the brokers' certificates.");
 
-    public static final Setting<Boolean> VERIFY_NAMES = ROWS.yesOrNo("management.tls.verify-names", true)
+    public static final Setting<Boolean> VERIFY_NAMES = ROWS.bool("management.tls.verify-names", true)
             .variable("BARNABAS_MANAGEMENT_TLS_VERIFY_NAMES")
-            .says("Whether a broker's certificate must contain its name in `cluster.seeds`.");
+            .doc("Whether a broker's certificate must contain its name in `cluster.seeds`.");
 
     private ManagementRows() {}
 

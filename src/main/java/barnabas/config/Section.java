@@ -16,7 +16,7 @@ final class Section {
         rows.add(row);
     }
 
-    SettingBuilder<Boolean> yesOrNo(String name, boolean byDefault) {
+    SettingBuilder<Boolean> bool(String name, boolean byDefault) {
         return setting(name, ValueType.BOOLEAN, byDefault);
     }
 

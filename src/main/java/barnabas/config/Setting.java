@@ -51,9 +51,9 @@ public record Setting<T>(
      */
     public T read(Config node) {
         T value = type.reader().apply(node, name);
-        String fault = limits.fault(value);
+        String fault = limits.violation(value);
         if (fault != null) {
-            throw bad(node, fault);
+            throw invalidValue(node, fault);
         }
         return value;
     }
@@ -77,13 +77,13 @@ public record Setting<T>(
 
     /** Whether the setting could have this value. */
     public boolean allows(T value) {
-        return limits.fault(value) == null;
+        return limits.violation(value) == null;
     }
 
     /** The error for a value that the setting cannot have beside the others. It names the place in the file. */
-    public ConfigException bad(Config node, String why) {
+    public ConfigException invalidValue(Config node, String reason) {
         return new ConfigException("bad value of 'barnabas." + name + "' ("
-                + node.getValue(name).origin().description() + "): " + why + encodingHint(node));
+                + node.getValue(name).origin().description() + "): " + reason + encodingHint(node));
     }
 
     private String encodingHint(Config node) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one row of a {@link Section}. The row begins with the name and the default in the configuration file, and ends
- * with {@link #says}:
+ * with {@link #doc}:
  *
  * <pre>{@code
  * static final Setting<Duration> SEGMENT_AGE = ROWS.time("log.segment-age", ofDays(7))
@@ -111,7 +111,7 @@ final class SettingBuilder<T> {
     }
 
     /** What Kafka's tools say, if that differs from the manual. */
-    SettingBuilder<T> kafkaSays(String documentation) {
+    SettingBuilder<T> kafkaDoc(String documentation) {
         kafkaDocumentation = documentation;
         return this;
     }
@@ -136,7 +136,7 @@ final class SettingBuilder<T> {
     }
 
     /** Ends the row with one sentence. The manual begins with it, and Kafka's tools show it. */
-    Setting<T> says(String explanation) {
+    Setting<T> doc(String explanation) {
         String documentation = kafkaDocumentation == null ? explanation : kafkaDocumentation;
         Validator validator = kafkaLimits == null ? limits.ofKafka() : kafkaLimits;
         Validator ofBroker = change == Change.NEVER ? null : validator;

@@ -40,10 +40,10 @@ final class StoredRows {
                 .shown("replica.alter.log.dirs.io.max.bytes.per.second")
                 .changeable(Change.SINCE_FIRST_RELEASE)
                 .kafkaLimits(Range.atLeast(0))
-                .says("Stored, not used: a broker has one data directory.");
+                .doc("Stored, not used: a broker has one data directory.");
         ROWS.onlyKafka(ValueType.BOOLEAN, true)
                 .shown("delete.topic.enable")
-                .says("Whether topics can be deleted. Always true.");
+                .doc("Whether topics can be deleted. Always true.");
     }
 
     static {
@@ -51,7 +51,7 @@ final class StoredRows {
                 .shown("log.flush.interval.ms")
                 .topic(FLUSH_MS_CONFIG)
                 .kafkaLimits(Range.atLeast(0))
-                .says("Stored, and has no effect: " + TopicConfigs.FLUSH + " decides when batches are flushed.");
+                .doc("Stored, and has no effect: " + TopicConfigs.FLUSH + " decides when batches are flushed.");
         topic(
                 SEGMENT_JITTER_MS_CONFIG,
                 "log.roll.jitter.ms",
@@ -114,7 +114,7 @@ final class StoredRows {
                 .shown(name)
                 .changeable(Change.SINCE_LEVEL_2)
                 .kafkaLimits(limits)
-                .says("Stored, not used: " + why);
+                .doc("Stored, not used: " + why);
     }
 
     private static <T> void topic(
@@ -125,7 +125,7 @@ final class StoredRows {
             @Nullable Validator limits,
             String documentation) {
         SettingBuilder<T> row = ROWS.onlyKafka(type, byDefault).kafkaLimits(limits);
-        (brokerName == null ? row : row.shown(brokerName)).topic(name).says("Stored, not used. " + documentation);
+        (brokerName == null ? row : row.shown(brokerName)).topic(name).doc("Stored, not used. " + documentation);
     }
 
     static List<Setting<?>> all() {

@@ -40,7 +40,7 @@ public final class TlsRows {
 
     public static final Setting<String> BROKER_NAME = ROWS.text("tls.broker-name", "barnabas-broker")
             .variable("BARNABAS_TLS_BROKER_NAME")
-            .says("The DNS name that only certificates of brokers contain.");
+            .doc("The DNS name that only certificates of brokers contain.");
 
     public static final Files KAFKA = files(
             "kafka.tls",
@@ -71,7 +71,7 @@ public final class TlsRows {
     }
 
     private static Setting<String> row(String name, String variable, String explanation) {
-        return ROWS.text(name, "").variable(variable).says(explanation);
+        return ROWS.text(name, "").variable(variable).doc(explanation);
     }
 
     static List<Setting<?>> all() {

@@ -71,7 +71,8 @@ public final class TopicConfigs {
             String name = config.getKey();
             ConfigKey key = key(name);
             if (key == null) {
-                return Outcome.refused(Errors.INVALID_CONFIG, "Topics have no setting " + name + meant(name));
+                return Outcome.refused(
+                        Errors.INVALID_CONFIG, "Topics have no setting " + name + hintForBrokerKey(name));
             }
             int lengthMax = lengthMax(name);
             if (config.getValue().length() > lengthMax) {
@@ -104,7 +105,7 @@ public final class TopicConfigs {
     }
 
     /** If the name is that of a broker's setting, this says what the setting of a topic is called. */
-    private static String meant(String name) {
+    private static String hintForBrokerKey(String name) {
         return Settings.OF_TOPIC.entrySet().stream()
                 .filter(topic -> isOfBroker(topic.getValue(), name))
                 .findFirst()

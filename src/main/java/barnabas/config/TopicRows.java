@@ -11,20 +11,20 @@ import java.util.List;
 public final class TopicRows {
     private static final Section ROWS = new Section();
 
-    public static final Setting<Boolean> AUTO_CREATE = ROWS.yesOrNo("topics.auto-create", true)
+    public static final Setting<Boolean> AUTO_CREATE = ROWS.bool("topics.auto-create", true)
             .kafka("auto.create.topics.enable")
-            .says("Whether a request for an unknown topic creates it.");
+            .doc("Whether a request for an unknown topic creates it.");
 
     public static final Setting<Integer> DEFAULT_PARTITIONS = ROWS.integer("topics.default-partitions", 1)
             .limits(atLeast(1))
             .kafka("num.partitions")
-            .says("The default number of partitions of a new topic.");
+            .doc("The default number of partitions of a new topic.");
 
     public static final Setting<Integer> DEFAULT_REPLICATION_FACTOR = ROWS.integer(
                     "topics.default-replication-factor", 3)
             .limits(atLeast(1))
             .kafka("default.replication.factor")
-            .says("The default number of replicas of a new topic's partitions, limited by the number of brokers.");
+            .doc("The default number of replicas of a new topic's partitions, limited by the number of brokers.");
 
     // The configuration file does not have the settings below.
 
@@ -32,49 +32,49 @@ public final class TopicRows {
             .limits(oneOf("CreateTime", "LogAppendTime"))
             .shown("log.message.timestamp.type")
             .topic(MESSAGE_TIMESTAMP_TYPE_CONFIG)
-            .says(MESSAGE_TIMESTAMP_TYPE_DOC);
+            .doc(MESSAGE_TIMESTAMP_TYPE_DOC);
 
     static final Setting<Long> TIMESTAMP_BEFORE_MAX_MS = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(0L))
             .shown("log.message.timestamp.before.max.ms")
             .topic(MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG)
-            .says(MESSAGE_TIMESTAMP_BEFORE_MAX_MS_DOC);
+            .doc(MESSAGE_TIMESTAMP_BEFORE_MAX_MS_DOC);
 
     static final Setting<Long> TIMESTAMP_AFTER_MAX_MS = ROWS.onlyKafka(ValueType.LONG, 3_600_000L)
             .limits(atLeast(0L))
             .shown("log.message.timestamp.after.max.ms")
             .topic(MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG)
-            .says(MESSAGE_TIMESTAMP_AFTER_MAX_MS_DOC);
+            .doc(MESSAGE_TIMESTAMP_AFTER_MAX_MS_DOC);
 
     static final Setting<String> COMPRESSION_TYPE = ROWS.onlyKafka(ValueType.TEXT, "producer")
             .limits(oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"))
             .shown(COMPRESSION_TYPE_CONFIG)
             .topic(COMPRESSION_TYPE_CONFIG)
-            .says(COMPRESSION_TYPE_DOC);
+            .doc(COMPRESSION_TYPE_DOC);
 
     static final Setting<Integer> GZIP_LEVEL = ROWS.onlyKafka(ValueType.INTEGER, -1)
             .kafkaLimits(new TopicValidators.GzipLevel())
             .shown(COMPRESSION_GZIP_LEVEL_CONFIG)
             .topic(COMPRESSION_GZIP_LEVEL_CONFIG)
-            .says(COMPRESSION_GZIP_LEVEL_DOC);
+            .doc(COMPRESSION_GZIP_LEVEL_DOC);
 
     static final Setting<Integer> LZ4_LEVEL = ROWS.onlyKafka(ValueType.INTEGER, 9)
             .limits(between(1, 17))
             .shown(COMPRESSION_LZ4_LEVEL_CONFIG)
             .topic(COMPRESSION_LZ4_LEVEL_CONFIG)
-            .says(COMPRESSION_LZ4_LEVEL_DOC);
+            .doc(COMPRESSION_LZ4_LEVEL_DOC);
 
     static final Setting<Integer> ZSTD_LEVEL = ROWS.onlyKafka(ValueType.INTEGER, 3)
             .limits(between(-131_072, 22))
             .shown(COMPRESSION_ZSTD_LEVEL_CONFIG)
             .topic(COMPRESSION_ZSTD_LEVEL_CONFIG)
-            .says(COMPRESSION_ZSTD_LEVEL_DOC);
+            .doc(COMPRESSION_ZSTD_LEVEL_DOC);
 
     static final Setting<Integer> MIN_IN_SYNC_REPLICAS = ROWS.onlyKafka(ValueType.INTEGER, 1)
             .limits(atLeast(1))
             .shown(MIN_IN_SYNC_REPLICAS_CONFIG)
             .topic(MIN_IN_SYNC_REPLICAS_CONFIG)
-            .says(MIN_IN_SYNC_REPLICAS_DOC);
+            .doc(MIN_IN_SYNC_REPLICAS_DOC);
 
     static {
         throttled(TopicConfigs.LEADER_THROTTLED, "leader.replication.throttled.rate limits what a broker sends to it");
@@ -89,9 +89,8 @@ public final class TopicRows {
         ROWS.onlyKafka(ValueType.LIST, List.of())
                 .topic(name)
                 .kafkaLimits(new TopicValidators.ThrottledReplicas())
-                .says(
-                        "A list of partition:broker, or '*' for all replicas of the topic. While one of them is new to its"
-                                + " partition, " + limit + ".");
+                .doc("A list of partition:broker, or '*' for all replicas of the topic. While one of them is new to its"
+                        + " partition, " + limit + ".");
     }
 
     static List<Setting<?>> all() {

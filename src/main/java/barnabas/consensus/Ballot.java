@@ -11,9 +11,9 @@ final class Ballot {
     private int term;
     private @Nullable ReplicaId vote;
     private long logStart;
-    private long issued;
-    private long promised;
-    private long stored;
+    private long lastSequence;
+    private long lastVoteSequence;
+    private long storedSequence;
     private boolean dirty;
 
     Ballot(HardState from, int lastEpochInLog) {
@@ -39,7 +39,7 @@ final class Ballot {
         }
         term = newTerm;
         vote = null;
-        change(true);
+        markDirty(true);
     }
 
     void voteFor(ReplicaId candidate) {
@@ -48,50 +48,50 @@ final class Ballot {
         }
         if (vote == null) {
             vote = candidate;
-            change(true);
+            markDirty(true);
         }
     }
 
-    void logStart(long offset) {
+    void setLogStart(long offset) {
         logStart = offset;
-        change(false);
+        markDirty(false);
     }
 
-    private void change(boolean promise) {
+    private void markDirty(boolean changesTermOrVote) {
         if (!dirty) {
-            issued++;
+            lastSequence++;
             dirty = true;
         }
-        if (promise) {
-            promised = issued;
+        if (changesTermOrVote) {
+            lastVoteSequence = lastSequence;
         }
     }
 
     /** Returns the state to be stored, or null if it has not changed since the last call. */
-    Output.@Nullable Store take() {
+    Output.@Nullable Store takeUnstored() {
         if (!dirty) {
             return null;
         }
         dirty = false;
-        return new Output.Store(issued, new HardState(term, vote, logStart));
+        return new Output.Store(lastSequence, new HardState(term, vote, logStart));
     }
 
-    void stored(long sequence) {
-        stored = Math.max(stored, sequence);
+    void onStored(long sequence) {
+        storedSequence = Math.max(storedSequence, sequence);
     }
 
     /** The sequence number of the newest state that is flushed. */
-    long stored() {
-        return stored;
+    long storedSequence() {
+        return storedSequence;
     }
 
     /** Whether all epochs and votes so far are flushed. */
-    boolean promisesStored() {
-        return stored >= promised;
+    boolean isTermAndVoteStored() {
+        return storedSequence >= lastVoteSequence;
     }
 
     /** Whether everything is flushed, including the log start. Until then, only the previous log start counts. */
-    boolean allStored() {
-        return stored >= issued;
+    boolean isAllStored() {
+        return storedSequence >= lastSequence;
     }
 }

@@ -12,45 +12,45 @@ import java.util.Map;
  * </pre>
  */
 final class Candidate extends Role {
-    private final boolean pre;
+    private final boolean preVote;
     private final int forTerm;
     private final int handedOverBy;
     private final long sinceMs;
     private final Map<ReplicaId, Message.VoteReply> replies = new HashMap<>();
-    private long askAgainMs;
-    private int asked;
+    private long resendAtMs;
+    private int requestRounds;
 
-    private Candidate(ReplicaState state, boolean pre, int forTerm, int handedOverBy) {
+    private Candidate(ReplicaState state, boolean preVote, int forTerm, int handedOverBy) {
         super(state);
-        this.pre = pre;
+        this.preVote = preVote;
         this.forTerm = forTerm;
         this.handedOverBy = handedOverBy;
         this.sinceMs = state.nowMs();
-        askTheSilent();
+        requestMissingVotes();
     }
 
     /** Begins with a pre-vote. A single voter has no other voters to ask, and begins with the election. */
-    static Candidate asking(ReplicaState state) {
-        if (state.alone()) {
-            return standing(state, Message.NOT_HANDED_OVER);
+    static Candidate startPreVote(ReplicaState state) {
+        if (state.isOnlyVoter()) {
+            return startElection(state, Message.NOT_HANDED_OVER);
         }
         return new Candidate(state, true, state.term() + 1, Message.NOT_HANDED_OVER);
     }
 
     /** Begins without a pre-vote, because the leader itself asked this replica to take over (rule C6). */
-    static Candidate takingOver(ReplicaState state) {
-        return standing(state, state.term());
+    static Candidate startTakeOver(ReplicaState state) {
+        return startElection(state, state.term());
     }
 
-    static Candidate standing(ReplicaState state, int handedOverBy) {
+    static Candidate startElection(ReplicaState state, int handedOverBy) {
         state.adopt(state.term() + 1, null);
         state.ballot.voteFor(state.self);
         return new Candidate(state, false, state.term(), handedOverBy);
     }
 
     @Override
-    Replica.Kind kind() {
-        return Replica.Kind.CANDIDATE;
+    RaftNode.Kind kind() {
+        return RaftNode.Kind.CANDIDATE;
     }
 
     @Override
@@ -65,7 +65,7 @@ final class Candidate extends Role {
 
     @Override
     Role onVoteReply(Message.VoteReply reply) {
-        if (reply.asked() == forTerm && reply.pre() == pre) {
+        if (reply.requestedTerm() == forTerm && reply.preVote() == preVote) {
             replies.put(reply.from(), reply);
         }
         return this;
@@ -75,39 +75,40 @@ final class Candidate extends Role {
      * Asks the voters that have not answered yet. The pause before the next request grows each time, because a voter
      * that does not answer is busy or still starting. More requests would not help either.
      */
-    private void askTheSilent() {
-        askAgainMs = state.nowMs() + state.settings.retryAfter(state.random(), asked++);
+    private void requestMissingVotes() {
+        resendAtMs = state.nowMs() + state.settings.retryAfter(state.random(), requestRounds++);
         for (ReplicaId voter : state.membership().voters()) {
             if (!voter.equals(state.self) && !replies.containsKey(voter)) {
-                state.send(
-                        new Message.VoteRequest(state.self, voter, forTerm, pre, state.log.position(), handedOverBy));
+                state.send(new Message.VoteRequest(
+                        state.self, voter, forTerm, preVote, state.log.position(), handedOverBy));
             }
         }
     }
 
     @Override
-    Role settle() {
-        state.cutWhenQuiet();
-        if (state.inTouch()) {
+    Role advance() {
+        state.cutIfNotWriting();
+        if (state.hasLiveLeader()) {
             return toFollower();
         }
         Tally tally = tally();
         if (tally.won()) {
-            return pre ? standing(state, Message.NOT_HANDED_OVER) : lead(tally);
+            return preVote ? startElection(state, Message.NOT_HANDED_OVER) : becomeLeader(tally);
         }
         boolean timedOut = state.nowMs() - sinceMs >= state.settings.electionTimeoutMs();
         if (tally.cannotWin() || timedOut) {
-            return new Follower(state).after(state.settings.retryAfter(state.random(), state.triedInVain(timedOut)));
+            return new Follower(state)
+                    .electAfter(state.settings.retryAfter(state.random(), state.countFailedElection(timedOut)));
         }
-        if (state.nowMs() >= askAgainMs) {
-            askTheSilent();
+        if (state.nowMs() >= resendAtMs) {
+            requestMissingVotes();
         }
-        state.wakeAt(Math.min(askAgainMs, sinceMs + state.settings.electionTimeoutMs()));
+        state.wakeAt(Math.min(resendAtMs, sinceMs + state.settings.electionTimeoutMs()));
         return this;
     }
 
-    private Role lead(Tally tally) {
-        if (tally.onlyTogether()) {
+    private Role becomeLeader(Tally tally) {
+        if (tally.wonWithoutSoundMajority()) {
             state.notice(Output.Notice.DATA_MAY_BE_LOST);
         }
         return Leader.elected(state, tally.highestStart());
@@ -115,7 +116,7 @@ final class Candidate extends Role {
 
     /** The candidate's own vote counts only after it is flushed (rule T6). */
     private Tally tally() {
-        boolean ownCounts = pre || state.rules.maySpeak(state.ballot.promisesStored());
-        return Tally.of(state.membership(), state.self, ownCounts, state.rules.sound(state.standing()), replies);
+        boolean ownVoteCounts = preVote || state.rules.maySend(state.ballot.isTermAndVoteStored());
+        return Tally.of(state.membership(), state.self, ownVoteCounts, state.rules.isSound(state.integrity()), replies);
     }
 }

@@ -5,10 +5,10 @@ package barnabas.consensus;
  * long (rule T1).
  */
 final class DiskWatch {
-    private static final long NOTHING_DUE = Long.MIN_VALUE;
+    private static final long NOTHING_PENDING = Long.MIN_VALUE;
 
     private final long hungMs;
-    private long sinceMs = NOTHING_DUE;
+    private long sinceMs = NOTHING_PENDING;
     private long progress;
     private boolean hangs;
 
@@ -19,18 +19,18 @@ final class DiskWatch {
     /**
      * Checks the disk, and returns whether it has begun or ceased to hang.
      *
-     * @param due whether a write, flush or store has not been answered yet
-     * @param answered a number that changes with each answer
+     * @param pending whether a write, flush or store has not been answered yet
+     * @param completions a number that changes with each answer
      */
-    boolean look(boolean due, long answered, long nowMs) {
-        if (!due) {
-            sinceMs = NOTHING_DUE;
-        } else if (sinceMs == NOTHING_DUE || answered != progress) {
+    boolean check(boolean pending, long completions, long nowMs) {
+        if (!pending) {
+            sinceMs = NOTHING_PENDING;
+        } else if (sinceMs == NOTHING_PENDING || completions != progress) {
             sinceMs = nowMs;
         }
-        progress = answered;
+        progress = completions;
         boolean before = hangs;
-        hangs = due && nowMs - sinceMs >= hungMs;
+        hangs = pending && nowMs - sinceMs >= hungMs;
         return hangs != before;
     }
 
@@ -40,6 +40,6 @@ final class DiskWatch {
 
     /** The time of the next check. */
     long wakeAtMs() {
-        return sinceMs == NOTHING_DUE || hangs ? Output.NO_WAKE : sinceMs + hungMs;
+        return sinceMs == NOTHING_PENDING || hangs ? Output.NO_WAKE : sinceMs + hungMs;
     }
 }

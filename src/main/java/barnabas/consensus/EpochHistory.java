@@ -61,12 +61,12 @@ final class EpochHistory {
         return new Position(found, logEnd);
     }
 
-    void cut(long endOffset) {
+    void truncateTo(long endOffset) {
         starts.tailMap(endOffset, true).clear();
     }
 
     /** Forgets the epochs below a new log start. */
-    void startAt(long offset) {
+    void advanceStart(long offset) {
         if (offset <= base.endOffset()) {
             return;
         }

@@ -21,10 +21,10 @@ final class Follower extends Role {
     private long leaderCommit;
     private long reportedAck = UNKNOWN;
     private long reportedStart;
-    private long soundAt = UNKNOWN;
+    private long soundAtOffset = UNKNOWN;
     private long resetBelow;
-    private long standAtMs = NOT_SET;
-    private long tellAtMs = Long.MIN_VALUE;
+    private long electionAtMs = NOT_SET;
+    private long reportAtMs = Long.MIN_VALUE;
     /** The candidate that this replica voted for and waits for. The wait ends if that candidate's broker dies. */
     private @Nullable ReplicaId votedFor;
 
@@ -35,44 +35,44 @@ final class Follower extends Role {
     }
 
     @Override
-    Replica.Kind kind() {
-        return Replica.Kind.FOLLOWER;
+    RaftNode.Kind kind() {
+        return RaftNode.Kind.FOLLOWER;
     }
 
     @Override
     Role onAppend(Message.Append append) {
         ReplicaLog log = state.log;
-        if (log.changing()) {
+        if (log.isChanging()) {
             return this; // the leader continues when this replica reports that its log is ready
         }
         if (!log.matches(append.previous())) {
             if (append.previous().endOffset() <= log.highWatermark()
                     && append.previous().endOffset() >= log.start()) {
-                return contradicted();
+                return resignOnContradiction();
             }
             reply(append.previous().endOffset(), false, log.hintFor(append.previous()));
             return this;
         }
-        if (state.standing() != LogIntegrity.SOUND && soundAt == UNKNOWN) {
-            soundAt = append.leaderEnd(); // M5: the replica is sound again when it reaches this end
+        if (state.integrity() != LogIntegrity.SOUND && soundAtOffset == UNKNOWN) {
+            soundAtOffset = append.leaderEnd(); // M5: the replica is sound again when it reaches this end
         }
-        return take(append);
+        return appendMissing(append);
     }
 
-    private Role take(Message.Append append) {
+    private Role appendMissing(Message.Append append) {
         ReplicaLog log = state.log;
         List<Batch> missing = log.missing(append.batches(), state.rules);
-        long parted = log.partsInGap(append.previous(), append.batches());
-        if (parted != ReplicaLog.NO_CUT
-                && (missing.isEmpty() || parted < missing.get(0).baseOffset())) {
-            return cutAt(parted);
+        long divergence = log.divergenceInGap(append.previous(), append.batches());
+        if (divergence != ReplicaLog.NO_CUT
+                && (missing.isEmpty() || divergence < missing.get(0).baseOffset())) {
+            return truncateAt(divergence);
         }
-        if (!missing.isEmpty() && missing.get(0).baseOffset() < log.end() && !log.reachesOverStart(missing.get(0))) {
-            return cutAt(missing.get(0).baseOffset());
+        if (!missing.isEmpty() && missing.get(0).baseOffset() < log.end() && !log.spansLogStart(missing.get(0))) {
+            return truncateAt(missing.get(0).baseOffset());
         }
         if (!missing.isEmpty()) {
-            if (skips(append, missing)) {
-                return contradicted();
+            if (hasUncommittedGap(append, missing)) {
+                return resignOnContradiction();
             }
             state.persist(missing, append.commit());
         }
@@ -82,8 +82,8 @@ final class Follower extends Role {
         verified = Math.max(verified, end);
         leaderCommit = Math.max(leaderCommit, append.commit());
         commit();
-        state.startAt(Math.min(append.logStart(), log.highWatermark()));
-        lookWhetherSound();
+        state.advanceLogStart(Math.min(append.logStart(), log.highWatermark()));
+        checkSoundAgain();
         if (missing.isEmpty()) {
             reply(append.previous().endOffset(), true, Position.START);
         } // else the reply follows when these batches are flushed
@@ -91,16 +91,16 @@ final class Follower extends Role {
     }
 
     /** A1: truncates the log where it differs from the leader's, but never removes anything that is committed. */
-    private Role cutAt(long offset) {
+    private Role truncateAt(long offset) {
         if (offset < state.log.highWatermark()) {
-            return contradicted();
+            return resignOnContradiction();
         }
-        state.log.wantCut(offset);
+        state.log.requestCut(offset);
         return this;
     }
 
     /** M7: whether offsets are missing above the leader's high watermark. Compaction can leave gaps only below it. */
-    private boolean skips(Message.Append append, List<Batch> missing) {
+    private boolean hasUncommittedGap(Message.Append append, List<Batch> missing) {
         long end = state.log.end();
         for (Batch batch : missing) {
             if (batch.baseOffset() > end && batch.baseOffset() > append.commit()) {
@@ -111,7 +111,7 @@ final class Follower extends Role {
         return false;
     }
 
-    private Role contradicted() {
+    private Role resignOnContradiction() {
         state.notice(Output.Notice.CONTRADICTION);
         return new Resigned(state);
     }
@@ -119,14 +119,14 @@ final class Follower extends Role {
     @Override
     Role onReset(Message.Reset reset) {
         ReplicaLog log = state.log;
-        if (log.rebuilding() || log.writing()) {
+        if (log.isRebuilding() || log.isWriting()) {
             return this; // L6: the leader repeats the reset
         }
         boolean behindStart = reset.start().endOffset() > log.highWatermark();
         boolean behindTombstones = log.end() < reset.tombstonesBelow() && resetBelow < reset.tombstonesBelow();
         if (behindStart || behindTombstones) {
             resetBelow = reset.tombstonesBelow();
-            state.beginAnew(reset.start(), reset.membership());
+            state.resetLog(reset.start(), reset.membership());
             verified = 0;
         } else {
             reply(log.end(), false, log.position()); // the reset arrived late or twice
@@ -139,21 +139,21 @@ final class Follower extends Role {
         leaderCommit = Math.max(leaderCommit, takeOver.commit());
         commit();
         if (!state.membership().contains(state.self)
-                || !state.rules.mayVote(state.standing())
-                || state.log.changing()
+                || !state.rules.mayVote(state.integrity())
+                || state.log.isChanging()
                 || state.diskHangs()) {
             return this;
         }
-        return Candidate.takingOver(state);
+        return Candidate.startTakeOver(state);
     }
 
     @Override
-    Role onLogMoved() {
-        state.cutWhenQuiet();
+    Role onStorageProgress() {
+        state.cutIfNotWriting();
         commit();
-        lookWhetherSound(); // BEFORE the reply, which reports it: an idle leader does not ask again
-        boolean changed = wasChanging && !state.log.changing();
-        wasChanging = state.log.changing();
+        checkSoundAgain(); // BEFORE the reply, which reports it: an idle leader does not ask again
+        boolean changed = wasChanging && !state.log.isChanging();
+        wasChanging = state.log.isChanging();
         if (changed && state.leader() != null) {
             // The log is ready again. This reply lets the leader continue from the log's end at once.
             reply(state.log.end(), false, state.log.position());
@@ -167,9 +167,9 @@ final class Follower extends Role {
      * Rules L8, M5: the replica is sound again when it has flushed all that the leader had at some time after the
      * restart.
      */
-    private void lookWhetherSound() {
-        if (soundAt != UNKNOWN && acked() >= soundAt) {
-            state.soundAgain();
+    private void checkSoundAgain() {
+        if (soundAtOffset != UNKNOWN && acked() >= soundAtOffset) {
+            state.markSound();
         }
     }
 
@@ -182,7 +182,7 @@ final class Follower extends Role {
         return state.rules.acked(state.log.written(), state.log.flushed(), verified);
     }
 
-    private void reply(long asked, boolean matched, Position hint) {
+    private void reply(long requestedOffset, boolean matched, Position hint) {
         ReplicaId leader = state.leader();
         if (leader == null) {
             return;
@@ -193,24 +193,24 @@ final class Follower extends Role {
                 state.self,
                 leader,
                 state.term(),
-                asked,
+                requestedOffset,
                 matched,
                 matched ? reportedAck : 0,
                 hint,
-                state.rules.sound(state.standing()),
+                state.rules.isSound(state.integrity()),
                 state.log.highWatermark(),
                 reportedStart));
     }
 
     @Override
-    void standSoon() {
-        standAtMs = Math.min(standAtMs, state.nowMs() + rank() * state.settings.staggerMs());
+    void scheduleElection() {
+        electionAtMs = Math.min(electionAtMs, state.nowMs() + rank() * state.settings.staggerMs());
     }
 
     @Override
-    void heldBack(ReplicaId candidate) {
+    void deferElectionFor(ReplicaId candidate) {
         votedFor = candidate;
-        standAtMs = state.nowMs()
+        electionAtMs = state.nowMs()
                 + state.settings.voteHoldMs()
                 + rank() * state.settings.staggerMs()
                 + state.settings.retryAfter(state.random());
@@ -226,7 +226,7 @@ final class Follower extends Role {
             if (voter.equals(state.self)) {
                 return rank;
             }
-            if (state.links().alive(voter.broker())) {
+            if (state.links().isAlive(voter.broker())) {
                 rank++;
             }
         }
@@ -234,8 +234,8 @@ final class Follower extends Role {
     }
 
     /** Sets the pause before this replica tries to be elected again. */
-    Follower after(long waitMs) {
-        standAtMs = state.rules.triesAgain() ? state.nowMs() + waitMs : NOT_SET - 1;
+    Follower electAfter(long waitMs) {
+        electionAtMs = state.rules.retriesElection() ? state.nowMs() + waitMs : NOT_SET - 1;
         return this;
     }
 
@@ -244,48 +244,48 @@ final class Follower extends Role {
      * session. A leader that has nothing to send would not notice. So the replica reports the end of its log until the
      * leader asks.
      */
-    private void tellWhereLogEnds() {
-        if (state.standing() == LogIntegrity.SOUND || soundAt != UNKNOWN || state.log.changing()) {
+    private void reportLogEnd() {
+        if (state.integrity() == LogIntegrity.SOUND || soundAtOffset != UNKNOWN || state.log.isChanging()) {
             return;
         }
-        if (state.nowMs() >= tellAtMs) {
-            tellAtMs = state.nowMs() + state.settings.resendMs();
+        if (state.nowMs() >= reportAtMs) {
+            reportAtMs = state.nowMs() + state.settings.resendMs();
             state.followAnnounced();
             reply(state.log.end(), false, state.log.position());
         }
-        state.wakeAt(tellAtMs);
+        state.wakeAt(reportAtMs);
     }
 
     @Override
-    Role settle() {
-        state.cutWhenQuiet();
-        wasChanging |= state.log.changing();
-        if (state.inTouch()) {
+    Role advance() {
+        state.cutIfNotWriting();
+        wasChanging |= state.log.isChanging();
+        if (state.hasLiveLeader()) {
             votedFor = null;
-            standAtMs = NOT_SET;
-            tellWhereLogEnds();
+            electionAtMs = NOT_SET;
+            reportLogEnd();
             return this;
         }
-        if (!state.membership().contains(state.self) || !state.rules.mayVote(state.standing())) {
+        if (!state.membership().contains(state.self) || !state.rules.mayVote(state.integrity())) {
             return this;
         }
-        if (standAtMs == NOT_SET) {
-            standAtMs = state.alone() ? state.nowMs() : state.nowMs() + rank() * state.settings.staggerMs();
+        if (electionAtMs == NOT_SET) {
+            electionAtMs = state.isOnlyVoter() ? state.nowMs() : state.nowMs() + rank() * state.settings.staggerMs();
         }
-        if (votedFor != null && !state.links().alive(votedFor.broker())) {
+        if (votedFor != null && !state.links().isAlive(votedFor.broker())) {
             votedFor = null;
-            standAtMs = Math.min(standAtMs, state.nowMs() + rank() * state.settings.staggerMs());
+            electionAtMs = Math.min(electionAtMs, state.nowMs() + rank() * state.settings.staggerMs());
         }
-        if (state.nowMs() < standAtMs) {
-            state.wakeAt(standAtMs);
+        if (state.nowMs() < electionAtMs) {
+            state.wakeAt(electionAtMs);
             return this;
         }
-        if (!state.eligible()) {
-            standAtMs = state.nowMs()
+        if (!state.mayBeCandidate()) {
+            electionAtMs = state.nowMs()
                     + (state.diskHangs() ? state.settings.electionTimeoutMs() : state.settings.retryMinMs());
-            state.wakeAt(standAtMs);
+            state.wakeAt(electionAtMs);
             return this;
         }
-        return Candidate.asking(state);
+        return Candidate.startPreVote(state);
     }
 }

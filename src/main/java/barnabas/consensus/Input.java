@@ -3,7 +3,7 @@ package barnabas.consensus;
 import java.util.List;
 import java.util.Set;
 
-/** An input of a {@link Replica}: an event, the result of an earlier output, or a command. */
+/** An input of a {@link RaftNode}: an event, the result of an earlier output, or a command. */
 public sealed interface Input {
     /** Time has passed, or a link has changed. The replica checks everything again. */
     record Tick() implements Input {}
@@ -25,7 +25,7 @@ public sealed interface Input {
 
     /**
      * Asks the leader to append clients' batches. The list has the number of records of each batch. If
-     * {@link Replica#admission} is no longer {@code OPEN}, the replica ignores this.
+     * {@link RaftNode#admission} is no longer {@code OPEN}, the replica ignores this.
      */
     record Propose(List<Integer> recordCounts) implements Input {}
 
@@ -57,11 +57,11 @@ public sealed interface Input {
     record StorageFailed() implements Input {}
 
     /**
-     * The driver has sent the append that an {@link Output.Feed} asked for.
+     * The driver has sent the append that an {@link Output.SendBatches} asked for.
      *
      * @param nextOffset the offset after the last batch that was read
      */
-    record Fed(ReplicaId to, long fromOffset, long nextOffset, int bytes) implements Input {}
+    record BatchesSent(ReplicaId to, long fromOffset, long nextOffset, int bytes) implements Input {}
 
     /**
      * The replicas that the partition is to have (rule M4). The leader changes the membership towards them in single

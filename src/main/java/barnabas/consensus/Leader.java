@@ -17,7 +17,7 @@ final class Leader extends Role {
 
     private final Map<ReplicaId, Progress> followers = new LinkedHashMap<>();
     private final Replication replication;
-    private final MembershipChange change;
+    private final MembershipChange membershipChange;
     private final long electedMs;
 
     /**
@@ -37,7 +37,7 @@ final class Leader extends Role {
 
     private @Nullable Membership followedMembership;
     private Input.@Nullable Target followedTarget;
-    private boolean writesFirst;
+    private boolean wroteLeaderChange;
     private boolean wasAnnounced;
     private @Nullable HandOver handOver;
 
@@ -47,20 +47,20 @@ final class Leader extends Role {
         this.electedEnd = state.log.end();
         this.inheritedStart = Math.min(electedEnd, state.rules.inheritedStart(state.log.start(), highestStartOfVotes));
         this.replication = new Replication(state);
-        this.change = new MembershipChange(state);
+        this.membershipChange = new MembershipChange(state);
     }
 
     static Leader elected(ReplicaState state, long highestStartOfVotes) {
         Leader leader = new Leader(state, highestStartOfVotes);
-        state.log.forgetCut();
+        state.log.cancelCut();
         state.follow(state.self);
         state.announce(true);
         leader.inheritStart();
-        state.soundAgain();
+        state.markSound();
         leader.syncFollowers();
-        boolean quiet = state.log.highWatermark() == leader.electedEnd;
-        if (state.rules.writesLeaderChange(quiet, state.membership().size())) {
-            leader.append(List.of(leader.one(Control.LEADER_CHANGE)));
+        boolean allCommitted = state.log.highWatermark() == leader.electedEnd;
+        if (state.rules.writesLeaderChange(allCommitted, state.membership().size())) {
+            leader.append(List.of(leader.controlBatch(Control.LEADER_CHANGE)));
         }
         return leader;
     }
@@ -72,13 +72,13 @@ final class Leader extends Role {
     private void inheritStart() {
         if (inheritedStart > state.log.start() && inheritedStart <= state.log.flushed()) {
             state.log.commitTo(inheritedStart);
-            state.startAt(inheritedStart);
+            state.advanceLogStart(inheritedStart);
         }
     }
 
     @Override
-    Replica.Kind kind() {
-        return Replica.Kind.LEADER;
+    RaftNode.Kind kind() {
+        return RaftNode.Kind.LEADER;
     }
 
     @Override
@@ -97,23 +97,23 @@ final class Leader extends Role {
     Role onAppendReply(Message.AppendReply reply) {
         Progress follower = followers.get(reply.from());
         if (follower != null) {
-            replication.answered(follower, reply);
+            replication.onAppendReply(follower, reply);
         }
         return this;
     }
 
     @Override
-    Role onFed(Input.Fed fed) {
+    Role onBatchesSent(Input.BatchesSent fed) {
         Progress follower = followers.get(fed.to());
         if (follower != null) {
-            follower.fed(fed.fromOffset(), fed.nextOffset(), fed.bytes());
+            follower.sentBatches(fed.fromOffset(), fed.nextOffset(), fed.bytes());
         }
         return this;
     }
 
     @Override
     Role onPropose(Input.Propose propose) {
-        if (admission() != Replica.Admission.OPEN) {
+        if (admission() != RaftNode.Admission.OPEN) {
             return this; // the lease has ended since the driver checked it
         }
         List<Batch> batches = new ArrayList<>();
@@ -126,7 +126,7 @@ final class Leader extends Role {
         return this;
     }
 
-    private Batch one(Control control) {
+    private Batch controlBatch(Control control) {
         long base = state.log.end();
         return new Batch(state.term(), base, base + 1, control);
     }
@@ -150,15 +150,15 @@ final class Leader extends Role {
 
     @Override
     Role onDeleteRecords(Input.DeleteRecords delete) {
-        state.startAt(delete.logStart());
+        state.advanceLogStart(delete.logStart());
         return this;
     }
 
-    Replica.Admission admission() {
-        if (handOver != null || !hasLease() || state.log.changing()) {
-            return Replica.Admission.PARKED;
+    RaftNode.Admission admission() {
+        if (handOver != null || !hasLease() || state.log.isChanging()) {
+            return RaftNode.Admission.PARKED;
         }
-        return Replica.Admission.OPEN;
+        return RaftNode.Admission.OPEN;
     }
 
     boolean hasLease() {
@@ -167,8 +167,8 @@ final class Leader extends Role {
 
     private boolean hasLease(long echoMs) {
         boolean handedOver = handOver != null && handOver.sent();
-        boolean disowned = state.links().announced() != state.term();
-        return state.rules.hasLease(leaseEndMs(echoMs), state.nowMs(), handedOver, disowned);
+        boolean withdrawn = state.links().ownAnnouncedEpoch() != state.term();
+        return state.rules.hasLease(leaseEndMs(echoMs), state.nowMs(), handedOver, withdrawn);
     }
 
     long leaseEndMs() {
@@ -189,7 +189,7 @@ final class Leader extends Role {
     }
 
     /** The condition of the lease, for checks on other threads. */
-    LeaseCondition leaseTerms() {
+    LeaseCondition leaseCondition() {
         List<LeaseCondition.Voter> voters = new ArrayList<>(state.membership().size());
         for (ReplicaId voter : state.membership().voters()) {
             boolean self = voter.equals(state.self);
@@ -202,10 +202,10 @@ final class Leader extends Role {
     }
 
     /** The progress of each follower. */
-    List<Replica.FollowerStatus> followerStatus() {
-        List<Replica.FollowerStatus> all = new ArrayList<>(followers.size());
+    List<RaftNode.FollowerStatus> followerStatus() {
+        List<RaftNode.FollowerStatus> all = new ArrayList<>(followers.size());
         for (Progress follower : followers.values()) {
-            all.add(new Replica.FollowerStatus(follower.replica(), follower.match(), inTouch(follower)));
+            all.add(new RaftNode.FollowerStatus(follower.replica(), follower.match(), isConnectedVoter(follower)));
         }
         return all;
     }
@@ -214,53 +214,53 @@ final class Leader extends Role {
      * Whether everything that the log held at the election is committed (rule C2), and whatever was deleted before the
      * election is deleted here, too (rule M6).
      */
-    boolean coversElection() {
+    boolean hasCommittedInheritedLog() {
         return state.log.highWatermark() >= electedEnd && state.log.start() >= inheritedStart;
     }
 
     /** The number of voters that follow on a live link, plus this replica (rule A4). */
-    int inTouch() {
+    int connectedVoters() {
         int count = 1;
         for (Progress follower : followers.values()) {
-            count += inTouch(follower) ? 1 : 0;
+            count += isConnectedVoter(follower) ? 1 : 0;
         }
         return count;
     }
 
-    private boolean inTouch(Progress follower) {
+    private boolean isConnectedVoter(Progress follower) {
         Links links = state.links();
         var broker = follower.replica().broker();
         return state.membership().contains(follower.replica())
-                && links.alive(broker)
+                && links.isAlive(broker)
                 && follower.followsIn(links.session(broker));
     }
 
     @Override
-    Role onLogMoved() {
-        state.cutWhenQuiet();
+    Role onStorageProgress() {
+        state.cutIfNotWriting();
         return this;
     }
 
     @Override
-    Role settle() {
+    Role advance() {
         syncFollowers();
         long now = state.nowMs();
-        boolean announced = state.links().announced() == state.term();
+        boolean announced = state.links().ownAnnouncedEpoch() == state.term();
         // The driver needs a moment to announce the leadership. If it is still not announced after an election timeout,
         // the driver has withdrawn it before this replica noticed.
         boolean late = now - electedMs >= state.settings.electionTimeoutMs();
-        boolean disowned = !announced && (wasAnnounced || late);
+        boolean withdrawn = !announced && (wasAnnounced || late);
         wasAnnounced |= announced;
         long echoMs = majorityEchoMs();
         long sinceMs = Math.max(echoMs, electedMs);
-        if (disowned || state.rules.stepsDown(sinceMs, now, state.links().patienceMs())) {
+        if (withdrawn || state.rules.stepsDown(sinceMs, now, state.links().silenceTimeoutMs())) {
             return stepDown();
         }
-        if (state.rules.givesWay(
-                state.diskHangs(), inTouch() - 1, state.membership().size())) {
+        if (state.rules.stepsDownForHungDisk(
+                state.diskHangs(), connectedVoters() - 1, state.membership().size())) {
             // A leader that has just accepted batches steps down a moment later. So the driver can first note who waits
             // for them.
-            if (!state.handsOutBatches()) {
+            if (!state.hasPendingPersists()) {
                 return stepDown();
             }
             state.wakeAt(now + 1);
@@ -274,14 +274,14 @@ final class Leader extends Role {
         } else {
             state.wakeAt(Math.min(sinceMs + 2 * state.settings.electionTimeoutMs(), now + state.settings.staggerMs()));
         }
-        replication.feed(followers.values());
-        return handOver == null ? this : handOver(handOver);
+        replication.replicateTo(followers.values());
+        return handOver == null ? this : continueHandOver(handOver);
     }
 
     private Role stepDown() {
-        state.takeBack(state.term());
+        state.withdrawLeadership(state.term());
         state.forgetLeader();
-        return new Follower(state).after(state.settings.retryAfter(state.random()));
+        return new Follower(state).electAfter(state.settings.retryAfter(state.random()));
     }
 
     /**
@@ -294,16 +294,16 @@ final class Leader extends Role {
             followedTarget = state.target();
             Map<ReplicaId, Progress> before = new LinkedHashMap<>(followers);
             followers.clear();
-            keep(followedMembership.voters(), before);
-            keep(followedTarget.voters(), before);
-            keep(followedTarget.learners(), before);
+            trackFollowers(followedMembership.voters(), before);
+            trackFollowers(followedTarget.voters(), before);
+            trackFollowers(followedTarget.learners(), before);
         }
         for (Progress follower : followers.values()) {
-            follower.inSession(state.links().session(follower.replica().broker()));
+            follower.updateSession(state.links().session(follower.replica().broker()));
         }
     }
 
-    private void keep(Collection<ReplicaId> replicas, Map<ReplicaId, Progress> before) {
+    private void trackFollowers(Collection<ReplicaId> replicas, Map<ReplicaId, Progress> before) {
         for (ReplicaId replica : replicas) {
             if (!replica.equals(state.self) && !followers.containsKey(replica)) {
                 Progress known = before.get(replica);
@@ -321,28 +321,28 @@ final class Leader extends Role {
         if (membership.size() == 0) {
             return;
         }
-        long flushedByMost = Quorum.reachedByMajority(matches(membership));
-        int epoch = state.log.epochs().epochBefore(flushedByMost);
-        if (flushedByMost > state.log.highWatermark()
+        long flushedByMajority = Quorum.reachedByMajority(matchOffsets(membership));
+        int epoch = state.log.epochs().epochBefore(flushedByMajority);
+        if (flushedByMajority > state.log.highWatermark()
                 && state.rules.mayCommit(epoch, state.term(), membership.size())) {
-            state.log.commitTo(flushedByMost);
+            state.log.commitTo(flushedByMajority);
         }
-        long[] starts = starts(membership);
-        state.majorityStart(state.rules.recordedStart(state.recordedStart(), Quorum.reachedByMajority(starts)));
+        long[] starts = logStarts(membership);
+        state.advanceMajorityStart(state.rules.recordedStart(state.recordedStart(), Quorum.reachedByMajority(starts)));
     }
 
-    private long[] matches(Membership membership) {
+    private long[] matchOffsets(Membership membership) {
         long[] matches = new long[membership.size()];
         int at = 0;
         for (ReplicaId voter : membership.voters()) {
             matches[at++] = voter.equals(state.self)
-                    ? state.rules.ownCount(state.log.written(), state.log.flushed())
+                    ? state.rules.leaderMatch(state.log.written(), state.log.flushed())
                     : progress(voter).match();
         }
         return matches;
     }
 
-    private long[] starts(Membership membership) {
+    private long[] logStarts(Membership membership) {
         long[] starts = new long[membership.size()];
         int at = 0;
         for (ReplicaId voter : membership.voters()) {
@@ -366,25 +366,25 @@ final class Leader extends Role {
         if (!hasLease || state.ackThrough() >= state.log.highWatermark()) {
             return;
         }
-        long[] matches = matches(state.membership());
+        long[] matches = matchOffsets(state.membership());
         long onMinInsync = matches.length < state.minInsync() ? 0 : Quorum.reachedBy(matches, state.minInsync());
-        state.ackThrough(state.rules.ackThrough(state.log.highWatermark(), onMinInsync));
+        state.advanceAckThrough(state.rules.ackThrough(state.log.highWatermark(), onMinInsync));
     }
 
     private void changeMembership() {
-        if (handOver != null || !change.wanted()) {
+        if (handOver != null || !membershipChange.isNeeded()) {
             return;
         }
-        boolean ownCommitted = state.alone() || (ownStart != UNKNOWN && state.log.highWatermark() > ownStart);
-        if (!ownCommitted && ownStart == UNKNOWN && !writesFirst) {
-            writesFirst = true;
-            append(List.of(one(Control.LEADER_CHANGE))); // M3: a change needs a committed batch of this epoch
+        boolean ownCommitted = state.isOnlyVoter() || (ownStart != UNKNOWN && state.log.highWatermark() > ownStart);
+        if (!ownCommitted && ownStart == UNKNOWN && !wroteLeaderChange) {
+            wroteLeaderChange = true;
+            append(List.of(controlBatch(Control.LEADER_CHANGE))); // M3: a change needs a committed batch of this epoch
             return;
         }
         if (state.rules.mayChangeMembership(state.log.membershipCommitted(), ownCommitted)) {
-            MembershipChange.Step step = change.next(followers.values(), this::inTouch);
+            MembershipChange.Step step = membershipChange.next(followers.values(), this::isConnectedVoter);
             if (step.membership() != null) {
-                append(List.of(one(new Control.Voters(step.membership()))));
+                append(List.of(controlBatch(new Control.Voters(step.membership()))));
                 syncFollowers();
             } else if (step.transferTo() != null) {
                 onTransfer(new Input.Transfer(step.transferTo()));
@@ -397,7 +397,7 @@ final class Leader extends Role {
      * has the whole log. If it does not get that far in time, this leader goes on. If it got {@code TakeOver} and does
      * not lead in time, this leader becomes a candidate in a new epoch.
      */
-    private Role handOver(HandOver transfer) {
+    private Role continueHandOver(HandOver transfer) {
         state.wakeAt(transfer.untilMs());
         Progress target = followers.get(transfer.to());
         boolean late = state.nowMs() >= transfer.untilMs();
@@ -406,20 +406,20 @@ final class Leader extends Role {
             state.notice(Output.Notice.TRANSFER_FAILED);
             // T3: the target may still act on the TakeOver. In this epoch, that would violate the lease. In a new
             // epoch, the TakeOver is void.
-            return transfer.sent() ? abandon() : this;
+            return transfer.sent() ? startElectionAfterFailedHandOver() : this;
         }
         boolean atEnd = target.match() == state.log.end() && state.log.flushed() == state.log.end();
         if (!transfer.sent() && state.rules.mayHandOver(atEnd, state.log.highWatermark() == state.log.end())) {
-            handOver = transfer.handed();
+            handOver = transfer.markSent();
             state.send(new Message.TakeOver(state.self, transfer.to(), state.term(), state.log.highWatermark()));
         }
         return this;
     }
 
-    private Role abandon() {
-        state.takeBack(state.term());
+    private Role startElectionAfterFailedHandOver() {
+        state.withdrawLeadership(state.term());
         int epoch = state.term();
-        return Candidate.standing(state, epoch);
+        return Candidate.startElection(state, epoch);
     }
 
     /** A hand-over under way: the target, the deadline, and whether {@code TakeOver} has been sent. */
@@ -428,7 +428,7 @@ final class Leader extends Role {
             this(to, untilMs, false);
         }
 
-        HandOver handed() {
+        HandOver markSent() {
             return new HandOver(to, untilMs, true);
         }
     }

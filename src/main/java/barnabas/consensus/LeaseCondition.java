@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Tells any thread whether a leader still has its lease, at the moment in which the thread answers a client (rule T2).
  * Each check reads from the links which pings were echoed. Everything else is an immutable copy, and
- * {@link Replica#leaseTerms} returns a new one when it has changed.
+ * {@link RaftNode#leaseCondition} returns a new one when it has changed.
  */
 public final class LeaseCondition {
     /**
@@ -31,7 +31,7 @@ public final class LeaseCondition {
 
     /** Whether the leader may answer clients at this moment. */
     public boolean holds(Links links, long nowMs) {
-        return !handedOver && links.announced() == epoch && nowMs < endMs(links, nowMs);
+        return !handedOver && links.ownAnnouncedEpoch() == epoch && nowMs < endMs(links, nowMs);
     }
 
     private long endMs(Links links, long nowMs) {

@@ -14,47 +14,47 @@ import java.util.Map;
  * @param <G> identifies a partition
  */
 public final class LinkWatch<G> {
-    private final Patience patience;
-    private final Map<G, Integer> led = new HashMap<>();
+    private final SilenceTimeout patience;
+    private final Map<G, Integer> leaderEpochs = new HashMap<>();
     private long session;
-    private long heardMs;
+    private long lastReceivedMs;
     private long echoedMs = Links.NEVER;
     private boolean dead;
     /** Whether the broker's silence has been excused since it was last heard from. That happens only once. */
-    private boolean forgiven;
+    private boolean graceGiven;
 
     /** @param patience when a silent broker counts as dead */
-    public LinkWatch(Patience patience) {
+    public LinkWatch(SilenceTimeout patience) {
         this.patience = patience;
         this.dead = true;
     }
 
     /** A session has begun. Pings that were echoed in the session before no longer count. */
-    public void opened(long nowMs) {
+    public void onSessionOpened(long nowMs) {
         session++;
         echoedMs = Links.NEVER;
         dead = false;
-        forgiven = false;
-        heardMs = nowMs;
+        graceGiven = false;
+        lastReceivedMs = nowMs;
     }
 
     /** The list with which a session begins: all partitions that the broker leads, and no others. */
-    public void listed(Map<G, Integer> groups) {
-        led.clear();
-        led.putAll(groups);
+    public void onLeaderList(Map<G, Integer> partitions) {
+        leaderEpochs.clear();
+        leaderEpochs.putAll(partitions);
     }
 
     /**
      * The broker announces that it leads a partition. If it has announced a later epoch before, this message is late
      * and changes nothing.
      */
-    public void said(G group, int epoch) {
-        led.merge(group, epoch, Math::max);
+    public void onAnnounced(G partition, int epoch) {
+        leaderEpochs.merge(partition, epoch, Math::max);
     }
 
     /** The broker withdraws its announcement for this epoch and all earlier ones. */
-    public void tookBack(G group, int epoch) {
-        led.computeIfPresent(group, (same, said) -> said <= epoch ? null : said);
+    public void onWithdrawn(G partition, int epoch) {
+        leaderEpochs.computeIfPresent(partition, (same, announced) -> announced <= epoch ? null : announced);
     }
 
     /**
@@ -64,18 +64,18 @@ public final class LinkWatch<G> {
      *
      * @return whether the session continues. If not, close it, and neither answer nor pass on what has arrived
      */
-    public boolean heard(long nowMs) {
-        if (!alive(nowMs)) {
+    public boolean onReceived(long nowMs) {
+        if (!isAlive(nowMs)) {
             dead = true;
             return false;
         }
-        forgiven = false;
-        heardMs = Math.max(heardMs, nowMs);
+        graceGiven = false;
+        lastReceivedMs = Math.max(lastReceivedMs, nowMs);
         return true;
     }
 
     /** A ping of a session has come back, with the time at which this broker had sent it. */
-    public void echoed(long ofSession, long sentMs) {
+    public void onEcho(long ofSession, long sentMs) {
         if (ofSession == session) {
             echoedMs = Math.max(echoedMs, sentMs);
         }
@@ -86,7 +86,7 @@ public final class LinkWatch<G> {
      * machine has refused a connection. Then the process is dead and has no leases any more, and the others can elect new
      * leaders at once.
      */
-    public void gone() {
+    public void markDead() {
         dead = true;
     }
 
@@ -98,23 +98,23 @@ public final class LinkWatch<G> {
      *
      * @param awakeMs when this broker was last awake
      */
-    public void wokeLate(long awakeMs, long nowMs) {
-        if (!alive(awakeMs)) {
+    public void onLocalPause(long awakeMs, long nowMs) {
+        if (!isAlive(awakeMs)) {
             dead = true;
-        } else if (!forgiven) {
-            forgiven = true;
-            heardMs = Math.max(heardMs, nowMs);
+        } else if (!graceGiven) {
+            graceGiven = true;
+            lastReceivedMs = Math.max(lastReceivedMs, nowMs);
         }
     }
 
     /** Whether the broker has not been silent for too long, and is not known to be dead. */
-    public boolean alive(long nowMs) {
-        return heardWithin(patience.ms(nowMs), nowMs);
+    public boolean isAlive(long nowMs) {
+        return receivedWithin(patience.ms(nowMs), nowMs);
     }
 
     /** Whether the broker was heard from within this many milliseconds, and is not known to be dead. */
-    public boolean heardWithin(long ms, long nowMs) {
-        return !dead && nowMs - heardMs < ms;
+    public boolean receivedWithin(long ms, long nowMs) {
+        return !dead && nowMs - lastReceivedMs < ms;
     }
 
     /** The number of the newest session. Each session has a higher number than the one before. */
@@ -127,8 +127,8 @@ public final class LinkWatch<G> {
         return echoedMs;
     }
 
-    /** See {@link Links#leads}. */
-    public int leads(G group) {
-        return led.getOrDefault(group, Links.LEADS_NOT);
+    /** See {@link Links#announcedEpoch}. */
+    public int announcedEpoch(G partition) {
+        return leaderEpochs.getOrDefault(partition, Links.NO_EPOCH);
     }
 }

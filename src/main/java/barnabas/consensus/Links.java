@@ -11,14 +11,14 @@ public interface Links {
     /** The value of {@link #echoedMs} if no ping has been echoed. */
     long NEVER = Long.MIN_VALUE / 2;
 
-    /** The value of {@link #leads} if the broker does not announce that it leads. */
-    int LEADS_NOT = -1;
+    /** The value of {@link #announcedEpoch} if the broker does not announce that it leads. */
+    int NO_EPOCH = -1;
 
     /**
      * Whether the broker counts as alive: it was heard from within the election timeout, and is not known to be dead
      * (rule T4).
      */
-    boolean alive(BrokerId broker);
+    boolean isAlive(BrokerId broker);
 
     /** The number of the newest link session to the broker. Each session has a higher number than the one before. */
     long session(BrokerId broker);
@@ -26,14 +26,14 @@ public interface Links {
     /** When this broker sent the newest ping that the other has echoed in this session, or {@link #NEVER}. */
     long echoedMs(BrokerId broker);
 
-    /** The epoch in which the broker announces that it leads the partition, or {@link #LEADS_NOT} (rule T1). */
-    int leads(BrokerId broker);
+    /** The epoch in which the broker announces that it leads the partition, or {@link #NO_EPOCH} (rule T1). */
+    int announcedEpoch(BrokerId broker);
 
     /**
-     * The epoch in which this broker announces that it leads the partition, or {@link #LEADS_NOT}. The driver withdraws
+     * The epoch in which this broker announces that it leads the partition, or {@link #NO_EPOCH}. The driver withdraws
      * the announcement when this replica has stopped (rule T1), and ticks the replica.
      */
-    int announced();
+    int ownAnnouncedEpoch();
 
     /**
      * Whether any replica of this broker waits for a disk that hangs. In that case, none of them leads if others can
@@ -41,9 +41,9 @@ public interface Links {
      */
     boolean diskHangs();
 
-    /** How long another broker may be silent at present, see {@link Patience}. */
-    long patienceMs();
+    /** How long another broker may be silent at present, see {@link SilenceTimeout}. */
+    long silenceTimeoutMs();
 
     /** Since when this broker has observed its links without a gap, see {@link ObservedSince}. */
-    long watchedSinceMs();
+    long observedSinceMs();
 }

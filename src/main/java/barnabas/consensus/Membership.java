@@ -37,7 +37,7 @@ public record Membership(List<ReplicaId> voters) {
     /**
      * Another voter on the same broker. There is one only while a new replica replaces that of a wiped disk (rule M1).
      */
-    public Optional<ReplicaId> other(BrokerId broker, ReplicaId than) {
+    public Optional<ReplicaId> otherVoterOn(BrokerId broker, ReplicaId than) {
         return voters.stream()
                 .filter(voter -> voter.broker().equals(broker) && !voter.equals(than))
                 .findFirst();

@@ -26,7 +26,7 @@ final class MembershipChange {
     }
 
     /** Whether the log's voters differ from the target's. */
-    boolean wanted() {
+    boolean isNeeded() {
         var target = state.target().voters();
         Membership membership = state.membership();
         return !target.isEmpty()
@@ -34,26 +34,26 @@ final class MembershipChange {
                 && !(target.size() == membership.size() && membership.voters().containsAll(target));
     }
 
-    Step next(Collection<Progress> followers, Predicate<Progress> inTouch) {
+    Step next(Collection<Progress> followers, Predicate<Progress> isConnected) {
         Membership membership = state.log.newestMembership();
         for (ReplicaId wanted : state.target().voters()) {
-            if (!membership.contains(wanted) && ready(wanted, followers)) {
-                Optional<ReplicaId> wiped = membership.other(wanted.broker(), wanted);
+            if (!membership.contains(wanted) && isCaughtUp(wanted, followers)) {
+                Optional<ReplicaId> wiped = membership.otherVoterOn(wanted.broker(), wanted);
                 boolean goesFirst = wiped.isPresent() && !wiped.get().equals(state.self);
                 Membership next = goesFirst ? membership.without(wiped.get()) : membership.with(wanted);
-                return served(next, wanted, followers, inTouch);
+                return stepIfQuorumAvailable(next, wanted, followers, isConnected);
             }
         }
         if (!membership.voters().containsAll(state.target().voters())) {
             return Step.NONE;
         }
-        return goodbye(membership, followers, inTouch);
+        return nextRemoval(membership, followers, isConnected);
     }
 
-    private Step goodbye(Membership membership, Collection<Progress> followers, Predicate<Progress> inTouch) {
+    private Step nextRemoval(Membership membership, Collection<Progress> followers, Predicate<Progress> isConnected) {
         for (ReplicaId voter : membership.voters()) {
             if (!state.target().voters().contains(voter) && !voter.equals(state.self)) {
-                Step step = served(membership.without(voter), state.self, followers, inTouch);
+                Step step = stepIfQuorumAvailable(membership.without(voter), state.self, followers, isConnected);
                 // A voter that the partition still needs stays until a dead one has been removed.
                 if (!step.equals(Step.NONE)) {
                     return step;
@@ -61,9 +61,9 @@ final class MembershipChange {
             }
         }
         if (!state.target().voters().contains(state.self)) {
-            for (ReplicaId heir : state.target().voters()) {
-                if (ready(heir, followers)) {
-                    return new Step(null, heir);
+            for (ReplicaId successor : state.target().voters()) {
+                if (isCaughtUp(successor, followers)) {
+                    return new Step(null, successor);
                 }
             }
         }
@@ -71,30 +71,30 @@ final class MembershipChange {
     }
 
     /** M3: whether a new voter holds everything that is committed. Otherwise the change could stop the partition. */
-    private boolean ready(ReplicaId wanted, Collection<Progress> followers) {
+    private boolean isCaughtUp(ReplicaId wanted, Collection<Progress> followers) {
         for (Progress follower : followers) {
             if (follower.replica().equals(wanted)) {
                 return follower.sound()
                         && follower.mode() == Progress.Mode.STREAMING
-                        && state.links().alive(wanted.broker())
+                        && state.links().isAlive(wanted.broker())
                         && follower.followsIn(state.links().session(wanted.broker()))
-                        && state.rules.caughtUp(follower.match(), state.log.highWatermark());
+                        && state.rules.isCaughtUp(follower.match(), state.log.highWatermark());
             }
         }
         return false;
     }
 
     /** Begins a change only if a majority of the new voters is in touch and sound. */
-    private Step served(
-            Membership next, ReplicaId coming, Collection<Progress> followers, Predicate<Progress> inTouch) {
-        int there = 0;
+    private Step stepIfQuorumAvailable(
+            Membership next, ReplicaId joining, Collection<Progress> followers, Predicate<Progress> isConnected) {
+        int available = 0;
         for (ReplicaId voter : next.voters()) {
-            boolean counts = voter.equals(state.self) || voter.equals(coming);
+            boolean counts = voter.equals(state.self) || voter.equals(joining);
             for (Progress follower : followers) {
-                counts |= follower.replica().equals(voter) && follower.sound() && inTouch.test(follower);
+                counts |= follower.replica().equals(voter) && follower.sound() && isConnected.test(follower);
             }
-            there += counts ? 1 : 0;
+            available += counts ? 1 : 0;
         }
-        return there >= next.majority() ? new Step(next, null) : Step.NONE;
+        return available >= next.majority() ? new Step(next, null) : Step.NONE;
     }
 }

@@ -25,14 +25,14 @@ public sealed interface Message {
      * @param handedOverBy the epoch of the leader that asked the candidate to take over (rule T3), or
      *     {@link #NOT_HANDED_OVER}
      */
-    record VoteRequest(ReplicaId from, ReplicaId to, int term, boolean pre, Position position, int handedOverBy)
+    record VoteRequest(ReplicaId from, ReplicaId to, int term, boolean preVote, Position position, int handedOverBy)
             implements Message {}
 
     /**
      * Answers a vote request.
      *
      * @param term the voter's epoch
-     * @param asked the epoch for which the candidate asked
+     * @param requestedTerm the epoch for which the candidate asked
      * @param sound whether the vote counts in a majority (rule M5)
      * @param logStart the voter's log start (rule M6)
      */
@@ -40,8 +40,8 @@ public sealed interface Message {
             ReplicaId from,
             ReplicaId to,
             int term,
-            int asked,
-            boolean pre,
+            int requestedTerm,
+            boolean preVote,
             boolean granted,
             boolean sound,
             long logStart)
@@ -79,7 +79,7 @@ public sealed interface Message {
     /**
      * Answers an append, and reports what has been flushed since.
      *
-     * @param asked the end offset of the position that the append named
+     * @param requestedOffset the end offset of the position that the append named
      * @param matched whether the follower's log contains that position
      * @param acked min(flushed end, last position verified in this epoch) (rule A2)
      * @param hint if the position did not match: where the follower's log may agree
@@ -91,7 +91,7 @@ public sealed interface Message {
             ReplicaId from,
             ReplicaId to,
             int term,
-            long asked,
+            long requestedOffset,
             boolean matched,
             long acked,
             Position hint,

@@ -9,7 +9,7 @@ final class NoLinks implements Links {
     private NoLinks() {}
 
     @Override
-    public boolean alive(BrokerId broker) {
+    public boolean isAlive(BrokerId broker) {
         return false;
     }
 
@@ -24,13 +24,13 @@ final class NoLinks implements Links {
     }
 
     @Override
-    public int leads(BrokerId broker) {
-        return LEADS_NOT;
+    public int announcedEpoch(BrokerId broker) {
+        return NO_EPOCH;
     }
 
     @Override
-    public int announced() {
-        return LEADS_NOT;
+    public int ownAnnouncedEpoch() {
+        return NO_EPOCH;
     }
 
     @Override
@@ -39,12 +39,12 @@ final class NoLinks implements Links {
     }
 
     @Override
-    public long patienceMs() {
+    public long silenceTimeoutMs() {
         return 0;
     }
 
     @Override
-    public long watchedSinceMs() {
+    public long observedSinceMs() {
         return NEVER;
     }
 }

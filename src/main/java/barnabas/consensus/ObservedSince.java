@@ -7,11 +7,11 @@ package barnabas.consensus;
  */
 public final class ObservedSince {
     /** Even a broker whose timer is late again and again has to vote at some point. */
-    private static final int BEGINNINGS_MAX = 4;
+    private static final int STARTS_MAX = 4;
 
     private final long electionTimeoutMs;
     private volatile long sinceMs;
-    private int beginnings = 1;
+    private int starts = 1;
 
     /** @param nowMs when it begins to observe. Like all times here, this is a time of the monotonic clock */
     public ObservedSince(long electionTimeoutMs, long nowMs) {
@@ -24,9 +24,9 @@ public final class ObservedSince {
      *
      * @param awakeMs when this broker was last awake
      */
-    public synchronized void wokeLate(long awakeMs, long nowMs) {
-        if (awakeMs - sinceMs < electionTimeoutMs && beginnings < BEGINNINGS_MAX) {
-            beginnings++;
+    public synchronized void onLocalPause(long awakeMs, long nowMs) {
+        if (awakeMs - sinceMs < electionTimeoutMs && starts < STARTS_MAX) {
+            starts++;
             sinceMs = nowMs;
         }
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param reset begin a new log in a new folder (rule M6); then input {@link Input.ResetDone}
  * @param persists pass these batches to the journal, in this order. While a write is under way, collect them for the
  *     next one. Then input {@link Input.Written} and, after the flush, {@link Input.Flushed}
- * @param feeds appends that need batches: read them from the log, send the append, then input {@link Input.Fed}
+ * @param batchSends appends that need batches: read them from the log, send the append, then input {@link Input.BatchesSent}
  * @param messages send these
  * @param highWatermark publish this to readers
  * @param ackThrough answer {@code acks=all} producers whose batches lie below this offset (rules A4, T2)
@@ -33,7 +33,7 @@ public record Output(
         @Nullable Cut cut,
         @Nullable NewLog reset,
         List<Persist> persists,
-        List<Feed> feeds,
+        List<SendBatches> batchSends,
         List<Message> messages,
         long highWatermark,
         long ackThrough,
@@ -82,7 +82,7 @@ public record Output(
      *     has removed later ones by the time of the read, and the batches begin below those, do not send them, but
      *     input {@link Input.TombstonesRemoved} (rule M7)
      */
-    public record Feed(Message.Append head, long endOffset, int maxBytes, long tombstonesBelow) {}
+    public record SendBatches(Message.Append head, long endOffset, int maxBytes, long tombstonesBelow) {}
 
     /** Something that operators should know. */
     public enum Notice {

@@ -29,10 +29,10 @@ final class Progress {
     private Mode mode = Mode.PROBING;
     private long next;
     private long match = UNKNOWN;
-    private long held = UNKNOWN;
+    private long matchedUnflushed = UNKNOWN;
     private long inflightBytes;
-    private boolean feeding;
-    private boolean waiting;
+    private boolean readingBatches;
+    private boolean awaitsReply;
     private boolean sound;
     private long sentMs;
     private long session = NO_SESSION;
@@ -52,11 +52,11 @@ final class Progress {
      * Takes note of the current session. If it is a new one, the appends under way are lost. The follower may also have
      * lost what it acknowledged (rule M5), so the leader asks again.
      */
-    void inSession(long newest) {
+    void updateSession(long newest) {
         if (newest != session) {
             session = newest;
             match = UNKNOWN;
-            held = UNKNOWN;
+            matchedUnflushed = UNKNOWN;
             highWatermark = 0;
             probeAt(next);
         }
@@ -67,29 +67,29 @@ final class Progress {
         next = offset;
         inflight.clear();
         inflightBytes = 0;
-        feeding = false;
-        waiting = false;
+        readingBatches = false;
+        awaitsReply = false;
         sentCommit = UNKNOWN;
     }
 
     /** No answer has come. The leader asks again, beginning with what the follower is known to have. */
-    void lost() {
+    void onReplyTimeout() {
         probeAt(match == UNKNOWN ? next : match);
     }
 
-    void asked(long nowMs, long commit, long logStart) {
-        waiting = true;
+    void sentEmptyAppend(long nowMs, long commit, long logStart) {
+        awaitsReply = true;
         sentMs = nowMs;
         sentCommit = commit;
         sentStart = logStart;
     }
 
-    void resetting(long nowMs, long tombstonesBelow) {
+    void sentReset(long nowMs, long tombstonesBelow) {
         resetBelow = tombstonesBelow;
         match = UNKNOWN; // the follower will discard what it has acknowledged
-        held = UNKNOWN;
+        matchedUnflushed = UNKNOWN;
         mode = Mode.RESETTING;
-        waiting = true;
+        awaitsReply = true;
         sentMs = nowMs;
     }
 
@@ -97,76 +97,76 @@ final class Progress {
      * The follower held nothing when the tombstones below this offset were removed. So nothing that it gets needs them
      * (rule M7).
      */
-    void beganBehind(long tombstonesBelow) {
+    void skipTombstonesBelow(long tombstonesBelow) {
         resetBelow = Math.max(resetBelow, tombstonesBelow);
     }
 
     /** Whether the follower has reported that it holds any records, flushed or not. */
-    boolean holdsSome() {
-        return Math.max(match, held) > recordedStart;
+    boolean hasRecords() {
+        return Math.max(match, matchedUnflushed) > recordedStart;
     }
 
-    /** An append matched at the position {@code asked}. The follower has flushed everything below {@code acked}. */
-    void matched(Message.AppendReply reply, long ofSession) {
-        heard(reply, ofSession);
+    /** An append matched at the requested position. The follower has flushed everything below {@code acked}. */
+    void onMatch(Message.AppendReply reply, long ofSession) {
+        recordReply(reply, ofSession);
         match = Math.max(match, reply.acked());
-        held = Math.max(held, reply.asked());
-        if (mode != Mode.STREAMING && reply.asked() == next) {
+        matchedUnflushed = Math.max(matchedUnflushed, reply.requestedOffset());
+        if (mode != Mode.STREAMING && reply.requestedOffset() == next) {
             mode = Mode.STREAMING;
         }
         while (!inflight.isEmpty() && inflight.getFirst().endOffset() <= match) {
             inflightBytes -= inflight.removeFirst().bytes();
         }
         next = Math.max(next, match);
-        waiting = !inflight.isEmpty();
+        awaitsReply = !inflight.isEmpty();
     }
 
     /**
      * The replica follows this leader, but its log differs from the leader's before the position that was asked for.
      */
-    void mismatched(Message.AppendReply reply, long tryAt, long ofSession) {
-        heard(reply, ofSession);
+    void onMismatch(Message.AppendReply reply, long tryAt, long ofSession) {
+        recordReply(reply, ofSession);
         if (!reply.sound()) {
             match = UNKNOWN; // L8, M5: it may have lost what it acknowledged, even in this session
         }
         probeAt(Math.max(tryAt, match));
     }
 
-    private void heard(Message.AppendReply reply, long ofSession) {
+    private void recordReply(Message.AppendReply reply, long ofSession) {
         followsSession = ofSession;
         sound = reply.sound();
         recordedStart = Math.max(recordedStart, reply.logStart());
         highWatermark = Math.max(highWatermark, reply.highWatermark());
     }
 
-    void feeding(long nowMs, long commit, long logStart) {
-        feeding = true;
+    void beganReadingBatches(long nowMs, long commit, long logStart) {
+        readingBatches = true;
         sentMs = nowMs;
         sentCommit = commit;
         sentStart = logStart;
     }
 
-    boolean fed(long fromOffset, long nextOffset, int bytes) {
-        if (!feeding || fromOffset != next || mode != Mode.STREAMING) {
+    boolean sentBatches(long fromOffset, long nextOffset, int bytes) {
+        if (!readingBatches || fromOffset != next || mode != Mode.STREAMING) {
             return false;
         }
-        feeding = false;
+        readingBatches = false;
         if (nextOffset > next) {
             inflight.addLast(new Inflight(nextOffset, bytes));
             inflightBytes += bytes;
             next = nextOffset;
-            waiting = true;
+            awaitsReply = true;
         }
         return true;
     }
 
-    boolean wantsFeed(long readable, int windowBytes) {
-        return mode == Mode.STREAMING && !feeding && next < readable && inflightBytes < windowBytes;
+    boolean canSendBatches(long readable, int windowBytes) {
+        return mode == Mode.STREAMING && !readingBatches && next < readable && inflightBytes < windowBytes;
     }
 
     /** Whether the leader waits for an answer, or for batches that are being read for this follower. */
-    boolean unanswered() {
-        return waiting || feeding;
+    boolean hasPendingAppend() {
+        return awaitsReply || readingBatches;
     }
 
     /** The link session in which the replica last answered as a follower of this leader. */
@@ -179,12 +179,12 @@ final class Progress {
     }
 
     /** Whether the leader has sent this high watermark and log start. They may not have arrived. */
-    boolean toldOf(long commit, long logStart) {
+    boolean wasSentCommit(long commit, long logStart) {
         return sentCommit >= commit && sentStart >= logStart;
     }
 
     /** Whether the follower has confirmed that it has this high watermark and log start. */
-    boolean knows(long commit, long logStart) {
+    boolean hasConfirmedCommit(long commit, long logStart) {
         return highWatermark >= commit && recordedStart >= logStart;
     }
 

@@ -19,27 +19,27 @@ final class ReplicaLog {
 
     private EpochHistory epochs;
     private final NavigableMap<Long, Membership> memberships = new TreeMap<>();
-    private Membership first;
+    private Membership initialMembership;
     private long start;
     private long end;
     private long written;
     private long flushed;
     private long highWatermark;
-    private long cutWanted = NO_CUT;
+    private long requestedCut = NO_CUT;
     private boolean rebuilding;
 
     static final long NO_CUT = -1;
 
-    ReplicaLog(RestoredState opened) {
-        epochs = new EpochHistory(opened.base());
-        opened.epochs().forEach((offset, epoch) -> epochs.append(epoch, offset));
-        first = opened.first();
-        memberships.putAll(opened.memberships());
-        start = opened.base().endOffset();
-        end = opened.endOffset();
+    ReplicaLog(RestoredState restored) {
+        epochs = new EpochHistory(restored.base());
+        restored.epochs().forEach((offset, epoch) -> epochs.append(epoch, offset));
+        initialMembership = restored.first();
+        memberships.putAll(restored.memberships());
+        start = restored.base().endOffset();
+        end = restored.endOffset();
         written = end;
         flushed = end; // L5: the driver has flushed the log before it opened the replica
-        highWatermark = Math.max(start, opened.commitPoint());
+        highWatermark = Math.max(start, restored.commitPoint());
         if (highWatermark > end) {
             throw new IllegalArgumentException("commit-point=" + highWatermark + " beyond log-end=" + end);
         }
@@ -48,7 +48,7 @@ final class ReplicaLog {
     /** Adds batches at the end. They still have to be written. */
     void append(List<Batch> batches) {
         for (Batch batch : batches) {
-            if (batch.baseOffset() < end && !reachesOverStart(batch)) {
+            if (batch.baseOffset() < end && !spansLogStart(batch)) {
                 throw new IllegalArgumentException("append at=" + batch.baseOffset() + " before log-end=" + end);
             }
             epochs.append(batch.epoch(), Math.max(end, batch.baseOffset()));
@@ -59,7 +59,7 @@ final class ReplicaLog {
         }
     }
 
-    boolean written(long ofGeneration, long endOffset) {
+    boolean onWritten(long ofGeneration, long endOffset) {
         if (ofGeneration != generation || endOffset <= written) {
             return false;
         }
@@ -67,7 +67,7 @@ final class ReplicaLog {
         return true;
     }
 
-    boolean flushed(long ofGeneration, long endOffset) {
+    boolean onFlushed(long ofGeneration, long endOffset) {
         if (ofGeneration != generation || endOffset <= flushed) {
             return false;
         }
@@ -77,37 +77,37 @@ final class ReplicaLog {
     }
 
     /** Whether batches are being written. The log is not truncated meanwhile (rule L6). */
-    boolean writing() {
+    boolean isWriting() {
         return written < end;
     }
 
     /** Whether nothing may be appended, because a truncation or a reset is due or under way. */
-    boolean changing() {
-        return cutWanted != NO_CUT || rebuilding;
+    boolean isChanging() {
+        return requestedCut != NO_CUT || rebuilding;
     }
 
-    void wantCut(long endOffset) {
-        cutWanted = cutWanted == NO_CUT ? endOffset : Math.min(cutWanted, endOffset);
+    void requestCut(long endOffset) {
+        requestedCut = requestedCut == NO_CUT ? endOffset : Math.min(requestedCut, endOffset);
     }
 
-    boolean rebuilding() {
+    boolean isRebuilding() {
         return rebuilding;
     }
 
-    long cutWanted() {
-        return cutWanted;
+    long requestedCut() {
+        return requestedCut;
     }
 
-    void forgetCut() {
-        cutWanted = NO_CUT;
+    void cancelCut() {
+        requestedCut = NO_CUT;
     }
 
     Output.Cut cut() {
-        long to = cutWanted;
-        cutWanted = NO_CUT;
+        long to = requestedCut;
+        requestedCut = NO_CUT;
         rebuilding = true;
         generation++;
-        epochs.cut(to);
+        epochs.truncateTo(to);
         memberships.tailMap(to, true).clear();
         end = to;
         written = Math.min(written, to);
@@ -115,13 +115,13 @@ final class ReplicaLog {
         return new Output.Cut(generation, to);
     }
 
-    Output.NewLog beginAnew(Position from, Membership membership) {
+    Output.NewLog reset(Position from, Membership membership) {
         generation++;
         rebuilding = true;
-        cutWanted = NO_CUT;
+        requestedCut = NO_CUT;
         epochs = new EpochHistory(from);
         memberships.clear();
-        first = membership;
+        initialMembership = membership;
         start = from.endOffset();
         end = start;
         written = start;
@@ -130,7 +130,7 @@ final class ReplicaLog {
         return new Output.NewLog(generation, from, membership);
     }
 
-    void rebuilt(long ofGeneration) {
+    void onRebuilt(long ofGeneration) {
         if (ofGeneration == generation) {
             rebuilding = false;
         }
@@ -146,25 +146,27 @@ final class ReplicaLog {
     }
 
     /** Moves the log start, but never back and never above the high watermark. */
-    boolean startAt(long offset) {
+    boolean advanceStart(long offset) {
         long to = Math.min(offset, highWatermark);
         if (to <= start) {
             return false;
         }
-        first = membershipBefore(to);
+        initialMembership = membershipBefore(to);
         memberships.headMap(to, false).clear();
-        epochs.startAt(to);
+        epochs.advanceStart(to);
         start = to;
         return true;
     }
 
     Membership membershipBefore(long offset) {
         Map.Entry<Long, Membership> last = memberships.lowerEntry(offset);
-        return last == null ? first : last.getValue();
+        return last == null ? initialMembership : last.getValue();
     }
 
     Membership newestMembership() {
-        return memberships.isEmpty() ? first : memberships.lastEntry().getValue();
+        return memberships.isEmpty()
+                ? initialMembership
+                : memberships.lastEntry().getValue();
     }
 
     boolean membershipCommitted() {
@@ -175,7 +177,7 @@ final class ReplicaLog {
     List<Batch> missing(List<Batch> batches, Rules rules) {
         List<Batch> missing = new ArrayList<>();
         for (Batch batch : batches) {
-            if (batch.baseOffset() >= end || rules.conflicts(holds(batch))) {
+            if (batch.baseOffset() >= end || rules.conflicts(contains(batch))) {
                 missing.add(batch);
             }
         }
@@ -189,7 +191,7 @@ final class ReplicaLog {
      *
      * @return where the logs differ, or {@link #NO_CUT}
      */
-    long partsInGap(Position previous, List<Batch> batches) {
+    long divergenceInGap(Position previous, List<Batch> batches) {
         Position before = previous;
         for (Batch batch : batches) {
             if (before.endOffset() >= end) {
@@ -208,11 +210,11 @@ final class ReplicaLog {
      * Whether an empty log has to take this batch whole although it may begin below the log start. Clients can delete
      * records up to any offset, also within a batch.
      */
-    boolean reachesOverStart(Batch batch) {
+    boolean spansLogStart(Batch batch) {
         return end == start && batch.nextOffset() > end;
     }
 
-    boolean holds(Batch batch) {
+    boolean contains(Batch batch) {
         return batch.nextOffset() <= end && epochs.epochBefore(batch.nextOffset()) == batch.epoch();
     }
 
@@ -223,19 +225,19 @@ final class ReplicaLog {
     }
 
     /**
-     * Where this log may match the leader's, if it does not match at {@code asked}: the end of the last epoch here that
+     * Where this log may match the leader's, if it does not match at {@code requested}: the end of the last epoch here that
      * the leader may know, like the diverging epoch of KIP-595. The search takes one round trip for each epoch, not for
      * each batch.
      */
-    Position hintFor(Position asked) {
-        if (asked.endOffset() < start) {
+    Position hintFor(Position requested) {
+        if (requested.endOffset() < start) {
             return epochs.base();
         }
-        if (asked.endOffset() > end) {
+        if (requested.endOffset() > end) {
             return position();
         }
-        Position hint = epochs.endOfEpoch(asked.epoch(), end);
-        long offset = Math.max(start, Math.min(hint.endOffset(), asked.endOffset()));
+        Position hint = epochs.endOfEpoch(requested.epoch(), end);
+        long offset = Math.max(start, Math.min(hint.endOffset(), requested.endOffset()));
         return epochs.positionAt(offset);
     }
 

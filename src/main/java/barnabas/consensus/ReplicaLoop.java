@@ -5,7 +5,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives inputs to a {@link Replica}, and has a host carry out each output in a fixed order. Brokers and the simulation
+ * Gives inputs to a {@link RaftNode}, and has a host carry out each output in a fixed order. Brokers and the simulation
  * in the tests use the same loop, so the simulation also covers this order.
  *
  * @param <B> the batches that come with an input: those that it proposes or has received. The loop passes them to
@@ -15,10 +15,10 @@ public final class ReplicaLoop<B> {
     /** Carries out what the replica decides. Never calls the loop: what follows from a call is its return value. */
     public interface Host<B> {
         /** The circumstances in which the next input arrives. */
-        StepContext moment();
+        StepContext context();
 
         /** The replica has processed an input. Its output is carried out next. */
-        void processed(Input input, StepContext moment);
+        void processed(Input input, StepContext context);
 
         void notice(Output.Notice notice);
 
@@ -36,7 +36,7 @@ public final class ReplicaLoop<B> {
         void persist(Output.Persist persist, B batches);
 
         /** Sends batches to a follower. Returns what the replica has to learn of it; null if nothing, or later. */
-        @Nullable Input feed(Output.Feed feed);
+        @Nullable Input sendBatches(Output.SendBatches feed);
 
         void send(Message message);
 
@@ -44,14 +44,14 @@ public final class ReplicaLoop<B> {
         void acknowledge(Output output);
     }
 
-    private final Replica replica;
+    private final RaftNode replica;
     private final Host<B> host;
     private final B none;
     private final Deque<Input> following = new ArrayDeque<>(1);
     private boolean busy;
 
     /** @param none no batches */
-    public ReplicaLoop(Replica replica, Host<B> host, B none) {
+    public ReplicaLoop(RaftNode replica, Host<B> host, B none) {
         this.replica = replica;
         this.host = host;
         this.none = none;
@@ -80,9 +80,9 @@ public final class ReplicaLoop<B> {
     }
 
     private void process(Input input, B batches) {
-        StepContext moment = host.moment();
-        Output output = replica.on(input, moment);
-        host.processed(input, moment);
+        StepContext context = host.context();
+        Output output = replica.on(input, context);
+        host.processed(input, context);
         output.notices().forEach(host::notice);
         for (Rules.Part part : replica.order()) {
             carryOut(part, output, batches);
@@ -121,8 +121,8 @@ public final class ReplicaLoop<B> {
     }
 
     private void send(Output output) {
-        for (Output.Feed feed : output.feeds()) {
-            Input next = host.feed(feed);
+        for (Output.SendBatches feed : output.batchSends()) {
+            Input next = host.sendBatches(feed);
             if (next != null) {
                 following.addLast(next);
             }

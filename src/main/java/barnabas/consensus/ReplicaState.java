@@ -18,65 +18,65 @@ final class ReplicaState {
     final Ballot ballot;
 
     private final DiskWatch disk;
-    private LogIntegrity standing;
+    private LogIntegrity integrity;
     private Input.Target target = new Input.Target(List.of(), Set.of());
     private int minInsync = 1;
     private long tombstonesRemovedBelow;
     private @Nullable ReplicaId leader;
-    private int leaderEpoch = Links.LEADS_NOT;
+    private int leaderEpoch = Links.NO_EPOCH;
     /** Whether the replica had taken part in an epoch before it was opened. */
-    private final boolean isOld;
+    private final boolean restarted;
     /**
      * How many election attempts in a row were not answered in time. That happens when many partitions elect at once,
      * and more requests would make it worse.
      */
-    private int unanswered;
+    private int timedOutElections;
 
     private long recordedStart;
     private long ackThrough;
     private long majorityStart;
 
-    private StepContext moment = new StepContext(0, 0, NoLinks.LINKS);
+    private StepContext context = new StepContext(0, 0, NoLinks.LINKS);
     private final List<Message> unsent = new ArrayList<>();
     private final List<Output.Persist> persists = new ArrayList<>();
-    private final List<Output.Feed> feeds = new ArrayList<>();
+    private final List<Output.SendBatches> batchSends = new ArrayList<>();
     private final List<Output.Notice> notices = new ArrayList<>();
     private Output.@Nullable Leadership leadership;
     private Output.@Nullable Cut cut;
     private Output.@Nullable NewLog reset;
     private long wakeAtMs = Output.NO_WAKE;
 
-    ReplicaState(RestoredState opened, Settings settings, Rules rules) {
-        this.self = opened.self();
+    ReplicaState(RestoredState restored, Settings settings, Rules rules) {
+        this.self = restored.self();
         this.settings = settings;
         this.rules = rules;
-        this.log = new ReplicaLog(opened);
+        this.log = new ReplicaLog(restored);
         int openingTerm =
-                rules.openingTerm(opened.stored().term(), log.position().epoch());
-        this.ballot = new Ballot(opened.stored(), openingTerm);
-        this.isOld = ballot.term() > 0;
-        this.standing = opened.standing();
+                rules.openingTerm(restored.stored().term(), log.position().epoch());
+        this.ballot = new Ballot(restored.stored(), openingTerm);
+        this.restarted = ballot.term() > 0;
+        this.integrity = restored.integrity();
         this.disk = new DiskWatch(settings.hungDiskMs());
-        this.recordedStart = opened.stored().logStart();
+        this.recordedStart = restored.stored().logStart();
         this.ackThrough = log.highWatermark();
     }
 
     /** Sets the circumstances of the next input. */
-    void at(StepContext now) {
-        moment = now;
+    void beginStep(StepContext now) {
+        context = now;
         wakeAtMs = Output.NO_WAKE;
     }
 
     long nowMs() {
-        return moment.nowMs();
+        return context.nowMs();
     }
 
     long random() {
-        return moment.random();
+        return context.random();
     }
 
     Links links() {
-        return moment.links();
+        return context.links();
     }
 
     int term() {
@@ -85,10 +85,10 @@ final class ReplicaState {
 
     Membership membership() {
         Membership newest = log.newestMembership();
-        return rules.counted(newest, log.membershipBefore(log.highWatermark()));
+        return rules.effectiveMembership(newest, log.membershipBefore(log.highWatermark()));
     }
 
-    boolean alone() {
+    boolean isOnlyVoter() {
         Membership membership = membership();
         return membership.size() == 1 && membership.contains(self);
     }
@@ -98,17 +98,17 @@ final class ReplicaState {
      * damaged nor changing. Unless it is the only voter, it must also have waited after a restart, and its disk must
      * not hang.
      */
-    boolean eligible() {
+    boolean mayBeCandidate() {
         return membership().contains(self)
-                && rules.mayVote(standing)
-                && !log.changing()
-                && (alone() || !(refusesAfterStart() || diskHangs()));
+                && rules.mayVote(integrity)
+                && !log.isChanging()
+                && (isOnlyVoter() || !(refusesVotesAfterRestart() || diskHangs()));
     }
 
     /** Checks whether the disk hangs or answers again. A truncation or a reset may take any time. */
     void watchDisk() {
-        boolean due = !ballot.allStored() || (!log.rebuilding() && log.flushed() < log.end());
-        if (disk.look(due, ballot.stored() + log.written() + log.flushed(), nowMs())) {
+        boolean due = !ballot.isAllStored() || (!log.isRebuilding() && log.flushed() < log.end());
+        if (disk.check(due, ballot.storedSequence() + log.written() + log.flushed(), nowMs())) {
             notice(disk.hangs() ? Output.Notice.DISK_HANGS : Output.Notice.DISK_ANSWERS);
         }
         wakeAt(disk.wakeAtMs());
@@ -120,21 +120,23 @@ final class ReplicaState {
     }
 
     /** Whether a live broker announces that it leads the partition, in this epoch or a later one (rule T1). */
-    boolean inTouch() {
+    boolean hasLiveLeader() {
         ReplicaId known = leader;
-        if (known != null && leads(known)) {
+        if (known != null && isLiveLeader(known)) {
             return true;
         }
         for (ReplicaId voter : membership().voters()) {
-            if (leads(voter)) {
+            if (isLiveLeader(voter)) {
                 return true;
             }
         }
         return false;
     }
 
-    boolean leads(ReplicaId other) {
-        return !other.equals(self) && links().alive(other.broker()) && links().leads(other.broker()) >= term();
+    boolean isLiveLeader(ReplicaId other) {
+        return !other.equals(self)
+                && links().isAlive(other.broker())
+                && links().announcedEpoch(other.broker()) >= term();
     }
 
     /**
@@ -158,21 +160,21 @@ final class ReplicaState {
      *
      * @return how many attempts in a row were not answered in time
      */
-    int triedInVain(boolean timedOut) {
-        unanswered = timedOut ? unanswered + 1 : 0;
-        return unanswered;
+    int countFailedElection(boolean timedOut) {
+        timedOutElections = timedOut ? timedOutElections + 1 : 0;
+        return timedOutElections;
     }
 
     void follow(ReplicaId newLeader) {
         leader = newLeader;
-        unanswered = 0;
+        timedOutElections = 0;
         leaderEpoch = term();
     }
 
     /** If no leader is known yet, follows the voter whose broker announces that it leads in this epoch. */
     void followAnnounced() {
         for (ReplicaId voter : membership().voters()) {
-            if (leader == null && leads(voter) && links().leads(voter.broker()) == term()) {
+            if (leader == null && isLiveLeader(voter) && links().announcedEpoch(voter.broker()) == term()) {
                 follow(voter);
             }
         }
@@ -191,8 +193,8 @@ final class ReplicaState {
         return leaderEpoch;
     }
 
-    boolean refusesAfterStart() {
-        return isOld && nowMs() < rules.refusesUntilMs(links().watchedSinceMs(), settings.electionTimeoutMs());
+    boolean refusesVotesAfterRestart() {
+        return restarted && nowMs() < rules.refusesUntilMs(links().observedSinceMs(), settings.electionTimeoutMs());
     }
 
     void send(Message message) {
@@ -211,19 +213,19 @@ final class ReplicaState {
     }
 
     /** Whether the output of this input has batches for the journal. */
-    boolean handsOutBatches() {
+    boolean hasPendingPersists() {
         return !persists.isEmpty();
     }
 
-    void feed(Output.Feed feed) {
-        feeds.add(feed);
+    void sendBatches(Output.SendBatches feed) {
+        batchSends.add(feed);
     }
 
     void announce(boolean leads) {
         leadership = new Output.Leadership(term(), leads);
     }
 
-    void takeBack(int epoch) {
+    void withdrawLeadership(int epoch) {
         leadership = new Output.Leadership(epoch, false);
     }
 
@@ -232,23 +234,23 @@ final class ReplicaState {
     }
 
     /** L6: truncates the log if that is due and no write is under way. */
-    void cutWhenQuiet() {
-        if (log.cutWanted() != ReplicaLog.NO_CUT && !log.rebuilding() && rules.mayCut(log.writing())) {
+    void cutIfNotWriting() {
+        if (log.requestedCut() != ReplicaLog.NO_CUT && !log.isRebuilding() && rules.mayCut(log.isWriting())) {
             cut = log.cut();
         }
     }
 
-    void beginAnew(Position from, Membership membership) {
-        reset = log.beginAnew(from, membership);
+    void resetLog(Position from, Membership membership) {
+        reset = log.reset(from, membership);
     }
 
     /**
      * Ends a reset. The log start is stored AFTER the folders have been swapped, because the old log does not reach it.
      */
-    void beganAnew(long generation) {
-        if (log.rebuilding() && generation == log.generation()) {
-            log.rebuilt(generation);
-            ballot.logStart(log.start());
+    void onResetDone(long generation) {
+        if (log.isRebuilding() && generation == log.generation()) {
+            log.onRebuilt(generation);
+            ballot.setLogStart(log.start());
         }
     }
 
@@ -256,27 +258,27 @@ final class ReplicaState {
         wakeAtMs = Math.min(wakeAtMs, timeMs);
     }
 
-    LogIntegrity standing() {
-        return standing;
+    LogIntegrity integrity() {
+        return integrity;
     }
 
-    void soundAgain() {
-        if (standing != LogIntegrity.SOUND) {
-            standing = LogIntegrity.SOUND;
+    void markSound() {
+        if (integrity != LogIntegrity.SOUND) {
+            integrity = LogIntegrity.SOUND;
             notice(Output.Notice.SOUND_AGAIN);
         }
     }
 
     /** Moves the log start, at most to the high watermark, and stores it. */
-    void startAt(long offset) {
-        if (log.startAt(offset)) {
-            ballot.logStart(log.start());
+    void advanceLogStart(long offset) {
+        if (log.advanceStart(offset)) {
+            ballot.setLogStart(log.start());
         }
     }
 
-    void stored(long sequence) {
-        ballot.stored(sequence);
-        if (ballot.allStored()) {
+    void onStored(long sequence) {
+        ballot.onStored(sequence);
+        if (ballot.isAllStored()) {
             recordedStart = log.start();
         }
     }
@@ -285,7 +287,7 @@ final class ReplicaState {
         return recordedStart;
     }
 
-    void ackThrough(long offset) {
+    void advanceAckThrough(long offset) {
         ackThrough = Math.max(ackThrough, offset);
     }
 
@@ -293,7 +295,7 @@ final class ReplicaState {
         return ackThrough;
     }
 
-    void majorityStart(long offset) {
+    void advanceMajorityStart(long offset) {
         majorityStart = Math.max(majorityStart, offset);
     }
 
@@ -323,24 +325,24 @@ final class ReplicaState {
     }
 
     /** Discards everything that has not been sent or written. */
-    void silence() {
+    void discardOutput() {
         unsent.clear();
         persists.clear();
-        feeds.clear();
+        batchSends.clear();
     }
 
     Output output() {
-        boolean speaks = rules.maySpeak(ballot.promisesStored());
-        Output.Store store = ballot.take();
-        speaks = speaks && rules.maySpeak(ballot.promisesStored());
+        boolean maySend = rules.maySend(ballot.isTermAndVoteStored());
+        Output.Store store = ballot.takeUnstored();
+        maySend = maySend && rules.maySend(ballot.isTermAndVoteStored());
         Output output = new Output(
                 store,
                 leadership,
                 cut,
                 reset,
                 List.copyOf(persists),
-                List.copyOf(feeds),
-                speaks ? List.copyOf(unsent) : List.of(),
+                List.copyOf(batchSends),
+                maySend ? List.copyOf(unsent) : List.of(),
                 log.highWatermark(),
                 ackThrough,
                 log.start(),
@@ -351,9 +353,9 @@ final class ReplicaState {
         cut = null;
         reset = null;
         persists.clear();
-        feeds.clear();
+        batchSends.clear();
         notices.clear();
-        if (speaks) {
+        if (maySend) {
             unsent.clear();
         }
         return output;

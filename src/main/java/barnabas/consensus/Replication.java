@@ -15,23 +15,23 @@ final class Replication {
         this.state = state;
     }
 
-    void answered(Progress follower, Message.AppendReply reply) {
+    void onAppendReply(Progress follower, Message.AppendReply reply) {
         long session = state.links().session(follower.replica().broker());
         if (reply.matched()) {
-            follower.matched(reply, session);
+            follower.onMatch(reply, session);
         } else if (follower.mode() == Progress.Mode.RESETTING
                 || follower.mode() == Progress.Mode.STREAMING
-                || reply.asked() == follower.next()
-                || reply.asked() == reply.hint().endOffset()) {
-            follower.mismatched(reply, agreeing(reply.hint()), session);
+                || reply.requestedOffset() == follower.next()
+                || reply.requestedOffset() == reply.hint().endOffset()) {
+            follower.onMismatch(reply, estimateMatch(reply.hint()), session);
         }
         if (needsReset(follower, reply)) {
-            reset(follower);
+            sendReset(follower);
         }
     }
 
     /** The offset up to which both logs may agree, according to the follower's own estimate (KIP-595). */
-    private long agreeing(Position hint) {
+    private long estimateMatch(Position hint) {
         ReplicaLog log = state.log;
         if (hint.endOffset() <= log.written()
                 && log.epochs().positionAt(hint.endOffset()).equals(hint)) {
@@ -43,14 +43,14 @@ final class Replication {
 
     private boolean needsReset(Progress follower, Message.AppendReply reply) {
         Position start = state.log.epochs().positionAt(state.log.start());
-        boolean partsBelowStart = !reply.matched()
-                && reply.asked() == start.endOffset()
+        boolean divergesBelowStart = !reply.matched()
+                && reply.requestedOffset() == start.endOffset()
                 && !reply.hint().equals(start);
-        if (follower.next() < start.endOffset() || (partsBelowStart && follower.next() == start.endOffset())) {
+        if (follower.next() < start.endOffset() || (divergesBelowStart && follower.next() == start.endOffset())) {
             return true; // it needs batches that are deleted here
         }
-        boolean holdsSome = reply.hint().endOffset() > reply.logStart();
-        return !reply.matched() && holdsSome && missesTombstones(follower);
+        boolean hasRecords = reply.hint().endOffset() > reply.logStart();
+        return !reply.matched() && hasRecords && missesTombstones(follower);
     }
 
     /**
@@ -62,9 +62,9 @@ final class Replication {
         return follower.next() < below && follower.resetBelow() < below;
     }
 
-    private void reset(Progress follower) {
+    private void sendReset(Progress follower) {
         ReplicaLog log = state.log;
-        follower.resetting(state.nowMs(), state.tombstonesRemovedBelow());
+        follower.sentReset(state.nowMs(), state.tombstonesRemovedBelow());
         state.send(new Message.Reset(
                 state.self,
                 follower.replica(),
@@ -74,47 +74,50 @@ final class Replication {
                 state.tombstonesRemovedBelow()));
     }
 
-    void feed(Collection<Progress> followers) {
+    void replicateTo(Collection<Progress> followers) {
         for (Progress follower : followers) {
-            if (state.links().alive(follower.replica().broker())) {
-                feed(follower);
+            if (state.links().isAlive(follower.replica().broker())) {
+                replicateTo(follower);
             }
         }
     }
 
-    private void feed(Progress follower) {
+    private void replicateTo(Progress follower) {
         long resendAt = follower.sentMs() + state.settings.resendMs();
-        if (follower.unanswered() && state.nowMs() >= resendAt) {
+        if (follower.hasPendingAppend() && state.nowMs() >= resendAt) {
             if (follower.mode() == Progress.Mode.RESETTING) {
-                reset(follower);
+                sendReset(follower);
             } else {
-                follower.lost();
+                follower.onReplyTimeout();
             }
         }
-        if (follower.mode() == Progress.Mode.RESETTING && !follower.unanswered()) {
+        if (follower.mode() == Progress.Mode.RESETTING && !follower.hasPendingAppend()) {
             // The follower ignored the reset because it was writing. With what it has written, it may not need the
             // reset any more.
-            follower.lost();
+            follower.onReplyTimeout();
         }
         if (follower.mode() == Progress.Mode.STREAMING && missesTombstones(follower)) {
-            if (follower.holdsSome()) {
-                reset(follower);
+            if (follower.hasRecords()) {
+                sendReset(follower);
             } else {
-                follower.beganBehind(state.tombstonesRemovedBelow());
+                follower.skipTombstonesBelow(state.tombstonesRemovedBelow());
             }
         }
         if (follower.mode() == Progress.Mode.PROBING && follower.next() < state.log.start()) {
-            reset(follower);
-        } else if (follower.mode() == Progress.Mode.PROBING && !follower.unanswered()) {
-            tell(follower);
-        } else if (follower.wantsFeed(state.log.written(), state.settings.windowBytes())) {
-            follower.feeding(state.nowMs(), state.log.highWatermark(), state.log.start());
-            state.feed(new Output.Feed(
-                    head(follower), state.log.written(), state.settings.appendBytes(), state.tombstonesRemovedBelow()));
-        } else if (follower.mode() == Progress.Mode.STREAMING && owedNews(follower, resendAt)) {
-            tell(follower);
+            sendReset(follower);
+        } else if (follower.mode() == Progress.Mode.PROBING && !follower.hasPendingAppend()) {
+            sendEmptyAppend(follower);
+        } else if (follower.canSendBatches(state.log.written(), state.settings.windowBytes())) {
+            follower.beganReadingBatches(state.nowMs(), state.log.highWatermark(), state.log.start());
+            state.sendBatches(new Output.SendBatches(
+                    emptyAppend(follower),
+                    state.log.written(),
+                    state.settings.appendBytes(),
+                    state.tombstonesRemovedBelow()));
+        } else if (follower.mode() == Progress.Mode.STREAMING && needsEmptyAppend(follower, resendAt)) {
+            sendEmptyAppend(follower);
         }
-        if (follower.unanswered() || !upToDate(follower)) {
+        if (follower.hasPendingAppend() || !hasConfirmedCommit(follower)) {
             state.wakeAt(Math.max(follower.sentMs() + state.settings.resendMs(), state.nowMs() + 1));
         }
     }
@@ -123,32 +126,32 @@ final class Replication {
      * A6: whether the high watermark and the log start have to be sent without batches. The next append would carry
      * them, so the leader waits a moment.
      */
-    private boolean owedNews(Progress follower, long resendAt) {
-        if (!state.rules.sendsCommitAlone() || upToDate(follower)) {
+    private boolean needsEmptyAppend(Progress follower, long resendAt) {
+        if (!state.rules.sendsCommitAlone() || hasConfirmedCommit(follower)) {
             return false;
         }
-        if (follower.toldOf(state.log.highWatermark(), state.log.start())) {
+        if (follower.wasSentCommit(state.log.highWatermark(), state.log.start())) {
             return state.nowMs() >= resendAt;
         }
-        long aloneAt = follower.sentMs() + state.settings.commitMs();
-        if (state.nowMs() < aloneAt) {
-            state.wakeAt(aloneAt);
+        long sendAt = follower.sentMs() + state.settings.commitMs();
+        if (state.nowMs() < sendAt) {
+            state.wakeAt(sendAt);
             return false;
         }
         return true;
     }
 
-    private boolean upToDate(Progress follower) {
-        return follower.knows(state.log.highWatermark(), state.log.start());
+    private boolean hasConfirmedCommit(Progress follower) {
+        return follower.hasConfirmedCommit(state.log.highWatermark(), state.log.start());
     }
 
     /** Sends an append without batches. */
-    private void tell(Progress follower) {
-        follower.asked(state.nowMs(), state.log.highWatermark(), state.log.start());
-        state.send(head(follower));
+    private void sendEmptyAppend(Progress follower) {
+        follower.sentEmptyAppend(state.nowMs(), state.log.highWatermark(), state.log.start());
+        state.send(emptyAppend(follower));
     }
 
-    private Message.Append head(Progress follower) {
+    private Message.Append emptyAppend(Progress follower) {
         ReplicaLog log = state.log;
         return new Message.Append(
                 state.self,

@@ -8,12 +8,12 @@ final class Resigned extends Role {
     Resigned(ReplicaState state) {
         super(state);
         state.forgetLeader();
-        state.silence();
+        state.discardOutput();
     }
 
     @Override
-    Replica.Kind kind() {
-        return Replica.Kind.RESIGNED;
+    RaftNode.Kind kind() {
+        return RaftNode.Kind.RESIGNED;
     }
 
     @Override
@@ -32,8 +32,8 @@ final class Resigned extends Role {
     }
 
     @Override
-    Role settle() {
-        state.silence();
+    Role advance() {
+        state.discardOutput();
         return this;
     }
 }

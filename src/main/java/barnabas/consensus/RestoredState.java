@@ -26,4 +26,4 @@ public record RestoredState(
         long commitPoint,
         Membership first,
         NavigableMap<Long, Membership> memberships,
-        LogIntegrity standing) {}
+        LogIntegrity integrity) {}

@@ -2,7 +2,7 @@ package barnabas.consensus;
 
 /**
  * The current role of a replica. Each method processes one event and returns the role that follows, which is this
- * object if nothing changes. {@link #settle} checks the time, the links and the log, and is called after every input.
+ * object if nothing changes. {@link #advance} checks the time, the links and the log, and is called after every input.
  */
 abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
     final ReplicaState state;
@@ -11,7 +11,7 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
         this.state = state;
     }
 
-    abstract Replica.Kind kind();
+    abstract RaftNode.Kind kind();
 
     /** Processes an append of this epoch's leader. */
     abstract Role onAppend(Message.Append append);
@@ -30,7 +30,7 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
         return this;
     }
 
-    Role onFed(Input.Fed fed) {
+    Role onBatchesSent(Input.BatchesSent fed) {
         return this;
     }
 
@@ -49,7 +49,7 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
     /**
      * The log has been written or flushed further, a truncation or a reset is done, or {@code state.log} was flushed.
      */
-    Role onLogMoved() {
+    Role onStorageProgress() {
         return this;
     }
 
@@ -62,15 +62,15 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
      * T5: this voter has refused a candidate whose log is behind, and becomes a candidate itself. It waits for its
      * turn, because the other candidate asks the rest of the voters, too, and the two would split the votes.
      */
-    void standSoon() {}
+    void scheduleElection() {}
 
     /** T5: delays this replica's next attempt, so that the given candidate can win first. */
-    void heldBack(ReplicaId candidate) {}
+    void deferElectionFor(ReplicaId candidate) {}
 
     /** Whether this is a leader with a lease. Like the replicas in touch with it, it refuses votes (rule T3). */
     boolean leadsWithLease() {
         return false;
     }
 
-    abstract Role settle();
+    abstract Role advance();
 }

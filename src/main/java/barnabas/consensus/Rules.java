@@ -29,13 +29,13 @@ public class Rules {
     }
 
     /** L1, section 5.4.1: a voter votes only for a candidate whose log is not behind its own. */
-    boolean upToDate(Position candidate, Position own) {
+    boolean isUpToDate(Position candidate, Position own) {
         return candidate.compareTo(own) >= 0;
     }
 
     /** T6, L4: a replica sends nothing in an epoch, and does not count its own vote, before both are flushed. */
-    boolean maySpeak(boolean promisesStored) {
-        return promisesStored;
+    boolean maySend(boolean termAndVoteStored) {
+        return termAndVoteStored;
     }
 
     /** L5: a replica opens as a follower, in the stored epoch or that of its log's last batch, whichever is later. */
@@ -44,42 +44,42 @@ public class Rules {
     }
 
     /** M1: only the data directory that a message names may answer it. A wiped disk has lost its votes. */
-    boolean addressed(ReplicaId to, ReplicaId self) {
+    boolean isAddressedTo(ReplicaId to, ReplicaId self) {
         return to.equals(self);
     }
 
     /** T1: a message of an earlier session says nothing about the current one. */
-    boolean ofThisSession(long session, long newest) {
+    boolean isCurrentSession(long session, long newest) {
         return session == newest;
     }
 
     /**
      * T3: a replica in touch with a leader refuses to vote, unless this leader hands over or is the candidate itself.
      */
-    boolean refusesInTouch(boolean inTouch, boolean handedOver, boolean leaderItself) {
-        return inTouch && !handedOver && !leaderItself;
+    boolean refusesWithLiveLeader(boolean hasLiveLeader, boolean handedOver, boolean leaderItself) {
+        return hasLiveLeader && !handedOver && !leaderItself;
     }
 
     /**
      * T3: after a restart, a broker no longer knows which leaders it was in touch with. So its voters refuse to vote
      * for one election timeout.
      */
-    long refusesUntilMs(long watchedSinceMs, long electionTimeoutMs) {
-        return watchedSinceMs + electionTimeoutMs;
+    long refusesUntilMs(long observedSinceMs, long electionTimeoutMs) {
+        return observedSinceMs + electionTimeoutMs;
     }
 
     /** L8: a replica with a damaged log neither votes nor becomes a candidate. */
-    boolean mayVote(LogIntegrity standing) {
-        return standing != LogIntegrity.DAMAGED;
+    boolean mayVote(LogIntegrity integrity) {
+        return integrity != LogIntegrity.DAMAGED;
     }
 
     /** M5: whether a voter's vote counts in a majority. */
-    boolean sound(LogIntegrity standing) {
-        return standing == LogIntegrity.SOUND;
+    boolean isSound(LogIntegrity integrity) {
+        return integrity == LogIntegrity.SOUND;
     }
 
     /** T6, dissertation section 4.1: the newest membership in the log counts, committed or not. */
-    Membership counted(Membership newest, Membership committed) {
+    Membership effectiveMembership(Membership newest, Membership committed) {
         return newest;
     }
 
@@ -100,7 +100,7 @@ public class Rules {
     }
 
     /** A2, A3: how much of its own log a leader counts. */
-    long ownCount(long written, long flushed) {
+    long leaderMatch(long written, long flushed) {
         return flushed;
     }
 
@@ -140,7 +140,7 @@ public class Rules {
     }
 
     /** M3: a learner becomes a voter only when it holds everything that is committed. */
-    boolean caughtUp(long match, long highWatermark) {
+    boolean isCaughtUp(long match, long highWatermark) {
         return match >= highWatermark;
     }
 
@@ -152,21 +152,21 @@ public class Rules {
     /**
      * T2, C6: a leader answers no clients if it has no lease, has handed over, or is no longer announced by its broker.
      */
-    boolean hasLease(long leaseEndMs, long nowMs, boolean handedOver, boolean disowned) {
-        return nowMs < leaseEndMs && !handedOver && !disowned;
+    boolean hasLease(long leaseEndMs, long nowMs, boolean handedOver, boolean withdrawn) {
+        return nowMs < leaseEndMs && !handedOver && !withdrawn;
     }
 
     /** T2: a leader steps down if it has had no majority for twice the time that a broker may be silent. */
-    boolean stepsDown(long sinceMs, long nowMs, long patienceMs) {
-        return nowMs - sinceMs >= 2 * patienceMs;
+    boolean stepsDown(long sinceMs, long nowMs, long silenceTimeoutMs) {
+        return nowMs - sinceMs >= 2 * silenceTimeoutMs;
     }
 
     /**
      * T1: a leader whose disk hangs steps down if the other voters can elect one of them without it. Its own vote could
      * not be flushed.
      */
-    boolean givesWay(boolean diskHangs, int othersInTouch, int voters) {
-        return diskHangs && othersInTouch >= Quorum.majority(voters);
+    boolean stepsDownForHungDisk(boolean diskHangs, int connectedFollowers, int voters) {
+        return diskHangs && connectedFollowers >= Quorum.majority(voters);
     }
 
     /** A4: producers with {@code acks=all} get their answer when the batch is committed and enough replicas have it. */
@@ -185,7 +185,7 @@ public class Rules {
     }
 
     /** T5: a partition without a leader never stops trying to elect one. */
-    boolean triesAgain() {
+    boolean retriesElection() {
         return true;
     }
 

@@ -42,7 +42,7 @@ public record Settings(
     }
 
     /** The same, but doubled for each attempt before that was not answered in time: eight times as long at most. */
-    long retryAfter(long random, int unanswered) {
-        return retryAfter(random) << Math.min(unanswered, DOUBLINGS_MAX);
+    long retryAfter(long random, int timedOutElections) {
+        return retryAfter(random) << Math.min(timedOutElections, DOUBLINGS_MAX);
     }
 }

@@ -42,11 +42,11 @@ record Tally(int voters, int granted, int soundGranted, int refused, int sound, 
     }
 
     boolean won() {
-        return soundGranted >= Quorum.majority(voters) || onlyTogether();
+        return soundGranted >= Quorum.majority(voters) || wonWithoutSoundMajority();
     }
 
     /** Whether the candidate has won although fewer than a majority of the voters are sound. */
-    boolean onlyTogether() {
+    boolean wonWithoutSoundMajority() {
         return granted == voters && sound < Quorum.majority(voters);
     }
 

@@ -15,48 +15,49 @@ final class Voting {
     /** Answers a request, and returns this replica's role after it. */
     Role onVoteRequest(Role role, Message.VoteRequest request) {
         Rules rules = state.rules;
-        if (role instanceof Resigned || !rules.mayVote(state.standing())) {
+        if (role instanceof Resigned || !rules.mayVote(state.integrity())) {
             return role;
         }
-        if (refusesForNow(role, request) || tooOld(request)) {
+        if (refusesForNow(role, request) || isStale(request)) {
             reply(request, false);
             return role;
         }
         Role next = role;
-        if (!request.pre() && request.term() > state.term()) {
+        if (!request.preVote() && request.term() > state.term()) {
             state.adopt(request.term(), null);
             next = role.toFollower();
         }
-        boolean upToDate = rules.upToDate(request.position(), state.log.position());
-        boolean granted = upToDate && free(request);
-        if (granted && !request.pre()) {
+        boolean upToDate = rules.isUpToDate(request.position(), state.log.position());
+        boolean granted = upToDate && canVoteFor(request);
+        if (granted && !request.preVote()) {
             state.ballot.voteFor(request.from());
             // A candidate in an election has voted for itself. So this one is still in its pre-vote, and gives it up.
-            next = next.kind() == Replica.Kind.CANDIDATE ? next.toFollower() : next;
-            next.heldBack(request.from());
+            next = next.kind() == RaftNode.Kind.CANDIDATE ? next.toFollower() : next;
+            next.deferElectionFor(request.from());
         }
         reply(request, granted);
         if (!upToDate) {
-            next.standSoon(); // T5: a candidate that cannot win must not hold up the election
+            next.scheduleElection(); // T5: a candidate that cannot win must not hold up the election
         }
         return next;
     }
 
     private boolean refusesForNow(Role role, Message.VoteRequest request) {
-        boolean inTouch = role.leadsWithLease() || state.inTouch() || state.refusesAfterStart();
+        boolean hasLiveLeader = role.leadsWithLease() || state.hasLiveLeader() || state.refusesVotesAfterRestart();
         // Only the leader that this replica is in touch with can hand over. The requests of an older one are void
         // (rule T3).
         boolean handedOver =
                 request.handedOverBy() != Message.NOT_HANDED_OVER && request.handedOverBy() == state.leaderEpoch();
         @Nullable ReplicaId leader = state.leader();
-        return state.rules.refusesInTouch(inTouch, handedOver, request.from().equals(leader));
+        return state.rules.refusesWithLiveLeader(
+                hasLiveLeader, handedOver, request.from().equals(leader));
     }
 
-    private boolean tooOld(Message.VoteRequest request) {
+    private boolean isStale(Message.VoteRequest request) {
         return request.term() < state.term();
     }
 
-    private boolean free(Message.VoteRequest request) {
+    private boolean canVoteFor(Message.VoteRequest request) {
         ReplicaId vote = state.ballot.vote();
         return request.term() > state.term() || vote == null || vote.equals(request.from());
     }
@@ -67,9 +68,9 @@ final class Voting {
                 request.from(),
                 state.term(),
                 request.term(),
-                request.pre(),
+                request.preVote(),
                 granted,
-                state.rules.sound(state.standing()),
+                state.rules.isSound(state.integrity()),
                 state.log.start()));
     }
 }

@@ -64,10 +64,11 @@ final class Decider {
                     ClusterChanges.allocateProducerIds(image, allocate.broker()), ControllerAnswer.ProducerIds::new);
         }
         if (request instanceof ControllerRequest.RegisterBroker register) {
-            Outcome admitted = FeatureLevelChange.admit(image, register.broker().id(), register.highestLevel());
-            return admitted.done()
+            Outcome admitted =
+                    FeatureLevelChange.validateBroker(image, register.broker().id(), register.highestLevel());
+            return admitted.succeeded()
                     ? answered(register(image, register), Decider::one)
-                    : Decision.nothing(new ControllerAnswer.Refused(admitted));
+                    : Decision.withoutRecords(new ControllerAnswer.Refused(admitted));
         }
         if (request instanceof ControllerRequest.AlterReassignments alter) {
             return answered(
@@ -106,10 +107,10 @@ final class Decider {
             after = after.replay(record);
         }
         List<MetadataRecord> records = new ArrayList<>(registered.records());
-        if (image.brokers().isEmpty() && registered.answer().done()) {
+        if (image.brokers().isEmpty() && registered.answer().succeeded()) {
             records.addAll(FeatureLevelChange.ofNewCluster(founders, features));
         }
-        records.addAll(MetadataVoters.grown(after, founders));
+        records.addAll(MetadataVoters.changesAtThreeBrokers(after, founders));
         return new Decision<>(records, registered.answer());
     }
 

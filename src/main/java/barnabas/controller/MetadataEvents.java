@@ -155,13 +155,13 @@ final class MetadataEvents {
         List<Event> events = new ArrayList<>();
         if (answer instanceof ControllerAnswer.CreatedTopics created) {
             for (CreatedTopic topic : created.topics()) {
-                if (!topic.outcome().done()) {
+                if (!topic.outcome().succeeded()) {
                     events.add(refusal(request, topic.outcome(), nowMs).at(topic.name()));
                 }
             }
         } else if (answer instanceof ControllerAnswer.Outcomes outcomes) {
             outcomes.outcomes().stream()
-                    .filter(outcome -> !outcome.done())
+                    .filter(outcome -> !outcome.succeeded())
                     .forEach(outcome -> events.add(refusal(request, outcome, nowMs)));
         } else if (answer instanceof ControllerAnswer.Refused refused) {
             events.add(refusal(request, refused.outcome(), nowMs));

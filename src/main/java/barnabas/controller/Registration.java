@@ -93,7 +93,7 @@ public final class Registration {
     }
 
     private Behavior<Command> onAnswered(Outcome outcome) {
-        if (outcome.done()) {
+        if (outcome.succeeded()) {
             context.getLog().info("registered broker={} incarnation={}", self.id(), self.incarnation());
             registered.complete(null);
             return Behaviors.stopped();

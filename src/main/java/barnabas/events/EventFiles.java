@@ -58,7 +58,7 @@ final class EventFiles implements AutoCloseable {
             }
             files.addAll(list());
             if (!files.isEmpty()) {
-                goOn(files.getLast());
+                resumeFile(files.getLast());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("events=" + folder + " cannot be opened", e);
@@ -81,7 +81,7 @@ final class EventFiles implements AutoCloseable {
      * Removes the incomplete line that a crash may have left. Reads only the end of the file, so that the broker's
      * start does not wait.
      */
-    private void goOn(Path newest) throws IOException {
+    private void resumeFile(Path newest) throws IOException {
         FileChannel channel = FileChannel.open(newest, StandardOpenOption.READ, StandardOpenOption.WRITE);
         long size = channel.size();
         ByteBuffer tail = ByteBuffer.allocate((int) Math.min(size, TAIL_BYTES));
@@ -126,7 +126,7 @@ final class EventFiles implements AutoCloseable {
         FileChannel channel = current;
         if (channel == null || !fits(written + lines.get(0).length)) {
             close();
-            channel = begin(sequence);
+            channel = createFile(sequence);
         }
         List<ByteBuffer> some = new ArrayList<>();
         long size = 0;
@@ -157,7 +157,7 @@ final class EventFiles implements AutoCloseable {
         }
     }
 
-    private FileChannel begin(long sequence) throws IOException {
+    private FileChannel createFile(long sequence) throws IOException {
         Path file = folder.resolve(String.format("%0" + NAME_DIGITS + "d", sequence) + SUFFIX);
         FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);

@@ -123,7 +123,7 @@ public final class EventLog implements Events, AutoCloseable {
             taken.removeIf(WAKE::equals);
             addCounted(taken);
             if (!taken.isEmpty()) {
-                keep(taken);
+                store(taken);
                 taken.clear();
             }
         }
@@ -131,7 +131,7 @@ public final class EventLog implements Events, AutoCloseable {
 
     private void addCounted(List<Event> taken) {
         long now = clock.millis();
-        taken.addAll(repetitions.due(now));
+        taken.addAll(repetitions.dueSummaries(now));
         long missed = lost.getAndSet(0);
         if (missed > 0) {
             taken.add(Event.of(EventKind.EVENTS_LOST, now, "more events happened than could be written")
@@ -139,7 +139,7 @@ public final class EventLog implements Events, AutoCloseable {
         }
     }
 
-    private void keep(List<Event> taken) {
+    private void store(List<Event> taken) {
         long sequence = files.nextSequence();
         List<KeptEvent> events = new ArrayList<>(taken.size());
         for (Event event : taken) {

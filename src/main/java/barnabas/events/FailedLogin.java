@@ -13,10 +13,10 @@ public final class FailedLogin {
      * A client or broker could not prove who it is.
      *
      * @param port such as {@code kafka}
-     * @param why the reason, without names: people type passwords into the wrong field
+     * @param reason the reason, without names: people type passwords into the wrong field
      */
-    public static Event event(String port, InetAddress from, String why) {
-        return Event.of(EventKind.LOGIN_FAILED, System.currentTimeMillis(), why)
+    public static Event event(String port, InetAddress from, String reason) {
+        return Event.of(EventKind.LOGIN_FAILED, System.currentTimeMillis(), reason)
                 .with(ADDRESS, from.getHostAddress())
                 .with("port", port);
     }

@@ -72,19 +72,19 @@ final class Repetitions {
     }
 
     /** One event for each window that has ended and had repetitions. */
-    synchronized List<Event> due(long nowMs) {
+    synchronized List<Event> dueSummaries(long nowMs) {
         List<Event> due = new ArrayList<>();
         windows.values().removeIf(window -> {
             boolean over = Math.abs(nowMs - window.first.timeMs()) >= WINDOW_MS;
             if (over && window.more > 0) {
-                due.add(again(window, nowMs));
+                due.add(summary(window, nowMs));
             }
             return over;
         });
         return due;
     }
 
-    private static Event again(Window window, long nowMs) {
+    private static Event summary(Window window, long nowMs) {
         Event first = window.first;
         return new Event(
                         nowMs,

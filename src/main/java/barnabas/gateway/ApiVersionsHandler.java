@@ -61,7 +61,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
                     .setMinVersion(range.advertisedMin())
                     .setMaxVersion(range.max()));
             response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()).setApiKeys(own);
-        } else if (request.version() >= SOFTWARE_SINCE && !namesItself(request.body())) {
+        } else if (request.version() >= SOFTWARE_SINCE && !hasValidSoftware(request.body())) {
             response.setErrorCode(Errors.INVALID_REQUEST.code());
         } else {
             response.setApiKeys(served.advertised());
@@ -105,11 +105,11 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         response.finalizedFeatures().removeIf(feature -> feature.minVersionLevel() == 0);
     }
 
-    private static boolean namesItself(ApiVersionsRequestData body) {
-        return isSoftware(body.clientSoftwareName()) && isSoftware(body.clientSoftwareVersion());
+    private static boolean hasValidSoftware(ApiVersionsRequestData body) {
+        return isValidSoftwareField(body.clientSoftwareName()) && isValidSoftwareField(body.clientSoftwareVersion());
     }
 
-    private static boolean isSoftware(String name) {
+    private static boolean isValidSoftwareField(String name) {
         return name.length() <= SOFTWARE_MAX && SOFTWARE.matcher(name).matches();
     }
 }

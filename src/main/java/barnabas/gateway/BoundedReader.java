@@ -110,10 +110,10 @@ final class BoundedReader implements Readable {
 
     private ByteBuffer field(int bytes) {
         if (bytes < 0 || bytes > buffer.remaining()) {
-            throw new BadRequest("length=" + bytes + " beyond remaining=" + buffer.remaining());
+            throw new BadRequestException("length=" + bytes + " beyond remaining=" + buffer.remaining());
         }
         if (--fieldsLeft < 0) {
-            throw new BadRequest("more fields than limit=" + FIELDS_MAX);
+            throw new BadRequestException("more fields than limit=" + FIELDS_MAX);
         }
         return buffer;
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * complete. The next one follows only while complete requests use less than a quarter of the limit. So all requests
  * together exceed the limit by one request at most, and by what each connection was reading when the budget ran out.
  *
- * <p>The connection that may read on can keep all others waiting, if its client stalls. {@link #overdue} finds it, and
+ * <p>The connection that may read on can keep all others waiting, if its client stalls. {@link #overdueWaiter} finds it, and
  * the caller closes it. Thread-safe.
  */
 final class ByteBudget {
@@ -44,10 +44,10 @@ final class ByteBudget {
     /** The waiting connections in order, each with whether a frame of it has begun. Guarded by this. */
     private final Map<Waiter, Boolean> waiters = new LinkedHashMap<>();
 
-    private volatile boolean anybodyWaits;
+    private volatile boolean hasWaiters;
     /** The connection that may read on until its request is complete. */
     private volatile @Nullable Waiter completing;
-    /** Since when others wait for {@link #completing}, as {@link #overdue} has noticed. Guarded by this. */
+    /** Since when others wait for {@link #completing}, as {@link #overdueWaiter} has noticed. Guarded by this. */
     private @Nullable Long delayingSince;
 
     ByteBudget(long limit) {
@@ -55,12 +55,12 @@ final class ByteBudget {
         this.reserved = limit / RESERVED_SHARE;
     }
 
-    void take(long bytes) {
+    void acquire(long bytes) {
         used.addAndGet(bytes);
     }
 
     /** Takes bytes that have not arrived yet, unless that would make the budget scarce. */
-    boolean tryTakeAhead(long bytes) {
+    boolean tryAcquireAhead(long bytes) {
         for (long before = used.get(); !isScarce(before + bytes); before = used.get()) {
             if (used.compareAndSet(before, before + bytes)) {
                 return true;
@@ -76,20 +76,20 @@ final class ByteBudget {
     void requestBegan(Waiter waiter, long bytes, long more) {
         used.addAndGet(more);
         requests.addAndGet(bytes + more);
-        done(waiter);
+        onRequestComplete(waiter);
     }
 
     void requestEnded(long bytes) {
         requests.addAndGet(-bytes);
-        give(bytes);
-        if (anybodyWaits && completing == null) {
+        release(bytes);
+        if (hasWaiters && completing == null) {
             completeNext();
         }
     }
 
-    void give(long bytes) {
+    void release(long bytes) {
         used.addAndGet(-bytes);
-        if (anybodyWaits && hasRoom()) {
+        if (hasWaiters && hasCapacity()) {
             wakeAll();
         }
     }
@@ -108,24 +108,24 @@ final class ByteBudget {
     }
 
     /** The bytes that are still available, at least 0. */
-    long left() {
+    long available() {
         return Math.max(0, limit - used.get());
     }
 
     /** Whether {@code waiter} may read now. If not, it is woken later. */
     boolean mayRead(Waiter waiter, boolean midFrame) {
-        return hasRoom() || waiter.equals(completing) || mayReadAnyway(waiter, midFrame);
+        return hasCapacity() || waiter.equals(completing) || mayReadAnyway(waiter, midFrame);
     }
 
-    private boolean hasRoom() {
+    private boolean hasCapacity() {
         return used.get() < limit - reserved;
     }
 
     /** Adds {@code waiter} to those that wait, unless it may read although there seemed to be no room. */
     private synchronized boolean mayReadAnyway(Waiter waiter, boolean midFrame) {
         waiters.put(waiter, midFrame);
-        anybodyWaits = true; // BEFORE the checks, so that a thread that releases bytes meanwhile wakes the waiter
-        if (hasRoom()) {
+        hasWaiters = true; // BEFORE the checks, so that a thread that releases bytes meanwhile wakes the waiter
+        if (hasCapacity()) {
             waiters.remove(waiter);
             return true;
         }
@@ -137,13 +137,13 @@ final class ByteBudget {
     }
 
     /** {@code waiter} has closed, or its request is complete. */
-    void done(Waiter waiter) {
-        if (anybodyWaits || completing != null) {
-            leave(waiter);
+    void onRequestComplete(Waiter waiter) {
+        if (hasWaiters || completing != null) {
+            removeWaiter(waiter);
         }
     }
 
-    private synchronized void leave(Waiter waiter) {
+    private synchronized void removeWaiter(Waiter waiter) {
         waiters.remove(waiter);
         if (waiter.equals(completing)) {
             completing = null;
@@ -176,18 +176,18 @@ final class ByteBudget {
     }
 
     /**
-     * The connection that has kept others waiting for at least {@code patience}, because its request is still
+     * The connection that has kept others waiting for at least {@code timeout}, because its request is still
      * incomplete. Null if there is none. Called regularly.
      *
      * @param nowNanos the value of {@link System#nanoTime}
      */
-    synchronized @Nullable Waiter overdue(long nowNanos, Duration patience) {
+    synchronized @Nullable Waiter overdueWaiter(long nowNanos, Duration timeout) {
         if (completing == null || waiters.isEmpty()) {
             delayingSince = null;
         } else if (delayingSince == null) {
             delayingSince = nowNanos;
         }
-        return delayingSince != null && nowNanos - delayingSince >= patience.toNanos() ? completing : null;
+        return delayingSince != null && nowNanos - delayingSince >= timeout.toNanos() ? completing : null;
     }
 
     private void wakeAll() {
@@ -195,7 +195,7 @@ final class ByteBudget {
         synchronized (this) {
             woken = new ArrayList<>(waiters.keySet());
             waiters.clear();
-            anybodyWaits = false;
+            hasWaiters = false;
         }
         woken.forEach(Waiter::wake);
     }

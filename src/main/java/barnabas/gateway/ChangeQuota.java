@@ -38,7 +38,7 @@ public final class ChangeQuota {
     }
 
     /** Whether the request may create or delete so many partitions of a topic. With none, it always may. */
-    public Outcome take(Object topic, int partitions) {
+    public Outcome tryAcquire(Object topic, int partitions) {
         if (partitions == 0 || !usage.isLimited(TYPE)) {
             return Outcome.DONE;
         }
@@ -52,19 +52,19 @@ public final class ChangeQuota {
     }
 
     /** The controller has answered. After a timeout the change may still happen, so it counts. */
-    public void settle(Object topic, Outcome outcome) {
-        if (!outcome.done() && outcome.error() != Errors.REQUEST_TIMED_OUT) {
+    public void onOutcome(Object topic, Outcome outcome) {
+        if (!outcome.succeeded() && outcome.error() != Errors.REQUEST_TIMED_OUT) {
             correct(topic, 0);
         }
     }
 
     /** The same for new topics, which count with the partitions that they really got. Returns its argument. */
-    public List<CreatedTopic> settle(List<CreatedTopic> topics) {
+    public List<CreatedTopic> onOutcome(List<CreatedTopic> topics) {
         for (CreatedTopic topic : topics) {
-            if (topic.outcome().done()) {
+            if (topic.outcome().succeeded()) {
                 correct(topic.name(), topic.partitions());
             } else {
-                settle(topic.name(), topic.outcome());
+                onOutcome(topic.name(), topic.outcome());
             }
         }
         return topics;

@@ -22,7 +22,7 @@ public final class CheckedCodecs {
         if (codec == 0 || (codecs & 1 << codec) != 0) {
             return Verdict.OK;
         }
-        Verdict verdict = BatchValidator.readable(records);
+        Verdict verdict = BatchValidator.validateReadable(records);
         if (verdict.isOk()) {
             codecs |= 1 << codec;
         }

@@ -68,7 +68,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     private final InetSocketAddress peer;
     private final ListenerContext shared;
     private final Deadlines deadlines;
-    private final Reception reception;
+    private final RequestDispatcher dispatcher;
     private final RequestInput input;
     private final ResponseQueue responses = new ResponseQueue();
     private final Throttle throttle;
@@ -84,7 +84,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     /** The connection reads nothing more. */
     private boolean finishing;
     /** The connection also ignores what it has already read. */
-    private boolean deaf;
+    private boolean discardsInput;
 
     private boolean closing;
     /** The client was refused. It gets time to read why. */
@@ -100,21 +100,21 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
             throws IOException {
         ActorRef self = getSelf();
         this.tcp = tcp;
-        this.channel = shared.entrance().channels().open(socket, () -> self.tell(Command.READY, ActorRef.noSender()));
+        this.channel = shared.security().channels().open(socket, () -> self.tell(Command.READY, ActorRef.noSender()));
         this.peer = peer;
         this.shared = shared;
-        this.reception = new Reception(shared, peer.getAddress(), channel);
+        this.dispatcher = new RequestDispatcher(shared, peer.getAddress(), channel);
         var entry = shared.unauthenticated().add(peer.getAddress(), () -> self.tell(PoisonPill.getInstance(), self));
-        this.deadlines = new Deadlines(shared.limits(), reception::isAuthenticated, entry, deadline);
-        this.input = new RequestInput(channel, reception, shared.requests(), this);
-        this.throttle = new Throttle(shared.entrance().usage(), reception.session(), this::pause);
+        this.deadlines = new Deadlines(shared.limits(), dispatcher::isAuthenticated, entry, deadline);
+        this.input = new RequestInput(channel, dispatcher, shared.requests(), this);
+        this.throttle = new Throttle(shared.security().usage(), dispatcher.session(), this::pause);
         this.responder = new Responder(shared, peer, responses, throttle);
     }
 
     @Override
     public void preStart() {
         tcp.tell(TcpMessage.register(getSelf()), getSelf());
-        settle();
+        advance();
     }
 
     @Override
@@ -122,11 +122,11 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         pauseEnds.cancel();
         deadlines.close();
         channel.close();
-        reception.close();
+        dispatcher.close();
         input.close();
         shared.requests().requestEnded(requestBytes);
         responses.dropWaiting();
-        shared.responses().give(responses.heldBytes());
+        shared.responses().release(responses.heldBytes());
     }
 
     @Override
@@ -148,16 +148,16 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         } finally {
             inside = null;
             if (began != 0) {
-                throttle.worked(System.nanoTime() - began);
+                throttle.recordBusyTime(System.nanoTime() - began);
             }
         }
     }
 
     private void onReady() {
         writing = false;
-        deadlines.heard();
+        deadlines.onReceived();
         read();
-        settle();
+        advance();
     }
 
     private void read() {
@@ -177,13 +177,13 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
      * Many requests may be answered at the same moment. Their responses share one write to the socket. If no other
      * request waits, the response is written at once.
      */
-    private void onAnswered(PendingRequest exchange) {
-        PendingRequest.Answer answer = exchange.answer();
+    private void onAnswered(PendingRequest pending) {
+        PendingRequest.Answer answer = pending.answer();
         if (answer != null) {
-            take(exchange, answer);
+            queueAnswer(pending, answer);
         }
         if (responses.inFlight() == 0) {
-            settle();
+            advance();
         } else if (!gathering) {
             gathering = true;
             getSelf().tell(Command.WRITE, ActorRef.noSender());
@@ -195,29 +195,29 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
             step.step().run();
         } catch (RuntimeException e) {
             shared.log().error(peer, "a waiting request failed", e);
-            deafen();
+            dropPendingRequests();
         }
-        settle();
+        advance();
     }
 
     private void onCommand(Command command) {
         switch (command) {
             case READY -> onReady();
-            case READ -> settle();
+            case READ -> advance();
             case GO_ON -> {
-                throttle.end();
-                settle();
+                throttle.endPause();
+                advance();
             }
             case WRITE -> {
                 gathering = false;
-                settle();
+                advance();
             }
             case DRAIN -> {
                 finish();
-                settle();
+                advance();
             }
             case CHECK_DEADLINE -> {
-                String reason = deadlines.over(shared.responses().isScarce());
+                String reason = deadlines.timeoutReason(shared.responses().isScarce());
                 if (reason != null) {
                     abort(reason);
                 }
@@ -227,15 +227,15 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
 
     private void onPeerClosed() {
         finish();
-        if (input.midFrame()) {
-            complain("client disconnected in the middle of a request, bytes=" + input.buffered());
-            deafen();
+        if (input.isMidFrame()) {
+            logClose("client disconnected in the middle of a request, bytes=" + input.buffered());
+            dropPendingRequests();
         }
-        settle();
+        advance();
     }
 
     /** Handles the frames that have arrived, writes the responses that are ready, and then reads on or closes. */
-    private void settle() {
+    private void advance() {
         if (closing) {
             return;
         }
@@ -251,24 +251,24 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         if (closing) {
             return;
         }
-        if (refused && responses.idle()) {
+        if (refused && responses.isIdle()) {
             awaitEnd();
             return;
         }
-        if (finishing && responses.idle()) {
-            deadlines.closing();
+        if (finishing && responses.isIdle()) {
+            deadlines.onClosing();
             close(TcpMessage.close());
             return;
         }
-        if (!reception.mayHold(input.heldBytes() + requestBytes)) {
+        if (!dispatcher.mayHold(input.heldBytes() + requestBytes)) {
             abort("the clients that have not authenticated use too much memory");
             return;
         }
         if (wantsMore) {
             input.readMore();
         }
-        deadlines.settle(
-                writing, finishing, wantsMore && input.midFrame(), responses.inFlight() > 0 || throttle.isWaiting());
+        deadlines.update(
+                writing, finishing, wantsMore && input.isMidFrame(), responses.inFlight() > 0 || throttle.isWaiting());
     }
 
     /**
@@ -276,9 +276,9 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
      */
     private boolean handleFrames() {
         try {
-            while (!deaf
+            while (!discardsInput
                     && !throttle.isWaiting()
-                    && responses.inFlight() < reception.requestsInFlightMax()
+                    && responses.inFlight() < dispatcher.requestsInFlightMax()
                     && mayAnswer()) {
                 ByteBuffer frame = input.next();
                 if (frame == null) {
@@ -287,16 +287,16 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
                 deadlines.request();
                 handle(frame);
             }
-        } catch (NotServed e) {
+        } catch (UnsupportedApiException e) {
             shared.log()
                     .warnOnce(
                             peer,
-                            "closed: " + e.getMessage() + " software=" + reception.software(),
+                            "closed: " + e.getMessage() + " software=" + dispatcher.software(),
                             " client-id=" + e.clientId());
-            deafen();
-        } catch (BadRequest e) {
-            complain(e.getMessage());
-            deafen();
+            dropPendingRequests();
+        } catch (BadRequestException e) {
+            logClose(e.getMessage());
+            dropPendingRequests();
         }
         return false;
     }
@@ -309,41 +309,41 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         long unsent = responses.heldBytes();
         return unsent == 0
                 || (unsent < UNSENT_HIGH
-                        && reception.isAuthenticated()
-                        && shared.responses().left() > 0);
+                        && dispatcher.isAuthenticated()
+                        && shared.responses().available() > 0);
     }
 
     private void handle(ByteBuffer frame) {
         int frameBytes = LENGTH_BYTES + frame.remaining();
-        RequestParser.Call call = reception.parse(frame);
+        RequestParser.Call call = dispatcher.parse(frame);
         long parsedBytes = (long) call.fields() * FIELD_BYTES;
         shared.requests().requestBegan(this, frameBytes, parsedBytes);
-        input.handled(frameBytes);
+        input.onFrameHandled(frameBytes);
         requestBytes += frameBytes + parsedBytes;
-        PendingRequest exchange = new PendingRequest(call, this, frameBytes, frameBytes + parsedBytes);
-        responses.add(exchange);
-        hurry();
+        PendingRequest pending = new PendingRequest(call, this, frameBytes, frameBytes + parsedBytes);
+        responses.add(pending);
+        hurryNewestRequest();
         try {
-            reception.call(call, exchange);
+            dispatcher.dispatch(call, pending);
         } catch (RuntimeException e) {
-            exchange.fail(e);
+            pending.fail(e);
         }
     }
 
-    private void take(PendingRequest exchange, PendingRequest.Answer answer) {
-        requestBytes -= exchange.heldBytes();
-        shared.requests().requestEnded(exchange.heldBytes());
-        if (deaf) {
+    private void queueAnswer(PendingRequest pending, PendingRequest.Answer answer) {
+        requestBytes -= pending.heldBytes();
+        shared.requests().requestEnded(pending.heldBytes());
+        if (discardsInput) {
             return;
         }
-        if (reception.isRevoked()) {
-            complain("the user was deleted or has another password");
-            deafen();
+        if (dispatcher.isRevoked()) {
+            logClose("the user was deleted or has another password");
+            dropPendingRequests();
             return;
         }
-        Responder.Next next = responder.respond(exchange, answer);
+        Responder.Next next = responder.respond(pending, answer);
         if (next != Responder.Next.GO_ON) {
-            deafen();
+            dropPendingRequests();
             refused = next == Responder.Next.REFUSE;
         }
     }
@@ -370,11 +370,11 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         if (writing || responses.nothingUnsent()) {
             return false;
         }
-        deadlines.progressed();
+        deadlines.onWriteProgress();
         try {
             int written = responses.writeTo(channel, WRITE_MAX);
-            shared.responses().give(written);
-            deadlines.progressed();
+            shared.responses().release(written);
+            deadlines.onWriteProgress();
             if (!responses.nothingUnsent()) {
                 writing = true;
                 channel.awaitWritable();
@@ -386,25 +386,25 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         }
     }
 
-    private void complain(@Nullable String reason) {
+    private void logClose(@Nullable String reason) {
         shared.log().warn(peer, "closed: " + reason);
     }
 
     private void finish() {
         finishing = true;
-        throttle.end();
+        throttle.endPause();
         input.end();
-        hurry();
-        deadlines.progressed();
+        hurryNewestRequest();
+        deadlines.onWriteProgress();
     }
 
     /** Drops the requests that have no response yet. Responses that are ready are still sent. */
-    private void deafen() {
+    private void dropPendingRequests() {
         finish();
-        deaf = true;
+        discardsInput = true;
         long before = responses.heldBytes();
         responses.dropWaiting();
-        shared.responses().give(before - responses.heldBytes());
+        shared.responses().release(before - responses.heldBytes());
     }
 
     /**
@@ -412,8 +412,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
      * unread, the system would discard what the client has not read yet.
      */
     private void refuse(String reason) {
-        complain(reason);
-        deafen();
+        logClose(reason);
+        dropPendingRequests();
         refused = true;
     }
 
@@ -421,7 +421,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         try {
             if (!outputClosed) {
                 outputClosed = true;
-                deadlines.refused();
+                deadlines.onRefused();
                 channel.closeOutput();
             }
             input.await();
@@ -431,8 +431,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     }
 
     private void abort(String reason) {
-        complain(reason);
-        deafen();
+        logClose(reason);
+        dropPendingRequests();
         close(TcpMessage.abort());
     }
 
@@ -447,40 +447,40 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     }
 
     @Override
-    public void answered(PendingRequest exchange, PendingRequest.Answer answer) {
+    public void onAnswered(PendingRequest pending, PendingRequest.Answer answer) {
         if (Thread.currentThread().equals(inside)) {
-            take(exchange, answer);
+            queueAnswer(pending, answer);
         } else {
-            getSelf().tell(exchange, ActorRef.noSender());
+            getSelf().tell(pending, ActorRef.noSender());
         }
     }
 
     @Override
-    public void later(Runnable step) {
+    public void execute(Runnable step) {
         getSelf().tell(new Step(step), ActorRef.noSender());
     }
 
     @Override
-    public void waits(PendingRequest exchange) {
-        waiting = exchange;
+    public void notifyOnNextRequest(PendingRequest pending) {
+        waiting = pending;
     }
 
     /**
      * Notifies the newest request that another one follows or that none will. Earlier requests were notified when the
      * next one arrived.
      */
-    private void hurry() {
-        PendingRequest exchange = waiting;
+    private void hurryNewestRequest() {
+        PendingRequest pending = waiting;
         waiting = null;
-        if (exchange != null) {
-            exchange.hurry();
+        if (pending != null) {
+            pending.hurry();
         }
     }
 
     @Override
-    public int room() {
-        long room = Math.min(Integer.MAX_VALUE, shared.responses().left() / ROOM_SHARE);
-        return room < ROOM_MIN ? 0 : (int) room;
+    public int recordBytesAvailable() {
+        long freeBytes = Math.min(Integer.MAX_VALUE, shared.responses().available() / ROOM_SHARE);
+        return freeBytes < ROOM_MIN ? 0 : (int) freeBytes;
     }
 
     @Override

@@ -55,8 +55,8 @@ final class Deadlines {
     }
 
     /** Bytes have arrived. */
-    void heard() {
-        entry.heard();
+    void onReceived() {
+        entry.onReceived();
     }
 
     /** The connection is closed. */
@@ -75,19 +75,19 @@ final class Deadlines {
     }
 
     /** The client has read a part of its responses. */
-    void progressed() {
+    void onWriteProgress() {
         lastProgress = System.nanoTime();
     }
 
     /** The client was refused, and gets a moment to read why. */
-    void refused() {
+    void onRefused() {
         waiting = Waiting.FOR_THE_END;
         publish(System.nanoTime() + REFUSED_MAX.toNanos());
     }
 
-    void closing() {
-        progressed();
-        settle(true, true, false, false);
+    void onClosing() {
+        onWriteProgress();
+        update(true, true, false, false);
     }
 
     /**
@@ -96,7 +96,7 @@ final class Deadlines {
      * @param incomplete whether a frame has begun and its rest is missing
      * @param inFlight whether a handler is working on a request
      */
-    void settle(boolean writing, boolean finishing, boolean incomplete, boolean inFlight) {
+    void update(boolean writing, boolean finishing, boolean incomplete, boolean inFlight) {
         boolean wasAuthenticating = authenticating;
         authenticating = !authenticated.getAsBoolean();
         if (authenticating && !wasAuthenticating) {
@@ -129,7 +129,7 @@ final class Deadlines {
      *
      * @param memoryIsScarce whether other connections need the memory of the unsent responses
      */
-    @Nullable String over(boolean memoryIsScarce) {
+    @Nullable String timeoutReason(boolean memoryIsScarce) {
         long now = System.nanoTime();
         if (now - published.getPlain() < 0) {
             return null;

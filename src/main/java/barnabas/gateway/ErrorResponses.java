@@ -13,7 +13,7 @@ public final class ErrorResponses {
     private ErrorResponses() {}
 
     /**
-     * A response with {@code error} for each topic and partition of the request. Throws {@link BadRequest} if Kafka
+     * A response with {@code error} for each topic and partition of the request. Throws {@link BadRequestException} if Kafka
      * would not have accepted the request at all, for example an ACL for an unknown operation.
      */
     public static ApiMessage of(ApiKeys api, short version, ApiMessage request, ApiException error) {
@@ -24,7 +24,8 @@ public final class ErrorResponses {
                     .getErrorResponse(0, error)
                     .data();
         } catch (RuntimeException invalid) {
-            throw new BadRequest("api=" + api.name + " version=" + version + " invalid: " + invalid.getMessage());
+            throw new BadRequestException(
+                    "api=" + api.name + " version=" + version + " invalid: " + invalid.getMessage());
         }
     }
 }

@@ -24,7 +24,7 @@ public final class FirstLeaders {
      */
     static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private final Leaders leaders;
     private final BiConsumer<Duration, Runnable> delay;
@@ -44,24 +44,24 @@ public final class FirstLeaders {
     public CompletionStage<List<CreatedTopic>> await(List<CreatedTopic> topics, Duration atMost) {
         Deque<PartitionId> waiting = new ArrayDeque<>();
         for (CreatedTopic topic : topics) {
-            boolean isThere = !topic.topicId().equals(Uuid.ZERO_UUID);
-            for (int partition = 0; isThere && partition < topic.partitions(); partition++) {
+            boolean exists = !topic.topicId().equals(Uuid.ZERO_UUID);
+            for (int partition = 0; exists && partition < topic.partitions(); partition++) {
                 waiting.add(new PartitionId(topic.name(), partition, topic.topicId()));
             }
         }
-        CompletableFuture<List<CreatedTopic>> led = new CompletableFuture<>();
-        look(waiting, atMost.compareTo(PATIENCE) < 0 ? atMost : PATIENCE, () -> led.complete(topics));
-        return led;
+        CompletableFuture<List<CreatedTopic>> withLeaders = new CompletableFuture<>();
+        poll(waiting, atMost.compareTo(PATIENCE) < 0 ? atMost : PATIENCE, () -> withLeaders.complete(topics));
+        return withLeaders;
     }
 
-    private void look(Deque<PartitionId> waiting, Duration left, Runnable done) {
+    private void poll(Deque<PartitionId> waiting, Duration left, Runnable done) {
         while (!waiting.isEmpty() && leaders.leader(waiting.getFirst()) != null) {
             waiting.removeFirst();
         }
-        if (waiting.isEmpty() || left.compareTo(LOOK_EVERY) < 0) {
+        if (waiting.isEmpty() || left.compareTo(POLL_INTERVAL) < 0) {
             done.run();
         } else {
-            delay.accept(LOOK_EVERY, () -> look(waiting, left.minus(LOOK_EVERY), done));
+            delay.accept(POLL_INTERVAL, () -> poll(waiting, left.minus(POLL_INTERVAL), done));
         }
     }
 }

@@ -46,7 +46,7 @@ final class FrameDecoder {
     }
 
     /**
-     * The next frame without its length, or null if more bytes are needed. Throws {@link BadRequest} for an invalid
+     * The next frame without its length, or null if more bytes are needed. Throws {@link BadRequestException} for an invalid
      * length.
      */
     @Nullable ByteBuffer next() {
@@ -57,7 +57,7 @@ final class FrameDecoder {
         if (gatheredBytes == 0 && available >= length) {
             ByteBuffer frame = ByteBuffer.wrap(chunk, position, length).slice();
             position += length;
-            begin();
+            resetFrame();
             return frame;
         }
         gather(Math.min(available, length - gatheredBytes));
@@ -66,7 +66,7 @@ final class FrameDecoder {
             return null;
         }
         ByteBuffer frame = ByteBuffer.wrap(gathered, 0, length);
-        begin();
+        resetFrame();
         return frame;
     }
 
@@ -77,28 +77,28 @@ final class FrameDecoder {
      * @return the number of bytes read; 0 if none are available or the client has closed its side
      */
     int readFrom(ReadableByteChannel channel) throws IOException {
-        if (missing() == 0) {
+        if (missingBytes() == 0) {
             return 0;
         }
         reserve(1);
-        int room = Math.min(gathered.length - gatheredBytes, READ_MAX);
-        int read = Math.max(0, channel.read(ByteBuffer.wrap(gathered, gatheredBytes, room)));
+        int capacity = Math.min(gathered.length - gatheredBytes, READ_MAX);
+        int read = Math.max(0, channel.read(ByteBuffer.wrap(gathered, gatheredBytes, capacity)));
         gatheredBytes += read;
         return read;
     }
 
     /** How many bytes the current frame lacks. 0 if none of its bytes were collected yet. */
-    int missing() {
+    int missingBytes() {
         return gatheredBytes == 0 ? 0 : length - gatheredBytes;
     }
 
-    /** Makes room for the {@link #missing} bytes, so that the frame is not copied while it grows. */
+    /** Makes room for the {@link #missingBytes} bytes, so that the frame is not copied while it grows. */
     void reserveMissing() {
-        reserve(missing());
+        reserve(missingBytes());
     }
 
     /** Whether a frame has begun and is incomplete. */
-    boolean midFrame() {
+    boolean isMidFrame() {
         return lengthBytes > 0;
     }
 
@@ -107,7 +107,7 @@ final class FrameDecoder {
         return end - position + gatheredBytes + lengthBytes;
     }
 
-    private void begin() {
+    private void resetFrame() {
         lengthBytes = 0;
         length = 0;
         gathered = NOTHING;
@@ -125,7 +125,7 @@ final class FrameDecoder {
             length = (length << 8) | (chunk[position++] & 0xff);
             lengthBytes++;
             if (lengthBytes == LENGTH_BYTES && (length < 0 || length > limit.getAsInt())) {
-                throw new BadRequest(complaint());
+                throw new BadRequestException(describeInvalidLength());
             }
         }
         return true;
@@ -145,7 +145,7 @@ final class FrameDecoder {
     }
 
     /** Describes an invalid length. Most likely it is the beginning of another protocol. */
-    private String complaint() {
+    private String describeInvalidLength() {
         String size = "request-bytes=" + length + " limit=" + limit.getAsInt();
         if (length >>> 16 == 0x1603) {
             return size + " (looks like TLS, but this listener has no TLS)";

@@ -79,7 +79,7 @@ public final class Gateway {
         long half = config.limits().inflightBytes() / 2;
         ListenerContext shared = new ListenerContext(
                 config.listener(),
-                config.entrance(),
+                config.security(),
                 new RequestParser(all, served),
                 guards.stream().collect(Collectors.toUnmodifiableMap(Guard::api, guard -> guard)),
                 config.limits(),
@@ -96,11 +96,11 @@ public final class Gateway {
      * Binds a further listener with the same handlers and memory, and with its own limit on connections. Its clients
      * get the addresses that the brokers have registered for the listener {@code name}. Fails as {@link #start} does.
      */
-    public CompletionStage<Gateway> also(String name, String host, int port, Entrance entrance) {
+    public CompletionStage<Gateway> bindAdditional(String name, String host, int port, ListenerSecurity security) {
         return bind(
                 system,
-                new GatewayConfig(name, host, port, entrance, config.dispatcher(), config.limits()),
-                shared.withListener(name, entrance));
+                new GatewayConfig(name, host, port, security, config.dispatcher(), config.limits()),
+                shared.withListener(name, security));
     }
 
     private static CompletionStage<Gateway> bind(ActorSystem system, GatewayConfig config, ListenerContext shared) {

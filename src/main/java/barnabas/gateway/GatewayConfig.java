@@ -5,17 +5,17 @@ import barnabas.metadata.BrokerImage;
 /**
  * The address and the limits of a Kafka listener.
  *
- * @param listener its name, see {@link BrokerImage#place}
+ * @param listener its name, see {@link BrokerImage#address}
  * @param host the address to bind
  * @param port the port to bind; 0 takes a free one
- * @param entrance what its clients have to do first
+ * @param security what its clients have to do first
  * @param dispatcher the configuration path of the thread pool for connections. {@code akka.io.tcp.worker-dispatcher}
  *     should name the same one. Otherwise, load from clients delays the cluster's heartbeats
  */
 public record GatewayConfig(
-        String listener, String host, int port, Entrance entrance, String dispatcher, Limits limits) {
+        String listener, String host, int port, ListenerSecurity security, String dispatcher, Limits limits) {
     /** The main listener, which every broker has. */
-    public GatewayConfig(String host, int port, Entrance entrance, String dispatcher, Limits limits) {
-        this(BrokerImage.MAIN_LISTENER, host, port, entrance, dispatcher, limits);
+    public GatewayConfig(String host, int port, ListenerSecurity security, String dispatcher, Limits limits) {
+        this(BrokerImage.MAIN_LISTENER, host, port, security, dispatcher, limits);
     }
 }

@@ -137,16 +137,17 @@ final class Listener extends AbstractActorWithTimers {
         ActorRef tcp = getSender();
         InetSocketAddress peer = connected.remoteAddress();
         SocketChannel accepted = sockets.take(peer);
-        String refusal = refusal(peer.getAddress());
+        String refusal = refusalReason(peer.getAddress());
         if (refusal != null || accepted == null) {
             shared.meters().connectionRefused();
             shared.log().warn(peer, "refused: " + (refusal == null ? "its socket is closed already" : refusal));
             tcp.tell(TcpMessage.abort(), getSelf());
         } else {
-            double tooMany =
-                    shared.entrance().usage().connected(peer.getAddress().getHostAddress(), System.nanoTime());
+            double tooMany = shared.security()
+                    .usage()
+                    .tryAdmitConnection(peer.getAddress().getHostAddress(), System.nanoTime());
             if (tooMany > 0) {
-                hold(tcp, peer);
+                delayThrottled(tcp, peer);
             } else {
                 open(tcp, accepted, peer);
             }
@@ -160,7 +161,7 @@ final class Listener extends AbstractActorWithTimers {
      * The address opens connections faster than its quota allows. Closing this one at once would only make the client
      * try again.
      */
-    private void hold(ActorRef tcp, InetSocketAddress peer) {
+    private void delayThrottled(ActorRef tcp, InetSocketAddress peer) {
         shared.meters().connectionRefused();
         shared.log().warn(peer, "refused: its address has exceeded the quota for new connections");
         if (held < HELD_MAX) {
@@ -177,16 +178,16 @@ final class Listener extends AbstractActorWithTimers {
     }
 
     /** At a limit, a connection that has not authenticated is closed for the new one, if there is any. */
-    private @Nullable String refusal(InetAddress from) {
+    private @Nullable String refusalReason(InetAddress from) {
         if (draining) {
             return "shutting down";
         }
         int same = perIp.getOrDefault(from, 0);
         boolean full = connections.size() >= limit.most();
-        boolean room = same >= limit.perIp()
+        boolean hasCapacity = same >= limit.perIp()
                 ? shared.unauthenticated().closeOneOf(from)
                 : !full || shared.unauthenticated().closeOne();
-        if (room) {
+        if (hasCapacity) {
             return null;
         }
         return (full ? "connections=" + connections.size() : "connections-per-ip=" + same) + " limit reached";
@@ -227,14 +228,14 @@ final class Listener extends AbstractActorWithTimers {
 
     /** Closes the connection whose incomplete request has kept others waiting for memory. */
     private void closeOverdue(long now) {
-        Duration patience = shared.limits().frameTimeout().dividedBy(PATIENCE_SHARE);
-        ByteBudget.Waiter overdue = shared.requests().overdue(now, patience);
+        Duration timeout = shared.limits().frameTimeout().dividedBy(PATIENCE_SHARE);
+        ByteBudget.Waiter overdue = shared.requests().overdueWaiter(now, timeout);
         Open open = overdue == null ? null : connections.get(overdue.getSelf());
         if (overdue != null && open != null) { // Otherwise it belongs to another listener with the same budget.
             shared.log()
                     .warn(
                             open.peer(),
-                            "closed: request incomplete after " + patience + " while others waited for memory");
+                            "closed: request incomplete after " + timeout + " while others waited for memory");
             getContext().stop(overdue.getSelf());
         }
     }

@@ -9,24 +9,24 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * The limits, budgets and helpers that all connections of a Kafka listener share.
  *
  * @param listener its name
- * @param entrance what its clients have to do first
+ * @param security what its clients have to do first
  * @param guards decide what clients may do that may not do everything
  * @param requests the budget for received bytes
  * @param responses the budget for unsent bytes. It is separate, so that slow readers cannot stop producers
- * @param strangers the budget for what clients hold that have not authenticated yet
+ * @param unauthenticatedBytes the budget for what clients hold that have not authenticated yet
  * @param unauthenticated limits their number, on this listener
  * @param meters counts requests and connections
  * @param log logs what clients do wrong
  */
 record ListenerContext(
         String listener,
-        Entrance entrance,
+        ListenerSecurity security,
         RequestParser parser,
         Map<ApiKeys, Guard<?, ?>> guards,
         Limits limits,
         ByteBudget requests,
         ByteBudget responses,
-        ByteBudget strangers,
+        ByteBudget unauthenticatedBytes,
         Unauthenticated unauthenticated,
         Meters meters,
         RateLimitedLog log) {
@@ -37,7 +37,7 @@ record ListenerContext(
         return new Unauthenticated(listener.isEmpty() ? "kafka" : "kafka.listeners." + listener, UNAUTHENTICATED_MAX);
     }
 
-    ListenerContext withListener(String name, Entrance other) {
+    ListenerContext withListener(String name, ListenerSecurity other) {
         return new ListenerContext(
                 name,
                 other,
@@ -46,7 +46,7 @@ record ListenerContext(
                 limits,
                 requests,
                 responses,
-                strangers,
+                unauthenticatedBytes,
                 unauthenticatedOf(name),
                 meters,
                 log);

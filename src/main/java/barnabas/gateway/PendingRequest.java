@@ -30,14 +30,14 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
 
     /** What a request needs from its connection. Called from any thread. */
     interface Owner {
-        void answered(PendingRequest exchange, Answer answer);
+        void onAnswered(PendingRequest pending, Answer answer);
 
-        void later(Runnable step);
+        void execute(Runnable step);
 
-        /** {@code exchange} wants to know when the client sends another request. Called while handling. */
-        void waits(PendingRequest exchange);
+        /** {@code pending} wants to know when the client sends another request. Called while handling. */
+        void notifyOnNextRequest(PendingRequest pending);
 
-        int room();
+        int recordBytesAvailable();
     }
 
     private final RequestParser.Call call;
@@ -47,8 +47,8 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
     private final long beganNanos = System.nanoTime();
     private final AtomicBoolean claimed = new AtomicBoolean();
     private @Nullable Answer answer;
-    private @Nullable Runnable whenGone;
-    private @Nullable Runnable whenNext;
+    private @Nullable Runnable onDisconnect;
+    private @Nullable Runnable onNext;
     private @Nullable Consumer<ApiMessage> amendment;
 
     /**
@@ -86,7 +86,7 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
 
     /** The client has disconnected, so the handler need not wait any longer. Called on the connection's thread. */
     void cancel() {
-        Runnable cancel = whenGone;
+        Runnable cancel = onDisconnect;
         if (claimed.compareAndSet(false, true) && cancel != null) {
             cancel.run();
         }
@@ -99,11 +99,11 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
             try {
                 change.accept(response);
             } catch (RuntimeException bug) {
-                give(new Answer.Failure(bug));
+                complete(new Answer.Failure(bug));
                 return;
             }
         }
-        give(new Answer.Response(response));
+        complete(new Answer.Response(response));
     }
 
     /** Changes the handler's response before it is sent. Called before the handler gets the request. */
@@ -113,66 +113,66 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
 
     /** Answers instead of the handler. */
     void refuse(ApiException error) {
-        give(new Answer.Refused(error));
+        complete(new Answer.Refused(error));
     }
 
     @Override
     public void sendNothing() {
-        give(new Answer.Nothing());
+        complete(new Answer.Nothing());
     }
 
     @Override
     public void disconnect(String reason) {
-        give(new Answer.Disconnect(reason));
+        complete(new Answer.Disconnect(reason));
     }
 
     @Override
     public void refuse(ApiMessage response, String reason) {
-        give(new Answer.Refusal(response, reason));
+        complete(new Answer.Refusal(response, reason));
     }
 
     @Override
     public void fail(Throwable cause) {
-        Runnable cancel = whenGone;
+        Runnable cancel = onDisconnect;
         if (cancel != null) {
-            owner.later(cancel);
+            owner.execute(cancel);
         }
-        give(new Answer.Failure(cause));
+        complete(new Answer.Failure(cause));
     }
 
     @Override
-    public void later(Runnable step) {
-        owner.later(step);
+    public void execute(Runnable step) {
+        owner.execute(step);
     }
 
     @Override
     public void onDisconnect(Runnable cancel) {
-        whenGone = cancel;
+        onDisconnect = cancel;
     }
 
     @Override
     public void onNext(Runnable answer) {
-        whenNext = answer;
-        owner.waits(this);
+        onNext = answer;
+        owner.notifyOnNextRequest(this);
     }
 
     /** Another request waits for this one's response, or none will follow. Called on the connection's thread. */
     void hurry() {
-        Runnable next = whenNext;
+        Runnable next = onNext;
         if (next != null && !claimed.get()) {
             next.run();
         }
     }
 
     @Override
-    public int room() {
-        return owner.room();
+    public int recordBytesAvailable() {
+        return owner.recordBytesAvailable();
     }
 
-    private void give(Answer given) {
+    private void complete(Answer result) {
         if (claimed.compareAndSet(false, true)) {
-            answer = given;
-            owner.answered(this, given);
+            answer = result;
+            owner.onAnswered(this, result);
         }
     }
 }

@@ -42,7 +42,7 @@ final class RateLimitedLog {
     private final Map<Cause, Integer> lines = new HashMap<>();
 
     /** Causes that {@link #warnOnce} has logged. The oldest is removed first. */
-    private final Map<Cause, Boolean> told = new LinkedHashMap<>() {
+    private final Map<Cause, Boolean> loggedOnce = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
@@ -66,7 +66,7 @@ final class RateLimitedLog {
         String what = line(reason);
         if (mayLog(peer, what)) {
             log.warn("peer={} {}", peer, what);
-            tell(EventKind.CONNECTION_REFUSED, peer, what);
+            reportEvent(EventKind.CONNECTION_REFUSED, peer, what);
         }
     }
 
@@ -79,7 +79,7 @@ final class RateLimitedLog {
     void warnOnce(InetSocketAddress peer, String reason, String detail) {
         Cause cause = new Cause(peer.getAddress(), line(reason));
         synchronized (this) {
-            if (told.putIfAbsent(cause, true) != null) {
+            if (loggedOnce.putIfAbsent(cause, true) != null) {
                 return;
             }
         }
@@ -90,7 +90,7 @@ final class RateLimitedLog {
         String what = line(reason);
         if (mayLog(peer, what)) {
             log.error("peer={} {}", peer, what, cause);
-            tell(EventKind.REQUEST_REFUSED, peer, cause == null ? what : what + ": " + cause);
+            reportEvent(EventKind.REQUEST_REFUSED, peer, cause == null ? what : what + ": " + cause);
         }
     }
 
@@ -103,7 +103,7 @@ final class RateLimitedLog {
         return Printable.of(text.length() <= CHARACTERS_MAX ? text : text.substring(0, CHARACTERS_MAX) + "...");
     }
 
-    private void tell(EventKind kind, InetSocketAddress peer, String what) {
+    private void reportEvent(EventKind kind, InetSocketAddress peer, String what) {
         events.tell(Event.of(kind, System.currentTimeMillis(), what)
                 .with("client", peer.getAddress().getHostAddress()));
     }

@@ -32,7 +32,7 @@ public interface Reply<A extends ApiMessage> {
      * For handlers that wait: runs {@code step} soon on the connection's thread, unless the connection has closed. Can
      * be called from any thread.
      */
-    void later(Runnable step);
+    void execute(Runnable step);
 
     /**
      * For handlers that wait: {@code cancel} runs on the connection's thread if the client disconnects before it gets
@@ -51,5 +51,5 @@ public interface Reply<A extends ApiMessage> {
      * The bytes of records that a response should hold at most for now. This sinks to 0 when slow readers leave many
      * responses unread. Then the handler should wait.
      */
-    int room();
+    int recordBytesAvailable();
 }

@@ -24,7 +24,7 @@ final class RequestInput {
     private static final int AHEAD_BYTES_MAX = 2 << 20;
 
     private final WireChannel channel;
-    private final Reception reception;
+    private final RequestDispatcher dispatcher;
     private final ByteBudget budget;
     private final ByteBudget.Waiter connection;
     private final FrameDecoder frames;
@@ -39,12 +39,12 @@ final class RequestInput {
 
     private boolean ended;
 
-    RequestInput(WireChannel channel, Reception reception, ByteBudget budget, ByteBudget.Waiter connection) {
+    RequestInput(WireChannel channel, RequestDispatcher dispatcher, ByteBudget budget, ByteBudget.Waiter connection) {
         this.channel = channel;
-        this.reception = reception;
+        this.dispatcher = dispatcher;
         this.budget = budget;
         this.connection = connection;
-        this.frames = new FrameDecoder(reception::requestBytesMax);
+        this.frames = new FrameDecoder(dispatcher::requestBytesMax);
     }
 
     /** Called when the channel reports something. Reads if this was awaited. */
@@ -56,7 +56,7 @@ final class RequestInput {
         if (!discards && readOn()) {
             return;
         }
-        ByteBuffer bytes = channel.receive(expectsLarge ? HEAD_BYTES : reception.readMax());
+        ByteBuffer bytes = channel.receive(expectsLarge ? HEAD_BYTES : dispatcher.readMax());
         if (!discards) {
             hold(bytes.remaining());
             frames.add(bytes);
@@ -66,21 +66,21 @@ final class RequestInput {
     private void hold(int bytes) {
         int counted = Math.min(bytes, aheadBytes);
         aheadBytes -= counted;
-        budget.take(bytes - counted);
+        budget.acquire(bytes - counted);
         heldBytes += bytes - counted;
     }
 
     private void holdAhead() {
-        int missing = frames.missing();
+        int missing = frames.missingBytes();
         boolean wanted = expectsLarge && aheadBytes == 0 && missing > 0 && missing <= AHEAD_BYTES_MAX;
-        if (wanted && budget.tryTakeAhead(missing)) {
+        if (wanted && budget.tryAcquireAhead(missing)) {
             aheadBytes = missing;
             heldBytes += missing;
             frames.reserveMissing();
         }
     }
 
-    /** The next whole frame, or null if more bytes are needed. Throws {@link BadRequest} for an invalid length. */
+    /** The next whole frame, or null if more bytes are needed. Throws {@link BadRequestException} for an invalid length. */
     @Nullable ByteBuffer next() {
         ByteBuffer frame = frames.next();
         if (frame == null && readOn()) {
@@ -102,7 +102,7 @@ final class RequestInput {
         try {
             int bytes;
             do {
-                bytes = frames.midFrame() && mayRead() ? frames.readFrom(channel) : 0;
+                bytes = frames.isMidFrame() && mayRead() ? frames.readFrom(channel) : 0;
                 hold(bytes);
                 all += bytes;
             } while (bytes > 0 && all < READ_MAX);
@@ -113,7 +113,7 @@ final class RequestInput {
     }
 
     private boolean mayRead() {
-        return !ended && !awaiting && budget.mayRead(connection, frames.midFrame());
+        return !ended && !awaiting && budget.mayRead(connection, frames.isMidFrame());
     }
 
     /** Reads when there are more bytes. If the budget does not allow it, it wakes the connection later. */
@@ -130,20 +130,20 @@ final class RequestInput {
     }
 
     /** The bytes of a frame belong to its request now. */
-    void handled(int frameBytes) {
+    void onFrameHandled(int frameBytes) {
         heldBytes -= frameBytes;
     }
 
     /** Reads no further requests, so that other connections may. */
     void end() {
         ended = true;
-        budget.done(connection);
+        budget.onRequestComplete(connection);
     }
 
     /** The connection is closed. */
     void close() {
         end();
-        budget.give(heldBytes);
+        budget.release(heldBytes);
     }
 
     long heldBytes() {
@@ -151,8 +151,8 @@ final class RequestInput {
     }
 
     /** Whether a frame has begun and is incomplete. */
-    boolean midFrame() {
-        return frames.midFrame();
+    boolean isMidFrame() {
+        return frames.isMidFrame();
     }
 
     /** The number of bytes that are not part of a returned frame. */

@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Decodes a request and finds the handler of its API, or throws a {@link BadRequest} that says what is wrong.
+ * Decodes a request and finds the handler of its API, or throws a {@link BadRequestException} that says what is wrong.
  * Thread-safe.
  */
 final class RequestParser {
@@ -48,10 +48,10 @@ final class RequestParser {
         this.served = served;
     }
 
-    /** Parses any bytes, and throws nothing but {@link BadRequest}. The result may hold slices of {@code frame}. */
+    /** Parses any bytes, and throws nothing but {@link BadRequestException}. The result may hold slices of {@code frame}. */
     Call parse(ByteBuffer frame) {
         if (frame.remaining() < HEADER_START_BYTES) {
-            throw new BadRequest("request-bytes=" + frame.remaining() + " is shorter than a header");
+            throw new BadRequestException("request-bytes=" + frame.remaining() + " is shorter than a header");
         }
         short key = frame.getShort(frame.position());
         short version = frame.getShort(frame.position() + 2);
@@ -60,14 +60,14 @@ final class RequestParser {
         ApiHandler<?, ?> handler = api == null ? null : handlers.get(api);
         ServedApis.Range range = api == null ? null : served.range(api);
         if (api == null || handler == null || range == null) {
-            throw new NotServed("api-key=" + key + " version=" + version + " is not served", frame);
+            throw new UnsupportedApiException("api-key=" + key + " version=" + version + " is not served", frame);
         }
         if (!range.serves(version)) {
             if (api == ApiKeys.API_VERSIONS) {
                 // KIP-511: the body cannot be read, but the response tells the client which versions it may use.
                 return new Call(api, handler, version, (short) 0, correlationId, "", api.messageType.newRequest(), 0);
             }
-            throw new NotServed(
+            throw new UnsupportedApiException(
                     "api=" + api.name + " version=" + version + " is not served, min=" + range.min() + " max="
                             + range.max(),
                     frame);
@@ -81,7 +81,7 @@ final class RequestParser {
         frame.get(token);
         ApiHandler<?, ?> handler = handlers.get(ApiKeys.SASL_AUTHENTICATE);
         if (handler == null) {
-            throw new BadRequest("SASL is not served");
+            throw new BadRequestException("SASL is not served");
         }
         SaslAuthenticateRequestData body = new SaslAuthenticateRequestData().setAuthBytes(token);
         return new Call(ApiKeys.SASL_AUTHENTICATE, handler, (short) 0, BARE, 0, "", body, 1);
@@ -98,7 +98,7 @@ final class RequestParser {
             return new Call(api, handler, version, version, correlationId, clientId, body, reader.fields());
         } catch (RuntimeException e) {
             // The generated readers throw plain RuntimeExceptions for invalid input.
-            throw new BadRequest("api=" + api.name + " version=" + version + " malformed: " + e.getMessage());
+            throw new BadRequestException("api=" + api.name + " version=" + version + " malformed: " + e.getMessage());
         }
     }
 }

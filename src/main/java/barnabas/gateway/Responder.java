@@ -34,21 +34,21 @@ final class Responder {
         this.throttle = throttle;
     }
 
-    Next respond(PendingRequest exchange, PendingRequest.Answer answer) {
+    Next respond(PendingRequest pending, PendingRequest.Answer answer) {
         if (answer instanceof PendingRequest.Answer.Response response) {
-            return send(exchange, response.body());
+            return send(pending, response.body());
         } else if (answer instanceof PendingRequest.Answer.Refusal refusal) {
-            send(exchange, refusal.body());
+            send(pending, refusal.body());
             return end(refusal.reason(), Next.REFUSE);
         } else if (answer instanceof PendingRequest.Answer.Refused refused) {
-            return sendError(exchange, refused.error());
+            return sendError(pending, refused.error());
         } else if (answer instanceof PendingRequest.Answer.Nothing) {
-            throttle.answered(exchange.call(), exchange.requestBytes(), null);
-            return send(exchange, List.of());
+            throttle.onAnswered(pending.call(), pending.requestBytes(), null);
+            return send(pending, List.of());
         } else if (answer instanceof PendingRequest.Answer.Disconnect disconnect) {
             return end(disconnect.reason(), Next.CLOSE);
         } else if (answer instanceof PendingRequest.Answer.Failure failure) {
-            return sendFailure(exchange, failure.cause());
+            return sendFailure(pending, failure.cause());
         }
         throw new IllegalArgumentException("unknown answer=" + answer);
     }
@@ -58,44 +58,44 @@ final class Responder {
         return how;
     }
 
-    private Next send(PendingRequest exchange, ApiMessage body) {
-        throttle.answered(exchange.call(), exchange.requestBytes(), body);
+    private Next send(PendingRequest pending, ApiMessage body) {
+        throttle.onAnswered(pending.call(), pending.requestBytes(), body);
         List<WireBytes> frame;
         try {
-            frame = ResponseEncoder.frame(exchange.call(), body);
+            frame = ResponseEncoder.frame(pending.call(), body);
         } catch (RuntimeException e) { // the body has a field that this version lacks
-            return sendFailure(exchange, e);
+            return sendFailure(pending, e);
         }
-        return send(exchange, frame);
+        return send(pending, frame);
     }
 
-    private Next sendFailure(PendingRequest exchange, Throwable cause) {
-        if (cause instanceof BadRequest) {
+    private Next sendFailure(PendingRequest pending, Throwable cause) {
+        if (cause instanceof BadRequestException) {
             return end(cause.getMessage(), Next.CLOSE);
         }
-        RequestParser.Call call = exchange.call();
+        RequestParser.Call call = pending.call();
         shared.meters().request(call.api()).failed();
         shared.log().error(peer, "api=" + call.api().name + " version=" + call.version() + " failed", cause);
-        return sendError(exchange, Errors.UNKNOWN_SERVER_ERROR.exception());
+        return sendError(pending, Errors.UNKNOWN_SERVER_ERROR.exception());
     }
 
-    private Next sendError(PendingRequest exchange, ApiException error) {
+    private Next sendError(PendingRequest pending, ApiException error) {
         List<WireBytes> frame;
         try {
-            frame = ResponseEncoder.error(exchange.call(), error);
+            frame = ResponseEncoder.error(pending.call(), error);
         } catch (RuntimeException e) {
             return end("error=" + Errors.forException(error) + " cannot be sent: " + e.getMessage(), Next.CLOSE);
         }
-        return send(exchange, frame);
+        return send(pending, frame);
     }
 
-    private Next send(PendingRequest exchange, List<WireBytes> frame) {
+    private Next send(PendingRequest pending, List<WireBytes> frame) {
         long before = responses.heldBytes();
-        responses.answered(exchange, frame);
+        responses.onAnswered(pending, frame);
         long sent = responses.heldBytes() - before;
-        shared.responses().take(sent);
-        throttle.responded(exchange.call(), sent);
-        shared.meters().request(exchange.call().api()).answered(exchange.requestBytes(), sent, exchange.ageNanos());
+        shared.responses().acquire(sent);
+        throttle.onResponseEncoded(pending.call(), sent);
+        shared.meters().request(pending.call().api()).answered(pending.requestBytes(), sent, pending.ageNanos());
         return Next.GO_ON;
     }
 }

@@ -16,7 +16,7 @@ final class ResponseEncoder {
 
     static List<WireBytes> frame(RequestParser.Call call, ApiMessage body) {
         if (call.responseVersion() == RequestParser.BARE) {
-            return bare((SaslAuthenticateResponseData) body);
+            return headerlessToken((SaslAuthenticateResponseData) body);
         }
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(call.correlationId());
         short headerVersion = call.api().responseHeaderVersion(call.responseVersion());
@@ -24,7 +24,7 @@ final class ResponseEncoder {
     }
 
     /** Only the next token. If there is an error, the client learns that from the end of the connection. */
-    private static List<WireBytes> bare(SaslAuthenticateResponseData answer) {
+    private static List<WireBytes> headerlessToken(SaslAuthenticateResponseData answer) {
         if (answer.errorCode() != Errors.NONE.code()) {
             return List.of();
         }

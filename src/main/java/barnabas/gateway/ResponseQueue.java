@@ -16,18 +16,18 @@ final class ResponseQueue {
     /** Responses that wait for the response to an older request. */
     private final Map<PendingRequest, List<WireBytes>> early = new HashMap<>();
 
-    private final Unsent unsent = new Unsent();
+    private final SendQueue unsent = new SendQueue();
     private long heldBytes;
 
-    void add(PendingRequest exchange) {
-        waiting.addLast(exchange);
+    void add(PendingRequest pending) {
+        waiting.addLast(pending);
     }
 
-    /** Adds the response to {@code exchange}. The frame is empty if there is no response. */
-    void answered(PendingRequest exchange, List<WireBytes> frame) {
+    /** Adds the response to {@code pending}. The frame is empty if there is no response. */
+    void onAnswered(PendingRequest pending, List<WireBytes> frame) {
         heldBytes += bytes(frame);
-        if (!exchange.equals(waiting.peekFirst())) {
-            early.put(exchange, frame);
+        if (!pending.equals(waiting.peekFirst())) {
+            early.put(pending, frame);
             return;
         }
         waiting.removeFirst();
@@ -55,11 +55,11 @@ final class ResponseQueue {
     }
 
     /** Whether every request is answered and every response written. */
-    boolean idle() {
+    boolean isIdle() {
         return waiting.isEmpty() && heldBytes == 0;
     }
 
-    /** Like {@link Unsent#writeTo}. Written bytes are no longer held. */
+    /** Like {@link SendQueue#writeTo}. Written bytes are no longer held. */
     int writeTo(WireChannel socket, int max) throws IOException {
         int written = unsent.writeTo(socket, max);
         heldBytes -= written;

@@ -65,7 +65,7 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
             ApiRequest<SaslAuthenticateRequestData> request, byte[] token, Reply<SaslAuthenticateResponseData> reply) {
         Login login = request.login();
         try {
-            byte[] next = login.answer(token);
+            byte[] next = login.evaluateToken(token);
             // With the last token, the client learns when it has to authenticate again (KIP-368).
             reply.send(new SaslAuthenticateResponseData().setAuthBytes(next).setSessionLifetimeMs(login.sessionMs()));
         } catch (SaslAuthenticationException wrong) {

@@ -27,20 +27,20 @@ final class Throttle {
     /** The newest response has no records, because the client had exceeded its quota. Then it does not count. */
     private boolean withheld;
 
-    /** @param timer takes milliseconds, and calls {@link #end} after them instead of what it was given before */
+    /** @param timer takes milliseconds, and calls {@link #endPause} after them instead of what it was given before */
     Throttle(Usage usage, Session session, LongConsumer timer) {
         this.timer = timer;
         this.usage = usage;
         this.session = session;
     }
 
-    /** Whether {@link #worked} has to be called. */
+    /** Whether {@link #recordBusyTime} has to be called. */
     boolean countsTime() {
         return usage.isLimited(QuotaType.REQUEST_PERCENTAGE);
     }
 
     /** The connection has used a thread for this time. */
-    void worked(long nanos) {
+    void recordBusyTime(long nanos) {
         busyNanos += nanos;
     }
 
@@ -49,7 +49,7 @@ final class Throttle {
      *
      * @param response null if the client gets none
      */
-    void answered(RequestParser.Call call, int requestBytes, @Nullable ApiMessage response) {
+    void onAnswered(RequestParser.Call call, int requestBytes, @Nullable ApiMessage response) {
         double seconds = 0;
         if (call.api() == ApiKeys.PRODUCE && usage.isLimited(QuotaType.PRODUCER_BYTE_RATE)) {
             seconds = add(QuotaType.PRODUCER_BYTE_RATE, call, requestBytes);
@@ -75,7 +75,7 @@ final class Throttle {
     }
 
     /** A response was encoded. */
-    void responded(RequestParser.Call call, long bytes) {
+    void onResponseEncoded(RequestParser.Call call, long bytes) {
         if (call.api() == ApiKeys.FETCH && !withheld && usage.isLimited(QuotaType.CONSUMER_BYTE_RATE)) {
             add(QuotaType.CONSUMER_BYTE_RATE, call, (double) bytes);
         }
@@ -101,7 +101,7 @@ final class Throttle {
     }
 
     /** The wait is over. */
-    void end() {
+    void endPause() {
         waiting = false;
     }
 }

@@ -52,13 +52,13 @@ public final class UserFiles {
         }
         if (failure instanceof AccessDeniedException) {
             return "is closed to the user " + System.getProperty("user.name") + ", because "
-                    + obstacle(file.toAbsolutePath()) + "; change that with chown or chmod";
+                    + describeDeniedAccess(file.toAbsolutePath()) + "; change that with chown or chmod";
         }
         return Files.isDirectory(file) ? "is a folder" : "cannot be read: " + failure.getMessage();
     }
 
     /** If not even the attributes of a file can be read, a folder above it is closed. */
-    private static String obstacle(Path file) {
+    private static String describeDeniedAccess(Path file) {
         for (Path each = file; each != null; each = each.getParent()) {
             try {
                 PosixFileAttributes its = Files.readAttributes(each, PosixFileAttributes.class);

@@ -152,7 +152,7 @@ final class ApiRoutes extends AllDirectives {
                 return complete(Json.failure(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'."));
             }
             boolean withConfigs =
-                    Visitor.of(request).may().show(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name);
+                    Visitor.of(request).may().mayKnowOf(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name);
             return complete(Json.ok(withConfigs ? topic : topic.withoutConfigs()));
         }));
     }

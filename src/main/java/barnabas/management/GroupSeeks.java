@@ -184,7 +184,7 @@ final class GroupSeeks {
                         if (extent == null || extent.error() != Errors.NONE) {
                             throw unknownExtent(partitions.get(i));
                         }
-                        found.put(partitions.get(i), to.within(extent.start(), extent.end(), extent.atTimestamp()));
+                        found.put(partitions.get(i), to.resolve(extent.start(), extent.end(), extent.atTimestamp()));
                     }
                     return located;
                 });

@@ -103,7 +103,7 @@ final class HttpConnections extends Inet.AbstractSocketOption {
         void heard() {
             Unauthenticated.Entry counted = entry;
             if (counted != null) {
-                counted.heard();
+                counted.onReceived();
             }
         }
 

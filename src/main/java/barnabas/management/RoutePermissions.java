@@ -66,7 +66,7 @@ final class RoutePermissions implements Function<HttpRequest, CompletionStage<Ht
         Visitor visitor = Visitor.of(request);
         return visitor.authenticated().getAsBoolean()
                 && (wanted == null
-                        || visitor.may().show(wanted.operation(), wanted.type(), wanted.name())
+                        || visitor.may().mayKnowOf(wanted.operation(), wanted.type(), wanted.name())
                         || Visitor.isAllowed(request, wanted));
     }
 

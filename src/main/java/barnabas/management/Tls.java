@@ -14,11 +14,11 @@ import barnabas.tls.PortCertificates;
 public record Tls(PortCertificates port, LiveCertificates ofBroker, boolean verifyNames) {
     /** For the port itself. */
     HttpsConnectionContext server() {
-        return ConnectionContext.httpsServer(port::server);
+        return ConnectionContext.httpsServer(port::serverEngine);
     }
 
     /** For requests to other brokers' ports. */
     public HttpsConnectionContext client() {
-        return ConnectionContext.httpsClient((host, port) -> ofBroker.client(host, port, verifyNames));
+        return ConnectionContext.httpsClient((host, port) -> ofBroker.clientEngine(host, port, verifyNames));
     }
 }

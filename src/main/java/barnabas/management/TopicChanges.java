@@ -77,7 +77,7 @@ final class TopicChanges extends AllDirectives {
                             + "\"configs\":{\"retention.ms\":\"86400000\"}}. Only the name is required.");
         }
         String name = body.path(NAME).asText();
-        if (!Visitor.of(request).may().include(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
+        if (!Visitor.of(request).may().rulesAllow(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
             Visitor.require(request, AclOperation.CREATE, ResourceType.TOPIC, name);
         }
         NewTopic topic =
@@ -103,7 +103,7 @@ final class TopicChanges extends AllDirectives {
     }
 
     private static HttpResponse created(CreatedTopic topic) {
-        return topic.outcome().done()
+        return topic.outcome().succeeded()
                 ? Json.response(
                         StatusCodes.CREATED,
                         new Views.TopicSummary(
@@ -151,7 +151,7 @@ final class TopicChanges extends AllDirectives {
     }
 
     private static HttpResponse done(Outcome outcome, Object view) {
-        return outcome.done() ? Json.ok(view) : refusal(outcome);
+        return outcome.succeeded() ? Json.ok(view) : refusal(outcome);
     }
 
     private static HttpResponse refusal(Outcome outcome) {

@@ -27,7 +27,7 @@ record Visitor(Permissions may, BooleanSupplier authenticated) {
     }
 
     boolean mayDescribe(ResourceType type, String name) {
-        return may.show(AclOperation.DESCRIBE, type, name);
+        return may.mayKnowOf(AclOperation.DESCRIBE, type, name);
     }
 
     /** @param partition such as {@code orders-3} */

@@ -166,7 +166,7 @@ public record Visitors(
     /** Whether the client has the certificate of a broker. */
     boolean isBroker(HttpRequest request) {
         try {
-            return brokers != null && brokers.areOfABroker(certificate(request));
+            return brokers != null && brokers.isBrokerCertificate(certificate(request));
         } catch (IllegalArgumentException invalid) {
             return false;
         }

@@ -40,13 +40,13 @@ public final class AccessUpdates {
     public Decision<List<Outcome>> decide(List<AccessChange> changes) {
         List<Outcome> outcomes = new ArrayList<>(changes.size());
         for (AccessChange change : changes) {
-            outcomes.add(image.featureLevel() < LEVEL ? tooEarly() : change(change));
+            outcomes.add(image.featureLevel() < LEVEL ? featureLevelTooLow() : change(change));
         }
         return new Decision<>(records, outcomes);
     }
 
     /** The refusal until the cluster has reached {@link #LEVEL}. */
-    public static Outcome tooEarly() {
+    public static Outcome featureLevelTooLow() {
         return Outcome.refused(
                 Errors.UNSUPPORTED_VERSION,
                 "Users, ACLs and quotas need feature level " + LEVEL
@@ -62,7 +62,7 @@ public final class AccessUpdates {
         }
         if (change instanceof AccessChange.CreateAcl create) {
             Outcome valid = validate(create.acl());
-            if (valid.done() && !image.acls().all().contains(create.acl())) {
+            if (valid.succeeded() && !image.acls().all().contains(create.acl())) {
                 record(new AclCreated(create.acl()));
             }
             return valid;
@@ -75,7 +75,7 @@ public final class AccessUpdates {
         }
         if (change instanceof AccessChange.SetQuotas set) {
             Outcome valid = QuotaRules.validate(set);
-            if (valid.done() && image.quotas().with(set.entity(), set.limits()) != image.quotas()) {
+            if (valid.succeeded() && image.quotas().with(set.entity(), set.limits()) != image.quotas()) {
                 record(new QuotasChanged(set.entity(), set.limits()));
             }
             return valid;

@@ -21,7 +21,7 @@ final class Assignments {
      */
     static Outcome validate(Collection<List<BrokerId>> partitions, int replicationFactor, Set<BrokerId> registered) {
         for (List<BrokerId> brokers : partitions) {
-            String fault = fault(brokers, replicationFactor, registered);
+            String fault = describeProblem(brokers, replicationFactor, registered);
             if (!fault.isEmpty()) {
                 return Outcome.refused(Errors.INVALID_REPLICA_ASSIGNMENT, "The assignment has " + fault);
             }
@@ -29,7 +29,7 @@ final class Assignments {
         return Outcome.DONE;
     }
 
-    private static String fault(List<BrokerId> brokers, int replicationFactor, Set<BrokerId> registered) {
+    private static String describeProblem(List<BrokerId> brokers, int replicationFactor, Set<BrokerId> registered) {
         if (brokers.isEmpty()) {
             return "a partition without replicas.";
         }

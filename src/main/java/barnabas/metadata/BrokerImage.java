@@ -47,7 +47,7 @@ public record BrokerImage(
      * The address for clients that have connected to a listener. If the broker does not have this listener, because it
      * runs an older version, returns its main address.
      */
-    public Place place(String listener) {
+    public Place address(String listener) {
         Place further = listeners.get(listener);
         return further == null ? new Place(host, port) : further;
     }

@@ -29,7 +29,7 @@ public final class ClusterChanges {
         if (image.clusterId() == null) {
             records.add(new ClusterFormed(clusterId));
         } else if (!image.clusterId().equals(clusterId)) {
-            return Decision.nothing(Outcome.refused(
+            return Decision.withoutRecords(Outcome.refused(
                     Errors.INCONSISTENT_CLUSTER_ID,
                     "The broker belongs to the cluster " + clusterId + ", and this is " + image.clusterId() + "."));
         }
@@ -42,7 +42,7 @@ public final class ClusterChanges {
     /** Assigns the next block of producer ids. No other broker ever gets one of them. */
     public static Decision<ProducerIdBlock> allocateProducerIds(MetadataImage image, BrokerId broker) {
         if (!image.brokers().containsKey(broker)) {
-            return Decision.nothing(ProducerIdBlock.refused(Errors.BROKER_ID_NOT_REGISTERED));
+            return Decision.withoutRecords(ProducerIdBlock.refused(Errors.BROKER_ID_NOT_REGISTERED));
         }
         long first = image.nextProducerId();
         return new Decision<>(

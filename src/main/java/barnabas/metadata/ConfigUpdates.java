@@ -73,7 +73,7 @@ public final class ConfigUpdates {
 
     private Outcome change(ConfigChanges changes) {
         Outcome form = validateForm(changes.changes());
-        if (!form.done()) {
+        if (!form.succeeded()) {
             return form;
         }
         return switch (changes.target()) {
@@ -98,7 +98,7 @@ public final class ConfigUpdates {
 
     private Outcome changeTopic(ConfigChanges changes) {
         Outcome legal = TopicNames.validateLegal(changes.name());
-        if (!legal.done()) {
+        if (!legal.succeeded()) {
             return legal;
         }
         TopicImage topic = image.topic(changes.name());
@@ -106,10 +106,10 @@ public final class ConfigUpdates {
             return Outcome.refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + changes.name() + "'.");
         }
         Result result = apply(changes, topic.configs(), TopicConfigs::key);
-        Outcome outcome = result.fault().done() ? TopicConfigs.validate(result.after()) : result.fault();
+        Outcome outcome = result.fault().succeeded() ? TopicConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(topic.configs(), result.after());
-        outcome = outcome.done() ? TopicConfigs.validateNew(difference) : outcome;
-        if (outcome.done() && !difference.isEmpty()) {
+        outcome = outcome.succeeded() ? TopicConfigs.validateNew(difference) : outcome;
+        if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new TopicConfigChanged(topic.id(), difference));
         }
         return outcome;
@@ -132,10 +132,10 @@ public final class ConfigUpdates {
         }
         Map<String, String> before = broker == null ? image.clusterConfigs() : image.brokerConfigs(broker);
         Result result = apply(changes, before, BrokerConfigs::key);
-        Outcome outcome = result.fault().done() ? BrokerConfigs.validate(result.after()) : result.fault();
+        Outcome outcome = result.fault().succeeded() ? BrokerConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(before, result.after());
-        outcome = outcome.done() ? validateForOlderBrokers(difference) : outcome;
-        if (outcome.done() && !difference.isEmpty()) {
+        outcome = outcome.succeeded() ? validateForOlderBrokers(difference) : outcome;
+        if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new BrokerConfigChanged(broker, difference));
         }
         return outcome;
@@ -170,9 +170,9 @@ public final class ConfigUpdates {
         }
         Map<String, String> before = image.groupConfigs(group);
         Result result = apply(changes, before, GroupConfigs::key);
-        Outcome outcome = result.fault().done() ? GroupConfigs.validate(result.after(), node) : result.fault();
+        Outcome outcome = result.fault().succeeded() ? GroupConfigs.validate(result.after(), node) : result.fault();
         Map<String, @Nullable String> difference = difference(before, result.after());
-        if (outcome.done() && !difference.isEmpty()) {
+        if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new GroupConfigChanged(group, difference));
         }
         return outcome;

@@ -11,7 +11,7 @@ public record Decision<A>(List<MetadataRecord> records, A answer) {
         records = List.copyOf(records);
     }
 
-    public static <A> Decision<A> nothing(A answer) {
+    public static <A> Decision<A> withoutRecords(A answer) {
         return new Decision<>(List.of(), answer);
     }
 }

@@ -25,7 +25,7 @@ public final class FeatureLevelChange {
     public static Decision<Outcome> raise(
             MetadataImage image, List<BrokerId> founders, int level, FeatureSupport support) {
         if (level == image.featureLevel()) {
-            return Decision.nothing(Outcome.DONE);
+            return Decision.withoutRecords(Outcome.DONE);
         }
         if (level < image.featureLevel()) {
             return refused("The feature level cannot be lowered from " + image.featureLevel() + " to " + level
@@ -69,7 +69,7 @@ public final class FeatureLevelChange {
      *
      * @param highest the highest level that the broker supports; 0 for a version that does not send it
      */
-    public static Outcome admit(MetadataImage image, BrokerId broker, int highest) {
+    public static Outcome validateBroker(MetadataImage image, BrokerId broker, int highest) {
         if (Math.max(highest, FeatureLevel.FIRST) >= image.featureLevel()) {
             return Outcome.DONE;
         }
@@ -92,6 +92,6 @@ public final class FeatureLevelChange {
     }
 
     private static Decision<Outcome> refused(String message) {
-        return Decision.nothing(Outcome.refused(Errors.INVALID_UPDATE_VERSION, message));
+        return Decision.withoutRecords(Outcome.refused(Errors.INVALID_UPDATE_VERSION, message));
     }
 }

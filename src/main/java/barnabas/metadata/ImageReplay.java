@@ -92,24 +92,24 @@ public final class ImageReplay {
             return List.of();
         }
         building = null;
-        return ended.records() == built ? taken(begun) : List.of();
+        return ended.records() == built ? installSnapshot(begun) : List.of();
     }
 
-    private List<MetadataRecord> taken(MetadataImage snapshot) {
+    private List<MetadataRecord> installSnapshot(MetadataImage snapshot) {
         snapshotBytes = buildingBytes;
         bytesSince = 0;
         if (whole) {
             return List.of(); // the image has the same content already
         }
         // M4: if a topic was there before and is not in the snapshot, its deletion was committed in between.
-        List<MetadataRecord> gone = new ArrayList<>();
+        List<MetadataRecord> deletions = new ArrayList<>();
         for (TopicImage topic : image.topics().values()) {
             if (snapshot.topic(topic.id()) == null) {
-                gone.add(new TopicDeleted(topic.id()));
+                deletions.add(new TopicDeleted(topic.id()));
             }
         }
         image = snapshot;
         whole = true;
-        return gone;
+        return deletions;
     }
 }

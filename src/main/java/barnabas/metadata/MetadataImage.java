@@ -205,7 +205,7 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.PartitionsAdded added) {
             TopicImage topic = topicsById.get(added.topicId());
-            return topic == null ? this : withTopic(grown(topic, added.partitions()));
+            return topic == null ? this : withTopic(withPartitions(topic, added.partitions()));
         }
         if (record instanceof MetadataRecord.TopicDeleted deleted) {
             TopicImage topic = topicsById.get(deleted.topicId());
@@ -213,7 +213,7 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.TopicConfigChanged changed) {
             TopicImage topic = topicsById.get(changed.topicId());
-            return topic == null ? this : withTopic(reconfigured(topic, changed.changes()));
+            return topic == null ? this : withTopic(withConfigChanges(topic, changed.changes()));
         }
         if (record instanceof MetadataRecord.BrokerConfigChanged changed) {
             return withBrokerConfig(changed);
@@ -226,7 +226,7 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.PartitionReassigned moved) {
             TopicImage topic = topicsById.get(moved.topicId());
-            return topic == null ? this : withTopic(moved(topic, moved));
+            return topic == null ? this : withTopic(withReassignment(topic, moved));
         }
         if (record instanceof MetadataRecord.MetadataVotersChosen chosen) {
             return with(draft -> draft.metadataVoters = List.copyOf(chosen.voters()));
@@ -258,23 +258,23 @@ public final class MetadataImage {
         throw new IllegalStateException("unknown metadata record=" + record);
     }
 
-    private static TopicImage grown(TopicImage topic, List<PartitionImage> added) {
+    private static TopicImage withPartitions(TopicImage topic, List<PartitionImage> added) {
         List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
         partitions.addAll(added);
         return new TopicImage(topic.id(), topic.name(), partitions, topic.configs());
     }
 
-    private static TopicImage moved(TopicImage topic, MetadataRecord.PartitionReassigned moved) {
+    private static TopicImage withReassignment(TopicImage topic, MetadataRecord.PartitionReassigned moved) {
         PartitionImage before = topic.partition(moved.partition());
         if (before == null) {
             return topic;
         }
         List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
-        partitions.set(moved.partition(), before.after(moved));
+        partitions.set(moved.partition(), before.withReassignment(moved));
         return new TopicImage(topic.id(), topic.name(), partitions, topic.configs());
     }
 
-    private static TopicImage reconfigured(TopicImage topic, Map<String, @Nullable String> changes) {
+    private static TopicImage withConfigChanges(TopicImage topic, Map<String, @Nullable String> changes) {
         return new TopicImage(topic.id(), topic.name(), topic.partitions(), merged(topic.configs(), changes));
     }
 
@@ -335,7 +335,7 @@ public final class MetadataImage {
     /** Whether the partition exists and has more than one replica. */
     public boolean isReplicated(String topic, int partition) {
         TopicImage known = topic(topic);
-        PartitionImage places = known == null ? null : known.partition(partition);
-        return places != null && places.replicas().size() > 1;
+        PartitionImage assignment = known == null ? null : known.partition(partition);
+        return assignment != null && assignment.replicas().size() > 1;
     }
 }

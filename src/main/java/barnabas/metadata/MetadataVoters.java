@@ -32,11 +32,11 @@ public final class MetadataVoters {
     public static Decision<Outcome> add(MetadataImage image, List<BrokerId> founders, BrokerId broker) {
         List<BrokerId> voters = new ArrayList<>(of(image, founders));
         if (!mayHold(image, broker)) {
-            return Decision.nothing(Outcome.refused(
+            return Decision.withoutRecords(Outcome.refused(
                     Errors.BROKER_ID_NOT_REGISTERED, "No broker with id " + broker + " is registered."));
         }
         if (voters.contains(broker)) {
-            return Decision.nothing(
+            return Decision.withoutRecords(
                     Outcome.refused(Errors.DUPLICATE_VOTER, "Broker " + broker + " is already a voter."));
         }
         voters.add(broker);
@@ -47,10 +47,11 @@ public final class MetadataVoters {
     public static Decision<Outcome> remove(MetadataImage image, List<BrokerId> founders, BrokerId broker) {
         List<BrokerId> voters = new ArrayList<>(of(image, founders));
         if (!voters.remove(broker)) {
-            return Decision.nothing(Outcome.refused(Errors.VOTER_NOT_FOUND, "Broker " + broker + " is not a voter."));
+            return Decision.withoutRecords(
+                    Outcome.refused(Errors.VOTER_NOT_FOUND, "Broker " + broker + " is not a voter."));
         }
         if (voters.isEmpty()) {
-            return Decision.nothing(Outcome.refused(
+            return Decision.withoutRecords(Outcome.refused(
                     Errors.INVALID_REQUEST, "Broker " + broker + " is the only voter: add another one first."));
         }
         return new Decision<>(List.of(new MetadataVotersChosen(voters)), Outcome.DONE);
@@ -61,7 +62,7 @@ public final class MetadataVoters {
      * and three replicas of each partition of an internal topic. This happens once. Afterwards the operator decides.
      * Empty in all other cases.
      */
-    public static List<MetadataRecord> grown(MetadataImage image, List<BrokerId> founders) {
+    public static List<MetadataRecord> changesAtThreeBrokers(MetadataImage image, List<BrokerId> founders) {
         List<BrokerId> others = image.brokers().keySet().stream()
                 .filter(broker -> !founders.contains(broker) && mayHold(image, broker))
                 .sorted(Comparator.naturalOrder())
@@ -74,8 +75,9 @@ public final class MetadataVoters {
         voters.addAll(others.subList(0, GROWN - 1));
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataVotersChosen(voters));
-        records.addAll(
-                new Reassignments(image).alter(internal(image, voters), true).records());
+        records.addAll(new Reassignments(image)
+                .alter(internalTopicReassignments(image, voters), true)
+                .records());
         return records;
     }
 
@@ -84,7 +86,7 @@ public final class MetadataVoters {
         return registered != null && !registered.directory().equals(Uuid.ZERO_UUID);
     }
 
-    private static List<Reassignment> internal(MetadataImage image, List<BrokerId> brokers) {
+    private static List<Reassignment> internalTopicReassignments(MetadataImage image, List<BrokerId> brokers) {
         List<Reassignment> more = new ArrayList<>();
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition :

@@ -17,14 +17,14 @@ public final class PartitionAddition {
     private final MetadataImage image;
     private final Placement placement;
     private final List<MetadataRecord> records = new ArrayList<>();
-    private final int partitionsThere;
-    private int partitionsMade;
+    private final int existingPartitions;
+    private int createdPartitions;
 
     /** @param placement how brokers are chosen for new replicas */
     public PartitionAddition(MetadataImage image, Placement placement) {
         this.image = image;
         this.placement = placement;
-        this.partitionsThere = image.partitionCount();
+        this.existingPartitions = image.partitionCount();
     }
 
     /**
@@ -51,19 +51,19 @@ public final class PartitionAddition {
         }
         int present = topic.partitions().size();
         Outcome count = validateCount(more, present);
-        if (!count.done()) {
+        if (!count.succeeded()) {
             return count;
         }
         int replicationFactor = topic.partitions().get(0).target().size();
-        Outcome places = more.assignment().isEmpty()
+        Outcome placementCheck = more.assignment().isEmpty()
                 ? validateEnoughBrokers(replicationFactor)
                 : Assignments.validate(
                         more.assignment(), replicationFactor, image.brokers().keySet());
-        if (!places.done()) {
-            return places;
+        if (!placementCheck.succeeded()) {
+            return placementCheck;
         }
-        partitionsMade += more.totalCount() - present;
-        records.add(new PartitionsAdded(topic.id(), placed(topic, more, replicationFactor)));
+        createdPartitions += more.totalCount() - present;
+        records.add(new PartitionsAdded(topic.id(), placeReplicas(topic, more, replicationFactor)));
         return Outcome.DONE;
     }
 
@@ -84,8 +84,8 @@ public final class PartitionAddition {
                     "The request adds " + additional + " partitions, and assigns replicas to "
                             + more.assignment().size() + ".");
         }
-        if (additional > TopicCreation.PARTITIONS_PER_REQUEST_MAX - partitionsMade
-                || additional > TopicCreation.PARTITIONS_PER_CLUSTER_MAX - partitionsMade - partitionsThere) {
+        if (additional > TopicCreation.PARTITIONS_PER_REQUEST_MAX - createdPartitions
+                || additional > TopicCreation.PARTITIONS_PER_CLUSTER_MAX - createdPartitions - existingPartitions) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,
                     "One request can add at most " + TopicCreation.PARTITIONS_PER_REQUEST_MAX
@@ -104,7 +104,7 @@ public final class PartitionAddition {
                 replicationFactor + " replicas need as many brokers, and the cluster has " + brokers + ".");
     }
 
-    private List<PartitionImage> placed(TopicImage topic, MorePartitions more, int replicationFactor) {
+    private List<PartitionImage> placeReplicas(TopicImage topic, MorePartitions more, int replicationFactor) {
         ReplicaPlacer placer = new ReplicaPlacer(image.brokers().values(), placement);
         topic.partitions().forEach(partition -> placer.count(partition.replicas()));
         List<PartitionImage> added = new ArrayList<>();

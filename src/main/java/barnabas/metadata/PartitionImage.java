@@ -109,7 +109,7 @@ public record PartitionImage(
         return others;
     }
 
-    PartitionImage after(PartitionReassigned moved) {
+    PartitionImage withReassignment(PartitionReassigned moved) {
         return new PartitionImage(partition, moved.replicas(), founders, moved.adding(), moved.removing(), epoch + 1);
     }
 }

@@ -23,7 +23,7 @@ public final class QuotaRules {
         }
         for (Map.Entry<String, @Nullable Double> limit : set.limits().entrySet()) {
             Outcome valid = validate(limit.getKey(), limit.getValue(), !ofClients);
-            if (!valid.done()) {
+            if (!valid.succeeded()) {
                 return valid;
             }
         }

@@ -45,37 +45,37 @@ public final class Reassignments {
         if (topic == null) {
             return Outcome.refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + wanted.topic() + "'.");
         }
-        PartitionImage places = places(topic, wanted.partition());
-        if (places == null) {
+        PartitionImage assignment = currentAssignment(topic, wanted.partition());
+        if (assignment == null) {
             return Outcome.refused(
                     Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     "There is no partition '" + wanted.topic() + "-" + wanted.partition() + "'.");
         }
         List<BrokerId> target = wanted.replicas();
         if (target == null) {
-            return cancel(topic, places);
+            return cancel(topic, assignment);
         }
         Outcome valid = Assignments.validate(
                 List.of(target), target.size(), image.brokers().keySet());
-        if (!valid.done()) {
+        if (!valid.succeeded()) {
             return valid;
         }
-        int count = places.target().size();
+        int count = assignment.target().size();
         if (!mayChangeCount && target.size() != count) {
             return Outcome.refused(
                     Errors.INVALID_REPLICATION_FACTOR,
                     "The partition has " + count + " replicas, and the request does not allow a change to "
                             + target.size() + ".");
         }
-        move(topic, places, target);
+        move(topic, assignment, target);
         return Outcome.DONE;
     }
 
-    private Outcome cancel(TopicImage topic, PartitionImage places) {
-        if (!places.isMoving() || places.target().equals(places.original())) {
+    private Outcome cancel(TopicImage topic, PartitionImage assignment) {
+        if (!assignment.isMoving() || assignment.target().equals(assignment.original())) {
             return Outcome.refused(Errors.NO_REASSIGNMENT_IN_PROGRESS, Errors.NO_REASSIGNMENT_IN_PROGRESS.message());
         }
-        move(topic, places, places.original());
+        move(topic, assignment, assignment.original());
         return Outcome.DONE;
     }
 
@@ -83,34 +83,34 @@ public final class Reassignments {
      * Keeps the replicas that are to be removed in the list, because they may have data. They are dropped only after
      * the partition's log has removed them from the membership.
      */
-    private void move(TopicImage topic, PartitionImage places, List<BrokerId> target) {
+    private void move(TopicImage topic, PartitionImage assignment, List<BrokerId> target) {
         List<BrokerId> replicas = new ArrayList<>(target);
-        List<BrokerId> removing = new ArrayList<>(places.replicas());
+        List<BrokerId> removing = new ArrayList<>(assignment.replicas());
         removing.removeAll(target);
         replicas.addAll(removing);
         List<BrokerId> adding = new ArrayList<>(replicas);
-        adding.removeAll(places.original());
-        commit(topic, places, replicas, adding, removing);
+        adding.removeAll(assignment.original());
+        commit(topic, assignment, replicas, adding, removing);
     }
 
     private void commit(
             TopicImage topic,
-            PartitionImage places,
+            PartitionImage assignment,
             List<BrokerId> replicas,
             List<BrokerId> adding,
             List<BrokerId> removing) {
-        boolean same = replicas.equals(places.replicas())
-                && adding.equals(places.adding())
-                && removing.equals(places.removing());
+        boolean same = replicas.equals(assignment.replicas())
+                && adding.equals(assignment.adding())
+                && removing.equals(assignment.removing());
         if (!same) {
             PartitionReassigned moved =
-                    new PartitionReassigned(topic.id(), places.partition(), replicas, adding, removing);
+                    new PartitionReassigned(topic.id(), assignment.partition(), replicas, adding, removing);
             records.add(moved);
-            changed.put(List.of(topic.id(), places.partition()), places.after(moved));
+            changed.put(List.of(topic.id(), assignment.partition()), assignment.withReassignment(moved));
         }
     }
 
-    private @Nullable PartitionImage places(TopicImage topic, int partition) {
+    private @Nullable PartitionImage currentAssignment(TopicImage topic, int partition) {
         PartitionImage already = changed.get(List.of(topic.id(), partition));
         return already != null ? already : topic.partition(partition);
     }
@@ -130,16 +130,16 @@ public final class Reassignments {
 
     private Outcome complete(ReplicasMoved moved) {
         TopicImage topic = image.topic(moved.topicId());
-        PartitionImage places = topic == null ? null : places(topic, moved.partition());
-        if (topic == null || places == null) {
+        PartitionImage assignment = topic == null ? null : currentAssignment(topic, moved.partition());
+        if (topic == null || assignment == null) {
             return Outcome.refused(Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID.message());
         }
-        Set<BrokerId> target = new HashSet<>(places.target());
-        if (places.epoch() != moved.epoch() || !target.equals(new HashSet<>(moved.voters()))) {
+        Set<BrokerId> target = new HashSet<>(assignment.target());
+        if (assignment.epoch() != moved.epoch() || !target.equals(new HashSet<>(moved.voters()))) {
             return Outcome.refused(
                     Errors.INVALID_REQUEST, "The target of the reassignment has changed in the meantime.");
         }
-        commit(topic, places, places.target(), List.of(), List.of());
+        commit(topic, assignment, assignment.target(), List.of(), List.of());
         return Outcome.DONE;
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 final class ReplicaPlacer {
     private final List<BrokerImage> brokers;
-    private final Set<BrokerId> away;
+    private final Set<BrokerId> offline;
     private final Random random;
     private final Map<BrokerId, Integer> leaders = new HashMap<>();
     private final Map<BrokerId, Integer> replicas = new HashMap<>();
@@ -32,7 +32,7 @@ final class ReplicaPlacer {
     ReplicaPlacer(Collection<BrokerImage> brokers, Placement placement) {
         this.brokers = new ArrayList<>(brokers);
         this.brokers.sort(Comparator.comparing(BrokerImage::id));
-        this.away = this.brokers.stream()
+        this.offline = this.brokers.stream()
                 .map(BrokerImage::id)
                 .filter(placement.alive().negate())
                 .collect(Collectors.toUnmodifiableSet());
@@ -57,17 +57,17 @@ final class ReplicaPlacer {
         Set<String> racksUsed = new HashSet<>();
         Comparator<BrokerImage> byReplicas = Comparator.comparing(broker -> replicas.getOrDefault(broker.id(), 0));
         Comparator<BrokerImage> byLeaders = Comparator.comparing(broker -> leaders.getOrDefault(broker.id(), 0));
-        Comparator<BrokerImage> presentFirst = Comparator.comparing(broker -> away.contains(broker.id()));
-        take(presentFirst.thenComparing(byLeaders).thenComparing(byReplicas), placed, racksUsed);
+        Comparator<BrokerImage> presentFirst = Comparator.comparing(broker -> offline.contains(broker.id()));
+        placeOne(presentFirst.thenComparing(byLeaders).thenComparing(byReplicas), placed, racksUsed);
         while (placed.size() < replicationFactor) {
             Comparator<BrokerImage> newRackFirst = Comparator.comparing(broker -> racksUsed.contains(rack(broker)));
-            take(presentFirst.thenComparing(newRackFirst).thenComparing(byReplicas), placed, racksUsed);
+            placeOne(presentFirst.thenComparing(newRackFirst).thenComparing(byReplicas), placed, racksUsed);
         }
         count(placed);
         return placed;
     }
 
-    private void take(Comparator<BrokerImage> preference, List<BrokerId> placed, Set<String> racksUsed) {
+    private void placeOne(Comparator<BrokerImage> preference, List<BrokerId> placed, Set<String> racksUsed) {
         BrokerImage best = brokers.stream()
                 .filter(broker -> !placed.contains(broker.id()))
                 .min(preference)

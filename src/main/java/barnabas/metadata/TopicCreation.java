@@ -30,8 +30,8 @@ public final class TopicCreation {
     private final Placement placement;
     private final TopicNames names;
     private final List<MetadataRecord> records = new ArrayList<>();
-    private final int partitionsThere;
-    private int partitionsMade;
+    private final int existingPartitions;
+    private int createdPartitions;
 
     /**
      * @param ids creates the ids of new topics
@@ -42,7 +42,7 @@ public final class TopicCreation {
         this.defaults = defaults;
         this.ids = ids;
         this.placement = placement;
-        this.partitionsThere = image.partitionCount();
+        this.existingPartitions = image.partitionCount();
         this.names = new TopicNames(image.topics().keySet());
     }
 
@@ -65,32 +65,32 @@ public final class TopicCreation {
 
     private CreatedTopic create(NewTopic topic, boolean validateOnly) {
         Outcome name = names.validate(topic.name());
-        if (!name.done()) {
+        if (!name.succeeded()) {
             return CreatedTopic.refused(topic.name(), name);
         }
         if (image.topic(topic.name()) != null) {
             return refused(topic, Errors.TOPIC_ALREADY_EXISTS, "Topic '" + topic.name() + "' already exists.");
         }
         Outcome configs = TopicConfigs.validate(topic.configs());
-        configs = configs.done() ? TopicConfigs.validateNew(topic.configs()) : configs;
-        if (!configs.done()) {
+        configs = configs.succeeded() ? TopicConfigs.validateNew(topic.configs()) : configs;
+        if (!configs.succeeded()) {
             return CreatedTopic.refused(topic.name(), configs);
         }
         Outcome shape = topic.assignment().isEmpty() ? validateCounts(topic) : validateAssignment(topic);
-        if (!shape.done()) {
+        if (!shape.succeeded()) {
             return CreatedTopic.refused(topic.name(), shape);
         }
-        Outcome room = validateRoom(partitions(topic));
-        if (!room.done()) {
-            return CreatedTopic.refused(topic.name(), room);
+        Outcome withinLimit = validatePartitionLimit(partitions(topic));
+        if (!withinLimit.succeeded()) {
+            return CreatedTopic.refused(topic.name(), withinLimit);
         }
         return accept(topic, validateOnly ? Uuid.ZERO_UUID : ids.get());
     }
 
     private CreatedTopic accept(NewTopic topic, Uuid id) {
-        List<PartitionImage> partitions = topic.assignment().isEmpty() ? placed(topic) : assigned(topic);
-        names.take(topic.name());
-        partitionsMade += partitions.size();
+        List<PartitionImage> partitions = topic.assignment().isEmpty() ? placeReplicas(topic) : manualAssignment(topic);
+        names.add(topic.name());
+        createdPartitions += partitions.size();
         records.add(new TopicCreated(id, topic.name(), partitions, topic.configs()));
         int replicationFactor = partitions.get(0).replicas().size();
         return new CreatedTopic(topic.name(), Outcome.DONE, id, partitions.size(), replicationFactor, topic.configs());
@@ -135,16 +135,16 @@ public final class TopicCreation {
                 assignment.values(), first.size(), image.brokers().keySet());
     }
 
-    private Outcome validateRoom(int partitions) {
-        if (partitions > PARTITIONS_PER_REQUEST_MAX - partitionsMade) {
+    private Outcome validatePartitionLimit(int partitions) {
+        if (partitions > PARTITIONS_PER_REQUEST_MAX - createdPartitions) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,
                     "One request can create at most " + PARTITIONS_PER_REQUEST_MAX + " partitions.");
         }
-        if (partitions > PARTITIONS_PER_CLUSTER_MAX - partitionsMade - partitionsThere) {
+        if (partitions > PARTITIONS_PER_CLUSTER_MAX - createdPartitions - existingPartitions) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,
-                    "The cluster has " + partitionsThere + " partitions; at most " + PARTITIONS_PER_CLUSTER_MAX
+                    "The cluster has " + existingPartitions + " partitions; at most " + PARTITIONS_PER_CLUSTER_MAX
                             + " are possible.");
         }
         return Outcome.DONE;
@@ -163,7 +163,7 @@ public final class TopicCreation {
                 : topic.replicationFactor();
     }
 
-    private List<PartitionImage> placed(NewTopic topic) {
+    private List<PartitionImage> placeReplicas(NewTopic topic) {
         int replicationFactor = replicationFactor(topic);
         ReplicaPlacer placer = new ReplicaPlacer(image.brokers().values(), placement);
         return IntStream.range(0, partitions(topic))
@@ -171,7 +171,7 @@ public final class TopicCreation {
                 .toList();
     }
 
-    private List<PartitionImage> assigned(NewTopic topic) {
+    private List<PartitionImage> manualAssignment(NewTopic topic) {
         return topic.assignment().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> PartitionImage.on(image.brokers(), entry.getKey(), entry.getValue()))

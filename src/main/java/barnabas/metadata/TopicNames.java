@@ -18,12 +18,12 @@ final class TopicNames {
     /** @param taken the names of the existing topics */
     TopicNames(Collection<String> taken) {
         for (String name : taken) {
-            take(name);
+            add(name);
         }
     }
 
     /** Adds a name that later ones are compared with. */
-    void take(String name) {
+    void add(String name) {
         if (Topic.hasCollisionChars(name)) {
             nameByUnified.put(Topic.unifyCollisionChars(name), name);
         }
@@ -35,7 +35,7 @@ final class TopicNames {
             return Outcome.refused(Errors.INVALID_REQUEST, "Only brokers can create the topic " + name + ".");
         }
         Outcome legal = validateLegal(name);
-        if (!legal.done()) {
+        if (!legal.succeeded()) {
             return legal;
         }
         String other = nameByUnified.get(Topic.unifyCollisionChars(name));

@@ -24,7 +24,7 @@ public final class Latencies {
         }
     }
 
-    void took(long tookNanos) {
+    void record(long tookNanos) {
         double seconds = tookNanos / NANOS_PER_SECOND;
         int bucket = 0;
         while (bucket < BOUNDS.length && seconds > BOUNDS[bucket]) {

@@ -57,7 +57,7 @@ public final class Meters {
     }
 
     /** Removes the counters of all other topics, because these were deleted. */
-    public void keepOnly(Set<String> known) {
+    public void retainTopics(Set<String> known) {
         topics.keySet().retainAll(known);
     }
 

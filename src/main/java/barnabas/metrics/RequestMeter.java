@@ -20,7 +20,7 @@ public final class RequestMeter {
     public void answered(long received, long sent, long tookNanos) {
         requestBytes.add(received);
         responseBytes.add(sent);
-        latencies.took(tookNanos);
+        latencies.record(tookNanos);
     }
 
     /** A request could not be handled, and the client was not to blame. */

@@ -47,17 +47,17 @@ public final class TransactionMeter {
 
     /** All markers of a transaction are committed. */
     public void ended(long millisSinceDecision) {
-        ends.took(TimeUnit.MILLISECONDS.toNanos(millisSinceDecision));
+        ends.record(TimeUnit.MILLISECONDS.toNanos(millisSinceDecision));
     }
 
     /** A request has waited for the end of a transition (rule X4). */
     public void waited(long millis) {
-        waits.took(TimeUnit.MILLISECONDS.toNanos(millis));
+        waits.record(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     /** A partition's leader has asked a coordinator whether it may append to a transaction. */
     public void verified(long tookNanos, boolean failed) {
-        verifications.took(tookNanos);
+        verifications.record(tookNanos);
         if (failed) {
             verificationsFailed.increment();
         }

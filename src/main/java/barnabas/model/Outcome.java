@@ -14,7 +14,7 @@ public record Outcome(Errors error, @Nullable String message) {
         return new Outcome(error, message);
     }
 
-    public boolean done() {
+    public boolean succeeded() {
         return error == Errors.NONE;
     }
 }

@@ -15,7 +15,7 @@ public record PartitionId(String topic, int partition, Uuid topicId) {
     }
 
     /** The key under which the replica's epoch, vote and offsets are stored. */
-    public TopicIdPartition group() {
+    public TopicIdPartition topicIdPartition() {
         return new TopicIdPartition(topicId, partition);
     }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where to begin reading topics, or where a consumer group is to continue: the beginning, the end, an offset or a time.
- * {@link #parse} reads it as users write it, and {@link #within} finds the offset that it means in one partition.
+ * {@link #parse} reads it as users write it, and {@link #resolve} finds the offset that it means in one partition.
  */
 public sealed interface StartPosition {
     /** Seconds have ten digits from 2001 to 2286. Milliseconds have ten digits only for four months of 1970. */
@@ -51,7 +51,7 @@ public sealed interface StartPosition {
      * @param atTimestamp the first offset at or after the requested time; null if there is none, or if no time was
      *     requested
      */
-    default long within(long beginning, long end, @Nullable Long atTimestamp) {
+    default long resolve(long beginning, long end, @Nullable Long atTimestamp) {
         if (this instanceof Beginning) {
             return beginning;
         }

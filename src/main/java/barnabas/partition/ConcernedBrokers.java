@@ -44,6 +44,6 @@ final class ConcernedBrokers {
         target.voters().forEach(voter -> brokers.add(voter.broker()));
         target.learners().forEach(learner -> brokers.add(learner.broker()));
         brokers.remove(self);
-        link.concerns(brokers);
+        link.watchBrokers(brokers);
     }
 }

@@ -36,7 +36,7 @@ final class FollowerReads {
     private final ReplicaMailbox mailbox;
     private final RecentBatches recent;
     /** For each follower that the throttle holds back, the newest request for batches. */
-    private final Map<ReplicaId, Output.Feed> held = new HashMap<>();
+    private final Map<ReplicaId, Output.SendBatches> held = new HashMap<>();
 
     FollowerReads(ReplicaContext shared, PartitionId id, RaftLink link, ReplicaMailbox mailbox, RecentBatches recent) {
         this.shared = shared;
@@ -47,7 +47,7 @@ final class FollowerReads {
     }
 
     /** Sends the batches that consensus asks for. Replicas that do not vote yet are throttled. */
-    @Nullable Input feed(Output.Feed feed, ReplicaStatus status, PartitionLog log) throws IOException {
+    @Nullable Input feed(Output.SendBatches feed, ReplicaStatus status, PartitionLog log) throws IOException {
         ReplicaId to = feed.head().to();
         held.remove(to);
         if (status.membership().contains(to)) {
@@ -56,7 +56,8 @@ final class FollowerReads {
         int bytes = shared.throttle()
                 .take(id, to.broker(), feed.maxBytes(), shared.links().nowMs());
         if (bytes > 0) {
-            return read(new Output.Feed(feed.head(), feed.endOffset(), bytes, feed.tombstonesBelow()), status, log);
+            return read(
+                    new Output.SendBatches(feed.head(), feed.endOffset(), bytes, feed.tombstonesBelow()), status, log);
         }
         shared.events()
                 .tell(Event.of(
@@ -70,14 +71,14 @@ final class FollowerReads {
     }
 
     /** The requests that the throttle has held back, and that are still valid. */
-    List<Output.Feed> takeHeld(ReplicaStatus status) {
-        List<Output.Feed> again =
+    List<Output.SendBatches> takeHeld(ReplicaStatus status) {
+        List<Output.SendBatches> again =
                 held.values().stream().filter(feed -> isCurrent(feed, status)).toList();
         held.clear();
         return again;
     }
 
-    private @Nullable Input read(Output.Feed feed, ReplicaStatus status, PartitionLog log) throws IOException {
+    private @Nullable Input read(Output.SendBatches feed, ReplicaStatus status, PartitionLog log) throws IOException {
         ByteBuffer inMemory = recent.read(from(feed), feed.maxBytes(), feed.endOffset());
         if (inMemory != null) {
             return send(feed, inMemory, status, log);
@@ -92,7 +93,7 @@ final class FollowerReads {
         return null;
     }
 
-    private static @Nullable ByteBuffer readCold(Output.Feed feed, LogView view) {
+    private static @Nullable ByteBuffer readCold(Output.SendBatches feed, LogView view) {
         try {
             return read(feed, view);
         } catch (IOException broken) {
@@ -100,19 +101,19 @@ final class FollowerReads {
         }
     }
 
-    private static @Nullable ByteBuffer read(Output.Feed feed, LogView view) throws IOException {
+    private static @Nullable ByteBuffer read(Output.SendBatches feed, LogView view) throws IOException {
         return view.read(from(feed), feed.maxBytes(), feed.endOffset(), true) instanceof ReadResult.Batches read
                 ? read.bytes()
                 : null;
     }
 
     /** Whether this replica still leads in the epoch in which consensus asked for these batches. */
-    static boolean isCurrent(Output.Feed feed, ReplicaStatus status) {
+    static boolean isCurrent(Output.SendBatches feed, ReplicaStatus status) {
         return status.leads() && status.leaderEpoch() == feed.head().term();
     }
 
     /** Sends batches that have been read. Without any, consensus asks again later. */
-    @Nullable Input send(Output.Feed feed, @Nullable ByteBuffer records, ReplicaStatus status, PartitionLog log) {
+    @Nullable Input send(Output.SendBatches feed, @Nullable ByteBuffer records, ReplicaStatus status, PartitionLog log) {
         ReplicaId to = feed.head().to();
         if (!status.membership().contains(to)) {
             int sent = records == null ? 0 : records.remaining();
@@ -130,10 +131,10 @@ final class FollowerReads {
         long[] next = {from(feed)};
         RecordBatches.forEachHeader(records, (header, position) -> next[0] = header.nextOffset());
         link.send(feed.head(), records);
-        return new Input.Fed(to, from(feed), next[0], records.remaining());
+        return new Input.BatchesSent(to, from(feed), next[0], records.remaining());
     }
 
-    private static long from(Output.Feed feed) {
+    private static long from(Output.SendBatches feed) {
         return feed.head().previous().endOffset();
     }
 }

@@ -1,6 +1,6 @@
 package barnabas.partition;
 
-import barnabas.consensus.Replica.FollowerStatus;
+import barnabas.consensus.RaftNode.FollowerStatus;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class InSync {
                 atEndMs.merge(follower.replica(), sampledMs, Math::max);
             }
             Long since = atEndMs.get(follower.replica());
-            if (follower.inTouch() && since != null && nowMs - since < BEHIND_MAX_MS) {
+            if (follower.connected() && since != null && nowMs - since < BEHIND_MAX_MS) {
                 inSync.add(follower.replica().broker());
             }
         }

@@ -1,6 +1,6 @@
 package barnabas.partition;
 
-import barnabas.consensus.Replica.FollowerStatus;
+import barnabas.consensus.RaftNode.FollowerStatus;
 import barnabas.model.BrokerId;
 import barnabas.replication.RaftLink;
 import java.time.Duration;
@@ -60,10 +60,10 @@ final class InSyncAnnouncer {
         if (!now.equals(announced)) {
             events.inSync(announced, now, link);
             announced = now;
-            link.inSync(epoch, now);
+            link.announceInSync(epoch, now);
         }
         boolean catchingUp = followers.stream()
-                .anyMatch(follower -> link.alive(follower.replica().broker())
+                .anyMatch(follower -> link.isAlive(follower.replica().broker())
                         && (follower.match() < logEnd
                                 || !now.contains(follower.replica().broker())));
         if (catchingUp) {

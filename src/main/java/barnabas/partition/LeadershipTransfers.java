@@ -1,8 +1,8 @@
 package barnabas.partition;
 
 import barnabas.consensus.Input;
-import barnabas.consensus.Replica;
-import barnabas.consensus.Replica.FollowerStatus;
+import barnabas.consensus.RaftNode;
+import barnabas.consensus.RaftNode.FollowerStatus;
 import barnabas.model.BrokerId;
 import java.util.Comparator;
 import java.util.List;
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipTransfers {
     private final BrokerId self;
-    private final Replica replica;
+    private final RaftNode replica;
     private final RaftOutputs outputs;
     private final ClientRequests requests;
 
-    LeadershipTransfers(BrokerId self, Replica replica, RaftOutputs outputs, ClientRequests requests) {
+    LeadershipTransfers(BrokerId self, RaftNode replica, RaftOutputs outputs, ClientRequests requests) {
         this.self = self;
         this.replica = replica;
         this.outputs = outputs;
@@ -74,8 +74,8 @@ final class LeadershipTransfers {
     }
 
     private List<FollowerStatus> followersInTouch() {
-        return replica.followers(outputs.moment()).stream()
-                .filter(FollowerStatus::inTouch)
+        return replica.followers(outputs.context()).stream()
+                .filter(FollowerStatus::connected)
                 .toList();
     }
 }

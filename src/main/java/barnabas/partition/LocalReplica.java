@@ -277,7 +277,7 @@ final class LocalReplica implements Replica {
         return !closed
                 && !now.leads()
                 && shared.links()
-                        .leader(id.group())
+                        .leader(id.topicIdPartition())
                         .filter(led ->
                                 led.epoch() == now.leaderEpoch() && led.inSync().contains(shared.brokerId()))
                         .isPresent();

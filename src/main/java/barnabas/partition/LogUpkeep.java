@@ -1,7 +1,7 @@
 package barnabas.partition;
 
 import barnabas.config.TopicSettings;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.journal.OpenLog;
 import barnabas.log.ReplicaRecord;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +28,10 @@ final class LogUpkeep {
         this.mailbox = mailbox;
         this.work = work;
         this.startedAt = logStart;
-        this.recordedHighWatermark =
-                storage.shared().stateLog().state(storage.id().group()).highWatermark();
+        this.recordedHighWatermark = storage.shared()
+                .stateLog()
+                .state(storage.id().topicIdPartition())
+                .highWatermark();
     }
 
     /** The newest change of {@code state.log}, which can contain a new log start. */
@@ -43,7 +45,7 @@ final class LogUpkeep {
     }
 
     /** Deletes what is below the log start, once that is recorded. */
-    void moveStart(OpenLog open, long logStart, Replica replica) {
+    void moveStart(OpenLog open, long logStart, RaftNode replica) {
         if (logStart > startedAt) {
             startedAt = logStart;
             mailbox.whenDone(

@@ -256,7 +256,7 @@ public final class PartitionReplica {
 
     private boolean isLedElsewhere() {
         return shared.links()
-                .leader(id.group())
+                .leader(id.topicIdPartition())
                 .filter(led -> !led.broker().equals(shared.brokerId()))
                 .isPresent();
     }

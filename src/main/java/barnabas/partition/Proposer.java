@@ -2,7 +2,7 @@ package barnabas.partition;
 
 import barnabas.config.TopicSettings.TimestampType;
 import barnabas.consensus.Input;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaLoop;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class Proposer {
     private final ReplicaContext shared;
-    private final Replica replica;
+    private final RaftNode replica;
     private final ReplicaLoop<BatchBytes> loop;
     private final RaftOutputs outputs;
     private final LogAppender appender;
@@ -28,7 +28,7 @@ final class Proposer {
     Proposer(
             ReplicaStorage storage,
             ReplicaMailbox mailbox,
-            Replica replica,
+            RaftNode replica,
             ReplicaLoop<BatchBytes> loop,
             RaftOutputs outputs,
             LogAppender appender,
@@ -66,7 +66,7 @@ final class Proposer {
 
     private void proposeWaiting(boolean duringWrite) {
         while (requests.next() != null || requests.markers().areWaiting()) {
-            switch (replica.admission(outputs.moment())) {
+            switch (replica.admission(outputs.context())) {
                 case CLOSED -> {
                     refuse();
                     return;
@@ -189,7 +189,7 @@ final class Proposer {
     /** Why no batch can be appended with {@code acks=all}; empty if it can. */
     private String tooFew() {
         int needed = outputs.readers().settings().minInsyncReplicas();
-        return needed <= 1 || replica.status(outputs.moment()).inTouch() >= needed
+        return needed <= 1 || replica.status(outputs.context()).connectedVoters() >= needed
                 ? ""
                 : "fewer replicas are connected than min.insync.replicas=" + needed;
     }

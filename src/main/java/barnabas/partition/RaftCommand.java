@@ -65,7 +65,7 @@ sealed interface RaftCommand extends ReplicaCommand {
     record Stored(long sequence, @Nullable Throwable failure) implements RaftCommand {}
 
     /** The batches for a follower have been read. {@code records} is null if there are none or the read has failed. */
-    record FeedRead(Output.Feed feed, @Nullable ByteBuffer records, @Nullable Throwable failure)
+    record FeedRead(Output.SendBatches feed, @Nullable ByteBuffer records, @Nullable Throwable failure)
             implements RaftCommand {}
 
     /** Everything is recorded or flushed that has to be BEFORE acknowledgements rely on {@code to} (rule M5). */

@@ -6,7 +6,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.Input;
 import barnabas.consensus.Message;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaLoop;
 import barnabas.consensus.Settings;
 import barnabas.journal.OpenLog;
@@ -36,7 +36,7 @@ final class RaftDriver {
     private final PartitionId id;
     private final ReplicaMailbox mailbox;
     private final RaftLink link;
-    private final Replica replica;
+    private final RaftNode replica;
     private final LogAppender appender;
     private final LogUpkeep upkeep;
     private final ClientRequests requests = new ClientRequests();
@@ -62,8 +62,8 @@ final class RaftDriver {
         this.storage = new ReplicaStorage(shared, id);
         this.id = id;
         this.mailbox = new ReplicaMailbox(context, timers);
-        this.link = shared.links().join(id.group(), new LinkMember(context.getSelf()));
-        this.replica = new Replica(ready.opened(), Settings.DEFAULT);
+        this.link = shared.links().join(id.topicIdPartition(), new LinkMember(context.getSelf()));
+        this.replica = new RaftNode(ready.opened(), Settings.DEFAULT);
         long base = ready.opened().base().endOffset();
         this.appender = new LogAppender(storage, work, writer, ready, settings.flush());
         this.upkeep = new LogUpkeep(storage, mailbox, work, ready.open().log().reachesBelowStart() ? -1 : base);
@@ -102,7 +102,7 @@ final class RaftDriver {
     /** What any input can make possible. */
     private void settle() {
         if (!requests.isLeaderKnown()
-                && replica.status(outputs.moment()).leader().isPresent()) {
+                && replica.status(outputs.context()).leader().isPresent()) {
             outputs.successorKnown();
         }
         if (!leads()) {
@@ -265,7 +265,7 @@ final class RaftDriver {
             }
             case LOOK -> outputs.look();
             case SUCCESSOR -> outputs.successorKnown();
-            case HELD -> outputs.reads().takeHeld(outputs.status()).forEach(feed -> follow(outputs.feed(feed)));
+            case HELD -> outputs.reads().takeHeld(outputs.status()).forEach(feed -> follow(outputs.sendBatches(feed)));
             case EXPIRY -> {
                 // What requests wait for may have changed without any input, for example a link.
                 input(new Input.Tick());
@@ -277,7 +277,7 @@ final class RaftDriver {
     /** Rule A1: the next leader may contradict what is committed here, and a crash must not hide that. */
     private void tick() {
         input(new Input.Tick());
-        if (replica.status(outputs.moment()).leader().isEmpty()) {
+        if (replica.status(outputs.context()).leader().isEmpty()) {
             upkeep.recordCommitted(highWatermark());
         }
     }

@@ -5,8 +5,8 @@ import barnabas.consensus.Links;
 import barnabas.consensus.Membership;
 import barnabas.consensus.Message;
 import barnabas.consensus.Output.Notice;
-import barnabas.consensus.Replica;
-import barnabas.consensus.Replica.Kind;
+import barnabas.consensus.RaftNode;
+import barnabas.consensus.RaftNode.Kind;
 import barnabas.consensus.ReplicaId;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
@@ -58,7 +58,7 @@ final class RaftEvents {
      * @param links the links at the moment of the input
      * @param nowMs a time of the monotonic clock
      */
-    void after(Input input, Replica group, Links links, long nowMs) {
+    void after(Input input, RaftNode group, Links links, long nowMs) {
         Kind now = group.kind();
         ReplicaId leads = group.leader();
         if (now == kind && group.term() == term && Objects.equals(leads, leader)) {
@@ -88,7 +88,7 @@ final class RaftEvents {
         voters(group);
     }
 
-    private void elected(Replica group, long nowMs) {
+    private void elected(RaftNode group, long nowMs) {
         Event elected = about(EventKind.LEADER_ELECTED, standsBecause)
                 .took(nowMs - leaderlessSinceMs)
                 .with("epoch", group.term());
@@ -100,7 +100,7 @@ final class RaftEvents {
         leadsSinceMs = nowMs;
     }
 
-    private void follows(BrokerId broker, Replica group, Links links, long nowMs) {
+    private void follows(BrokerId broker, RaftNode group, Links links, long nowMs) {
         String why = broker.equals(lastLeader) ? "it was elected again" : lost(links);
         Event changed =
                 about(EventKind.LEADER_CHANGED, why).with("leader", broker).with("epoch", group.term());
@@ -115,7 +115,7 @@ final class RaftEvents {
         heir = null;
     }
 
-    private void inVain(Replica group) {
+    private void inVain(RaftNode group) {
         attempts++;
         if (attempts == 1) {
             events.tell(about(EventKind.ELECTION_LOST, "too few voters answered, or another voter has a newer log")
@@ -123,14 +123,14 @@ final class RaftEvents {
         }
     }
 
-    private void resigned(Input input, Replica group, long nowMs) {
+    private void resigned(Input input, RaftNode group, long nowMs) {
         leaderlessSinceMs = nowMs;
         events.tell(about(EventKind.LEADER_RESIGNED, whyResigned(input, group))
                 .took(nowMs - leadsSinceMs)
                 .with("epoch", term));
     }
 
-    private String whyResigned(Input input, Replica group) {
+    private String whyResigned(Input input, RaftNode group) {
         if (group.kind() == Kind.RESIGNED) {
             return "its log could not be written, or contradicts committed records";
         } else if (group.diskHangs()) {
@@ -147,7 +147,7 @@ final class RaftEvents {
         return "it had no connection to a majority of the voters";
     }
 
-    private String why(Input input, Replica group, Links links) {
+    private String why(Input input, RaftNode group, Links links) {
         if (input instanceof Input.Received received && received.message() instanceof Message.TakeOver takeOver) {
             return "broker " + takeOver.from().broker() + " handed over the leadership";
         } else if (group.membership().size() == 1) {
@@ -164,13 +164,13 @@ final class RaftEvents {
         } else if (last.equals(self)) {
             return "this broker no longer leads";
         }
-        return links.alive(last)
+        return links.isAlive(last)
                 ? "broker " + last + ", the former leader, no longer leads"
                 : "broker " + last + ", the former leader, does not answer";
     }
 
     /** Reports a change of the voters as soon as it is in the log, committed or not. Only the leader reports it. */
-    private void voters(Replica group) {
+    private void voters(RaftNode group) {
         Membership before = membership;
         Membership now = group.membership();
         if (now.equals(before)) {
@@ -235,7 +235,7 @@ final class RaftEvents {
                 .filter(broker -> !now.contains(broker))
                 .sorted()
                 .forEach(broker ->
-                        why.add("broker " + broker + (links.alive(broker) ? " is behind" : " does not answer")));
+                        why.add("broker " + broker + (links.isAlive(broker) ? " is behind" : " does not answer")));
         now.stream()
                 .filter(broker -> !before.contains(broker))
                 .sorted()

@@ -5,7 +5,7 @@ import barnabas.consensus.Batch;
 import barnabas.consensus.Input;
 import barnabas.consensus.Message;
 import barnabas.consensus.Output;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaLoop;
 import barnabas.consensus.StepContext;
 import barnabas.journal.PartitionEvent.BatchAppended;
@@ -46,7 +46,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     private final PartitionId id;
     private final ReplicaMailbox mailbox;
     private final RaftLink link;
-    private final Replica replica;
+    private final RaftNode replica;
     private final LogAppender appender;
     private final LogUpkeep upkeep;
     private final ClientRequests requests;
@@ -70,7 +70,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
             ReplicaStorage storage,
             ReplicaMailbox mailbox,
             RaftLink link,
-            Replica replica,
+            RaftNode replica,
             LogAppender appender,
             LogUpkeep upkeep,
             ClientRequests requests,
@@ -125,7 +125,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
 
     /** Why the replica cannot go on; null if it can. */
     @Nullable String failure() {
-        return failure == null && status().kind() == Replica.Kind.RESIGNED
+        return failure == null && status().kind() == RaftNode.Kind.RESIGNED
                 ? "the replica has stopped taking part in the partition"
                 : failure;
     }
@@ -138,7 +138,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     // the outputs, in their order
 
     @Override
-    public StepContext moment() {
+    public StepContext context() {
         long now = nowMs();
         return new StepContext(now, ThreadLocalRandom.current().nextLong(), link.at(now));
     }
@@ -189,9 +189,9 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     @Override
     public void announce(Output.Leadership leadership) {
         if (leadership.leads()) {
-            link.lead(leadership.epoch());
+            link.announceLeader(leadership.epoch());
         } else {
-            link.takeBack(leadership.epoch());
+            link.withdraw(leadership.epoch());
         }
     }
 
@@ -232,7 +232,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     }
 
     @Override
-    public @Nullable Input feed(Output.Feed feed) {
+    public @Nullable Input sendBatches(Output.SendBatches feed) {
         try {
             return reads.feed(feed, status(), appender.open().log());
         } catch (IOException broken) {
@@ -317,7 +317,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     }
 
     void look() {
-        inSync.look(nowMs(), appender.end().endOffset(), status().leaderEpoch(), replica.followers(moment()));
+        inSync.look(nowMs(), appender.end().endOffset(), status().leaderEpoch(), replica.followers(context()));
     }
 
     void lookIfDue() {

@@ -6,7 +6,7 @@ import barnabas.events.EventKind;
 import barnabas.model.Backoff;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import barnabas.replication.ReplicationLinks.Led;
+import barnabas.replication.ReplicationLinks.AnnouncedLeader;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -78,14 +78,14 @@ final class Repair {
     }
 
     Step next(int voters) {
-        return next(shared.brokerId(), shared.links().leader(id.group()), voters, damage != null);
+        return next(shared.brokerId(), shared.links().leader(id.topicIdPartition()), voters, damage != null);
     }
 
     /**
      * Decides on the next step. A log that is set aside does not count until it is complete again. So the other
      * replicas must be a majority without this one, provided that there are enough of them.
      */
-    static Step next(BrokerId self, Optional<Led> leader, int voters, boolean damaged) {
+    static Step next(BrokerId self, Optional<AnnouncedLeader> leader, int voters, boolean damaged) {
         if (leader.isEmpty()) {
             return Step.WAIT;
         }

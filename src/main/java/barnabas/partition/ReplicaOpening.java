@@ -40,7 +40,7 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
      */
     CompletionStage<ReplicaEvent> ready(OpenLog open, ReplicaEvent.Recovered recovered, Flush flush) {
         PartitionLog log = open.log();
-        ReplicaRecord before = shared.stateLog().state(id.group());
+        ReplicaRecord before = shared.stateLog().state(id.topicIdPartition());
         boolean mayHaveLost = before.mayHaveLost(BootId.current(), flush == Flush.OS);
         LogIntegrity standing =
                 before.damaged() ? LogIntegrity.DAMAGED : mayHaveLost ? LogIntegrity.MAY_HAVE_LOST : LogIntegrity.SOUND;
@@ -48,7 +48,7 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
                 .flush(log, log.endOffset())
                 .thenCompose(flushed -> shared.stateLog()
                         .update(
-                                id.group(),
+                                id.topicIdPartition(),
                                 state -> mayHaveLost
                                         ? state.withFlushed(flushed).acking(AckedFrom.PAGE_CACHE, BootId.current())
                                         : state.withFlushed(flushed).opened(BootId.current(), ackedFrom(flush))))

@@ -3,8 +3,8 @@ package barnabas.partition;
 import barnabas.consensus.LeaseCondition;
 import barnabas.consensus.Membership;
 import barnabas.consensus.Output;
-import barnabas.consensus.Replica;
-import barnabas.consensus.Replica.Kind;
+import barnabas.consensus.RaftNode;
+import barnabas.consensus.RaftNode.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ record ReplicaStatus(
         long ackThrough,
         long recordedLogStart) {
     /** The state before the first step of a replica that was just opened. */
-    static ReplicaStatus opened(Replica replica, long highWatermark) {
+    static ReplicaStatus opened(RaftNode replica, long highWatermark) {
         return new ReplicaStatus(
                 replica.kind(),
                 replica.leaderEpoch(),
@@ -41,14 +41,14 @@ record ReplicaStatus(
                 0);
     }
 
-    static ReplicaStatus after(Output output, Replica replica) {
+    static ReplicaStatus after(Output output, RaftNode replica) {
         return new ReplicaStatus(
                 replica.kind(),
                 replica.leaderEpoch(),
                 replica.epochAtStart(),
                 replica.membership(),
-                replica.leaseTerms().orElse(null),
-                replica.coversElection(),
+                replica.leaseCondition().orElse(null),
+                replica.hasCommittedInheritedLog(),
                 output.highWatermark(),
                 output.ackThrough(),
                 output.recordedLogStart());

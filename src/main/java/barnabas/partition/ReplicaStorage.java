@@ -35,7 +35,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Creates the actor that opens and writes the log. */
     Behavior<LogWriter.Write> writer(TopicSettings settings, ActorRef<ReplicaCommand> replica) {
-        ReplicaRecord state = shared.stateLog().state(id.group());
+        ReplicaRecord state = shared.stateLog().state(id.topicIdPartition());
         openLogs()
                 .prepare(
                         persistenceId(),
@@ -91,7 +91,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Stores epoch, vote and log start (rule T6). */
     CompletionStage<ReplicaRecord> store(HardState wanted) {
-        return shared.stateLog().update(id.group(), state -> {
+        return shared.stateLog().update(id.topicIdPartition(), state -> {
             ReplicaRecord next = state.withTerm(wanted.term()).withLogStart(wanted.logStart());
             ReplicaId vote = wanted.vote();
             return vote == null
@@ -103,7 +103,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /** The replica has all records again that it had lost, or might have lost (rules L8, M5). */
     void soundAgain() {
         shared.stateLog()
-                .update(id.group(), state -> state.sound(BootId.current()))
+                .update(id.topicIdPartition(), state -> state.sound(BootId.current()))
                 .exceptionally(failed -> {
                     shared.system()
                             .log()
@@ -119,13 +119,15 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /** Records whether acknowledgements rely on the disk or on the page cache (rule M5). */
     CompletionStage<ReplicaRecord> acking(TopicSettings.Flush flush) {
         return shared.stateLog()
-                .update(id.group(), state -> state.acking(ReplicaOpening.ackedFrom(flush), BootId.current()));
+                .update(
+                        id.topicIdPartition(),
+                        state -> state.acking(ReplicaOpening.ackedFrom(flush), BootId.current()));
     }
 
     /** Records the high watermark, for a restart after a crash (rule A3). */
     void committed(long highWatermark) {
         shared.stateLog()
-                .update(id.group(), state -> state.committed(highWatermark))
+                .update(id.topicIdPartition(), state -> state.committed(highWatermark))
                 .exceptionally(failed -> {
                     shared.system()
                             .log()
@@ -140,7 +142,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /** Records that a leader has contradicted committed records, so that a restart does not forget it (rule A1). */
     CompletionStage<ReplicaRecord> contradicted() {
         return shared.stateLog()
-                .update(id.group(), ReplicaRecord::asContradicted)
+                .update(id.topicIdPartition(), ReplicaRecord::asContradicted)
                 .whenComplete((recorded, failed) -> {
                     if (failed != null) {
                         shared.system()
@@ -155,7 +157,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Whether an operator has to decide which records are right (rule A1). */
     boolean isContradicted() {
-        return shared.stateLog().state(id.group()).contradicted();
+        return shared.stateLog().state(id.topicIdPartition()).contradicted();
     }
 
     // the log while it is open
@@ -163,7 +165,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /** Truncates the log (rule L6). The lower flushed end is recorded first, so that this is not taken for damage. */
     CompletionStage<@Nullable Void> cut(OpenLog open, long endOffset) {
         return shared.stateLog()
-                .update(id.group(), state -> state.truncated(endOffset))
+                .update(id.topicIdPartition(), state -> state.truncated(endOffset))
                 .thenCompose(recorded -> open.truncate(endOffset));
     }
 
@@ -175,7 +177,9 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     CompletionStage<@Nullable Void> reset(OpenLog open, Output.NewLog newLog, ProducerStates.Snapshot producers) {
         LogOrigin origin = new LogOrigin(newLog.start(), voters(newLog.membership()));
         return shared.stateLog()
-                .update(id.group(), state -> state.truncated(newLog.start().endOffset()))
+                .update(
+                        id.topicIdPartition(),
+                        state -> state.truncated(newLog.start().endOffset()))
                 .thenCompose(recorded -> open.beginAnew(origin, producers));
     }
 
@@ -185,7 +189,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
                 .flush(open.log(), due.position().endOffset())
                 .thenCompose(flushed -> shared.stateLog()
                         .update(
-                                id.group(),
+                                id.topicIdPartition(),
                                 state -> state.withFlushed(due.position().endOffset())))
                 .thenCompose(recorded -> open.checkpoint(due))
                 .exceptionally(failed -> {
@@ -262,8 +266,8 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
         shared.flusher()
                 .flush(open.log(), endOffset)
                 .thenCompose(flushed -> keepCheckpoint(open, end))
-                .thenCompose(
-                        kept -> shared.stateLog().update(id.group(), state -> state.closed(endOffset, highWatermark)))
+                .thenCompose(kept -> shared.stateLog()
+                        .update(id.topicIdPartition(), state -> state.closed(endOffset, highWatermark)))
                 .whenComplete((state, failed) -> open.release().whenComplete((released, gone) -> {
                     if (failed == null) {
                         closed.complete(state);
@@ -292,9 +296,15 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Moves the files of a damaged log aside. The replica no longer votes until it has copied the log (rule L8). */
     CompletionStage<?> setAside() {
-        boolean repairing = shared.stateLog().state(id.group()).damaged();
-        return shared.stateLog().update(id.group(), ReplicaRecord::asDamaged).thenCompose(recorded -> shared.directory()
-                .setAside(PartitionFolder.of(id), repairing, shared.clock().millis(), shared.blocking()));
+        boolean repairing = shared.stateLog().state(id.topicIdPartition()).damaged();
+        return shared.stateLog()
+                .update(id.topicIdPartition(), ReplicaRecord::asDamaged)
+                .thenCompose(recorded -> shared.directory()
+                        .setAside(
+                                PartitionFolder.of(id),
+                                repairing,
+                                shared.clock().millis(),
+                                shared.blocking()));
     }
 
     /**
@@ -304,7 +314,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     CompletionStage<?> leave() {
         shared.producers().memory().end(id);
         return release()
-                .thenCompose(released -> shared.stateLog().update(id.group(), ReplicaRecord::asDamaged))
+                .thenCompose(released -> shared.stateLog().update(id.topicIdPartition(), ReplicaRecord::asDamaged))
                 .thenCompose(recorded -> deleteFolder());
     }
 
@@ -312,7 +322,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     CompletionStage<?> remove() {
         shared.producers().memory().end(id);
         return release().thenCompose(released -> deleteFolder()).thenCompose(deleted -> shared.stateLog()
-                .remove(id.group()));
+                .remove(id.topicIdPartition()));
     }
 
     private CompletionStage<?> deleteFolder() {

@@ -24,7 +24,7 @@ final class Buckets {
 
     private final Map<Key, TokenBucket> buckets = new ConcurrentHashMap<>();
     /** For the buckets of invented client ids, the user that came first. */
-    private final Map<Key, String> inventors = new HashMap<>();
+    private final Map<Key, String> firstUsers = new HashMap<>();
     /** How many of them each user has. */
     private final Map<String, Integer> counts = new HashMap<>();
 
@@ -49,8 +49,8 @@ final class Buckets {
         }
         Key counted = key;
         if (invented && !buckets.containsKey(key)) {
-            if (counts.getOrDefault(user, 0) < OF_USER_MAX && inventors.size() < INVENTED_MAX) {
-                inventors.put(key, user);
+            if (counts.getOrDefault(user, 0) < OF_USER_MAX && firstUsers.size() < INVENTED_MAX) {
+                firstUsers.put(key, user);
                 counts.merge(user, 1, Integer::sum);
             } else {
                 counted = new Key(key.type(), user, "");
@@ -61,9 +61,9 @@ final class Buckets {
 
     private void purge(long nowNanos) {
         lastPurgeNanos = nowNanos;
-        buckets.values().removeIf(bucket -> bucket.isForgotten(nowNanos));
-        inventors.keySet().retainAll(buckets.keySet());
+        buckets.values().removeIf(bucket -> bucket.isIdle(nowNanos));
+        firstUsers.keySet().retainAll(buckets.keySet());
         counts.clear();
-        inventors.values().forEach(user -> counts.merge(user, 1, Integer::sum));
+        firstUsers.values().forEach(user -> counts.merge(user, 1, Integer::sum));
     }
 }

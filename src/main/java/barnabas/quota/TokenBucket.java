@@ -45,7 +45,7 @@ final class TokenBucket {
     }
 
     /** Whether a new bucket would be as good as this one. */
-    synchronized boolean isForgotten(long nowNanos) {
+    synchronized boolean isIdle(long nowNanos) {
         advance(nowNanos);
         return usedSeconds == 0;
     }

@@ -44,7 +44,7 @@ public final class Usage {
     }
 
     /** Counts a connection and returns 0, or returns by how many seconds it comes too early and must be refused. */
-    public double connected(String ip, long nowNanos) {
+    public double tryAdmitConnection(String ip, long nowNanos) {
         return quotas.get()
                 .ofAddress(ip)
                 .map(limit -> buckets.find(QuotaType.CONNECTION_CREATION_RATE, limit, "", nowNanos)

@@ -26,7 +26,7 @@ final class BadRecords {
     }
 
     /** @param why returns the reason; called for the first record only, because one reason stands for all */
-    BadRecords and(int index, IntFunction<Verdict> why) {
+    BadRecords add(int index, IntFunction<Verdict> why) {
         BadRecords bad = isEmpty() ? new BadRecords(why.apply(index)) : this;
         bad.add(index);
         return bad;

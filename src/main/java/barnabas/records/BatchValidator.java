@@ -28,16 +28,16 @@ public final class BatchValidator {
      */
     public static Verdict validate(ByteBuffer records, ProduceLimits limits, long nowMs) {
         int start = records.position();
-        Verdict framing = framing(records, start, limits);
+        Verdict framing = validateFraming(records, start, limits);
         if (!framing.isOk()) {
             return framing;
         }
         BatchHeader header = BatchHeader.read(records, start);
-        Verdict fields = fields(header);
+        Verdict fields = validateHeader(header);
         if (!fields.isOk()) {
             return fields;
         }
-        Verdict times = times(header, limits, nowMs);
+        Verdict times = validateTimestamps(header, limits, nowMs);
         if (header.isLogAppendTime()) {
             return times;
         }
@@ -52,14 +52,14 @@ public final class BatchValidator {
     }
 
     /** Decompresses a batch, which {@link #validate} seldom does, and checks whether its records can be read. */
-    public static Verdict readable(ByteBuffer records) {
+    public static Verdict validateReadable(ByteBuffer records) {
         int start = records.position();
-        Verdict framing = framing(records, start, ANY);
+        Verdict framing = validateFraming(records, start, ANY);
         if (!framing.isOk()) {
             return framing;
         }
         BatchHeader header = BatchHeader.read(records, start);
-        Verdict fields = fields(header);
+        Verdict fields = validateHeader(header);
         return fields.isOk() && header.isCompressed()
                 ? CompressedRecords.validate(records, start, header, ANY, 0)
                 : fields;
@@ -74,14 +74,15 @@ public final class BatchValidator {
      * Makes sure that the header contains the newest timestamp of the records, because searches, retention and the
      * expiry of producers rely on it.
      */
-    static Verdict accepted(ByteBuffer records, int start, BatchHeader header, ProduceLimits limits, long newest) {
+    static Verdict ensureMaxTimestamp(
+            ByteBuffer records, int start, BatchHeader header, ProduceLimits limits, long newest) {
         if (newest != header.maxTimestamp() && !limits.logAppendTime()) {
             BatchHeader.stampMaxTimestamp(records, start, newest);
         }
         return Verdict.OK;
     }
 
-    private static Verdict framing(ByteBuffer records, int start, ProduceLimits limits) {
+    private static Verdict validateFraming(ByteBuffer records, int start, ProduceLimits limits) {
         int remaining = records.remaining();
         if (remaining < BatchHeader.LENGTH_OVERHEAD + 5) {
             return invalid("a produce request must have one record batch per partition, found bytes=" + remaining);
@@ -112,7 +113,7 @@ public final class BatchValidator {
         return BatchHeader.hasValidCrc(records, start) ? Verdict.OK : corrupt("the batch does not match its CRC");
     }
 
-    private static Verdict fields(BatchHeader header) {
+    private static Verdict validateHeader(BatchHeader header) {
         if (header.baseOffset() != 0) {
             return invalid("base offset of a produced batch should be 0, is " + header.baseOffset());
         }
@@ -139,7 +140,7 @@ public final class BatchValidator {
         return Verdict.OK;
     }
 
-    private static Verdict times(BatchHeader header, ProduceLimits limits, long nowMs) {
+    private static Verdict validateTimestamps(BatchHeader header, ProduceLimits limits, long nowMs) {
         if (header.isLogAppendTime()) {
             return new Verdict(Errors.INVALID_TIMESTAMP, "a producer should not set the timestamp type LogAppendTime");
         }

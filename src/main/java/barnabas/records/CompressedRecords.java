@@ -21,14 +21,14 @@ final class CompressedRecords {
                 records.next(); // attributes
                 long timestamp = header.baseTimestamp() + records.varint();
                 if (!limits.allowsTimestamp(timestamp, nowMs)) {
-                    bad = bad.and(index, any -> BatchValidator.badTimestamp(timestamp, limits, nowMs));
+                    bad = bad.add(index, any -> BatchValidator.badTimestamp(timestamp, limits, nowMs));
                 }
                 newest = Math.max(newest, timestamp);
                 if (records.varint() != index) {
-                    return RecordWalk.otherDelta(index);
+                    return RecordWalk.wrongOffsetDelta(index);
                 }
                 if (records.skipNullable(recordEnd) < 0 && limits.keysRequired()) {
-                    bad = bad.and(index, RecordWalk::noKey);
+                    bad = bad.add(index, RecordWalk::noKey);
                 }
                 records.skipNullable(recordEnd); // the value
                 if (records.varint() > RecordWalk.HEADERS_MAX) {
@@ -36,7 +36,9 @@ final class CompressedRecords {
                 }
                 records.skipTo(recordEnd);
             }
-            return bad.isEmpty() ? BatchValidator.accepted(buffer, start, header, limits, newest) : bad.verdict();
+            return bad.isEmpty()
+                    ? BatchValidator.ensureMaxTimestamp(buffer, start, header, limits, newest)
+                    : bad.verdict();
         } catch (DecompressedRecords.CodecMissingException missing) {
             return new Verdict(Errors.UNSUPPORTED_COMPRESSION_TYPE, String.valueOf(missing.getMessage()));
         } catch (IOException unreadable) {

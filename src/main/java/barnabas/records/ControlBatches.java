@@ -72,7 +72,7 @@ public final class ControlBatches {
         if (header.isTransactional() || header.recordCount() == 0) {
             return Kind.OTHER;
         }
-        return switch (type(first(batch))) {
+        return switch (type(firstRecord(batch))) {
             case LEADER_CHANGE -> Kind.LEADER_CHANGE;
             case KRAFT_VOTERS -> Kind.VOTERS;
             default -> Kind.OTHER;
@@ -81,7 +81,7 @@ public final class ControlBatches {
 
     /** Reads the voters from the batch at the buffer's position, which {@link #voters} has created. */
     public static List<Voter> readVoters(ByteBuffer batch) {
-        ByteBuffer value = first(batch).value();
+        ByteBuffer value = firstRecord(batch).value();
         if (value == null) {
             throw new CorruptBatchException("a voters batch has no value");
         }
@@ -112,7 +112,7 @@ public final class ControlBatches {
         if (!header.isEndMarker() || header.recordCount() == 0) {
             return null;
         }
-        LogRecord record = first(batch);
+        LogRecord record = firstRecord(batch);
         ControlRecordType type = type(record);
         ByteBuffer value = record.value();
         if (type != ControlRecordType.COMMIT && type != ControlRecordType.ABORT) {
@@ -124,7 +124,7 @@ public final class ControlBatches {
         return new EndMarker(type == ControlRecordType.COMMIT, value.getInt(value.position() + Short.BYTES));
     }
 
-    private static LogRecord first(ByteBuffer batch) {
+    private static LogRecord firstRecord(ByteBuffer batch) {
         List<LogRecord> records = RecordBatches.records(batch);
         if (records.isEmpty()) {
             throw new CorruptBatchException("a control batch has no record");

@@ -28,7 +28,7 @@ final class DecompressedRecords extends InputStream {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(DecompressedRecords.class);
-    private static final AtomicBoolean MISSING_TOLD = new AtomicBoolean();
+    private static final AtomicBoolean MISSING_LOGGED = new AtomicBoolean();
 
     private final InputStream codec;
 
@@ -90,7 +90,7 @@ final class DecompressedRecords extends InputStream {
 
     private static CodecMissingException missing(Throwable cause) {
         CodecMissingException missing = new CodecMissingException(cause);
-        if (!MISSING_TOLD.getAndSet(true)) {
+        if (!MISSING_LOGGED.getAndSet(true)) {
             LOG.error("java.io.tmpdir={}: {}", System.getProperty("java.io.tmpdir"), missing.getMessage(), cause);
         }
         return missing;

@@ -274,15 +274,15 @@ public final class RecordBatches {
     }
 
     /** Wraps batches for the records field of one of Kafka's generated messages. The bytes are not copied. */
-    public static BaseRecords wire(ByteBuffer batches) {
+    public static BaseRecords asRecords(ByteBuffer batches) {
         return batches.hasRemaining() ? MemoryRecords.readableRecords(batches) : MemoryRecords.EMPTY;
     }
 
     /** The same for bytes that may be in a file. */
-    public static BaseRecords wire(WireBytes batches) {
+    public static BaseRecords asRecords(WireBytes batches) {
         return batches instanceof WireBytes.InFile inFile
                 ? new InFileRecords(inFile)
-                : wire(((WireBytes.InMemory) batches).bytes());
+                : asRecords(((WireBytes.InMemory) batches).bytes());
     }
 
     /** The bytes of the records field of a message to send. */

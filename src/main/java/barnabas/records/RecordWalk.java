@@ -39,7 +39,7 @@ final class RecordWalk {
      * Checks the records of a complete uncompressed batch: offsets without gaps, exact lengths, timestamps in range.
      * Allocates nothing but the cursor.
      *
-     * @return the verdict of {@link BatchValidator#accepted} if the records are valid
+     * @return the verdict of {@link BatchValidator#ensureMaxTimestamp} if the records are valid
      */
     static Verdict validate(ByteBuffer buffer, int start, BatchHeader header, ProduceLimits limits, long nowMs) {
         RecordWalk walk = new RecordWalk(buffer, start + BatchHeader.SIZE, start + header.sizeInBytes());
@@ -50,14 +50,14 @@ final class RecordWalk {
                 int recordEnd = walk.recordEnd();
                 long timestamp = header.baseTimestamp() + walk.timestampDelta();
                 if (!limits.allowsTimestamp(timestamp, nowMs)) {
-                    bad = bad.and(index, any -> BatchValidator.badTimestamp(timestamp, limits, nowMs));
+                    bad = bad.add(index, any -> BatchValidator.badTimestamp(timestamp, limits, nowMs));
                 }
                 newest = Math.max(newest, timestamp);
                 if (walk.varint() != index) {
-                    return otherDelta(index);
+                    return wrongOffsetDelta(index);
                 }
                 if (walk.skipNullable(recordEnd) < 0 && limits.keysRequired()) {
-                    bad = bad.and(index, RecordWalk::noKey);
+                    bad = bad.add(index, RecordWalk::noKey);
                 }
                 walk.skipNullable(recordEnd);
                 walk.skipHeaders(recordEnd);
@@ -71,10 +71,10 @@ final class RecordWalk {
         if (walk.at != walk.end) {
             return BatchValidator.invalid("bytes=" + (walk.end - walk.at) + " follow the last record");
         }
-        return bad.isEmpty() ? BatchValidator.accepted(buffer, start, header, limits, newest) : bad.verdict();
+        return bad.isEmpty() ? BatchValidator.ensureMaxTimestamp(buffer, start, header, limits, newest) : bad.verdict();
     }
 
-    static Verdict otherDelta(int index) {
+    static Verdict wrongOffsetDelta(int index) {
         return BatchValidator.invalid("record index=" + index + " has a wrong offset delta");
     }
 

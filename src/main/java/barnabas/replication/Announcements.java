@@ -15,64 +15,64 @@ import org.jspecify.annotations.Nullable;
  */
 final class Announcements {
     private final BrokerId self;
-    private final Map<TopicIdPartition, Frame.InSync> led = new HashMap<>();
-    private final Set<LinkSession> wires = new HashSet<>();
-    private final FormerLeaders former;
+    private final Map<TopicIdPartition, Frame.InSync> announced = new HashMap<>();
+    private final Set<LinkSession> sessions = new HashSet<>();
+    private final FormerLeaders formerLeaders;
 
-    Announcements(BrokerId self, FormerLeaders former) {
+    Announcements(BrokerId self, FormerLeaders formerLeaders) {
         this.self = self;
-        this.former = former;
+        this.formerLeaders = formerLeaders;
     }
 
     /** Sends the whole list on a connection, and from then on every change. */
-    synchronized void begin(LinkSession wire) {
-        Frame.Listed.parts(led.values()).forEach(wire::say);
-        wires.add(wire);
+    synchronized void addSession(LinkSession session) {
+        Frame.LeaderList.parts(announced.values()).forEach(session::sendControl);
+        sessions.add(session);
     }
 
-    synchronized void end(LinkSession wire) {
-        wires.remove(wire);
+    synchronized void removeSession(LinkSession session) {
+        sessions.remove(session);
     }
 
-    synchronized void lead(TopicIdPartition group, int epoch) {
-        if (epoch(group) >= epoch) {
+    synchronized void announce(TopicIdPartition partition, int epoch) {
+        if (epoch(partition) >= epoch) {
             return;
         }
-        led.put(group, new Frame.InSync(group, epoch, Set.of(self)));
-        say(new Frame.Lead(group, epoch));
+        announced.put(partition, new Frame.InSync(partition, epoch, Set.of(self)));
+        broadcast(new Frame.Lead(partition, epoch));
     }
 
     /** Announces the in-sync replicas of a partition, provided that this broker leads it in this epoch. */
-    synchronized void inSync(TopicIdPartition group, int epoch, Set<BrokerId> brokers) {
-        Frame.InSync now = new Frame.InSync(group, epoch, brokers);
-        if (epoch(group) == epoch && !now.equals(led.get(group))) {
-            led.put(group, now);
-            say(now);
+    synchronized void announceInSync(TopicIdPartition partition, int epoch, Set<BrokerId> brokers) {
+        Frame.InSync updated = new Frame.InSync(partition, epoch, brokers);
+        if (epoch(partition) == epoch && !updated.equals(announced.get(partition))) {
+            announced.put(partition, updated);
+            broadcast(updated);
         }
     }
 
-    synchronized void takeBack(TopicIdPartition group, int epoch) {
-        Frame.InSync last = led.get(group);
+    synchronized void withdraw(TopicIdPartition partition, int epoch) {
+        Frame.InSync last = announced.get(partition);
         if (last != null && last.epoch() <= epoch) {
-            led.remove(group);
-            if (epoch != RaftEndpoint.LEAVES) {
-                former.ended(self, last);
+            announced.remove(partition);
+            if (epoch != RaftEndpoint.ALL_EPOCHS) {
+                formerLeaders.record(self, last);
             }
-            say(new Frame.TakeBack(group, epoch));
+            broadcast(new Frame.Withdraw(partition, epoch));
         }
     }
 
-    synchronized Frame.@Nullable InSync led(TopicIdPartition group) {
-        return led.get(group);
+    synchronized Frame.@Nullable InSync announcement(TopicIdPartition partition) {
+        return announced.get(partition);
     }
 
-    /** The epoch in which this broker announces that it leads a partition, or {@link Links#LEADS_NOT}. */
-    synchronized int epoch(TopicIdPartition group) {
-        Frame.InSync said = led.get(group);
-        return said == null ? Links.LEADS_NOT : said.epoch();
+    /** The epoch in which this broker announces that it leads a partition, or {@link Links#NO_EPOCH}. */
+    synchronized int epoch(TopicIdPartition partition) {
+        Frame.InSync announcement = announced.get(partition);
+        return announcement == null ? Links.NO_EPOCH : announcement.epoch();
     }
 
-    private void say(Frame frame) {
-        wires.forEach(wire -> wire.say(frame));
+    private void broadcast(Frame frame) {
+        sessions.forEach(session -> session.sendControl(frame));
     }
 }

@@ -34,73 +34,77 @@ final class BrokerRequests {
 
     private final LinkSettings settings;
     private final Function<BrokerId, @Nullable Peer> peers;
-    private final Function<BrokerId, @Nullable Peer> between;
+    private final Function<BrokerId, @Nullable Peer> relayFinder;
     private final LongSupplier clock;
-    private final Map<Byte, Function<ByteBuffer, CompletionStage<ByteBuffer>>> answering = new ConcurrentHashMap<>();
+    private final Map<Byte, Function<ByteBuffer, CompletionStage<ByteBuffer>>> handlers = new ConcurrentHashMap<>();
     /** The requests to this broker itself. */
     private final PendingRequests local = new PendingRequests();
 
     private final ThrottledWarnings warnings = new ThrottledWarnings("link");
 
     /**
-     * @param between returns a broker that has links to this one and to another one, null if there is none
+     * @param relayFinder returns a broker that has links to this one and to another one, null if there is none
      * @param clock the links' clock, in milliseconds
      */
     BrokerRequests(
             LinkSettings settings,
             Function<BrokerId, @Nullable Peer> peers,
-            Function<BrokerId, @Nullable Peer> between,
+            Function<BrokerId, @Nullable Peer> relayFinder,
             LongSupplier clock) {
         this.settings = settings;
         this.peers = peers;
-        this.between = between;
+        this.relayFinder = relayFinder;
         this.clock = clock;
-        answer(FORWARD, this::forward);
+        registerHandler(FORWARD, this::forward);
     }
 
-    void answer(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by) {
-        answering.put(kind, by);
+    void registerHandler(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> handler) {
+        handlers.put(kind, handler);
     }
 
-    CompletionStage<ByteBuffer> ask(BrokerId to, byte kind, ByteBuffer body, Duration within) {
+    CompletionStage<ByteBuffer> ask(BrokerId to, byte kind, ByteBuffer body, Duration timeout) {
         int bytes = body.remaining();
-        long untilMs = clock.getAsLong() + within.toMillis();
+        long deadlineMs = clock.getAsLong() + timeout.toMillis();
         if (bytes > ReplicationLinks.REQUEST_MAX) {
             return PendingRequests.failed("the request is too long: bytes=" + bytes);
         }
         if (to.equals(settings.self())) {
-            return local.ask(bytes, untilMs, number -> {
-                respond(number, kind, body).thenAccept(local::responded);
+            return local.ask(bytes, deadlineMs, number -> {
+                respond(number, kind, body).thenAccept(local::onResponse);
                 return true;
             });
         }
-        LinkSession direct = session(peers.apply(to));
-        LinkSession detour = direct == null ? session(between.apply(to)) : null;
-        return detour == null
-                ? send(direct, kind, body, untilMs)
-                : send(detour, FORWARD, forwarded(to, within, kind, body), untilMs);
+        LinkSession direct = sessionWith(peers.apply(to));
+        LinkSession viaRelay = direct == null ? sessionWith(relayFinder.apply(to)) : null;
+        return viaRelay == null
+                ? send(direct, kind, body, deadlineMs)
+                : send(viaRelay, FORWARD, forwardRequestBody(to, timeout, kind, body), deadlineMs);
     }
 
     /** Null if there is no session, or if it is about to end because the broker is silent. */
-    private @Nullable LinkSession session(@Nullable Peer with) {
-        return with != null && with.isConnected(clock.getAsLong()) ? with.current() : null;
+    private @Nullable LinkSession sessionWith(@Nullable Peer peer) {
+        return peer != null && peer.isConnected(clock.getAsLong()) ? peer.current() : null;
     }
 
-    private CompletionStage<ByteBuffer> send(@Nullable LinkSession wire, byte kind, ByteBuffer body, long untilMs) {
+    private CompletionStage<ByteBuffer> send(
+            @Nullable LinkSession session, byte kind, ByteBuffer body, long deadlineMs) {
         if (settings.featureLevel().getAsInt() < LEVEL) {
             return PendingRequests.failed("the cluster has not reached feature level " + LEVEL);
         }
-        if (wire == null) {
+        if (session == null) {
             return PendingRequests.failed("there is no link to the broker");
         }
-        return wire.requests()
-                .ask(body.remaining(), untilMs, number -> wire.exchange(new Frame.Request(number, kind, body.slice())));
+        return session.requests()
+                .ask(
+                        body.remaining(),
+                        deadlineMs,
+                        number -> session.sendRequestOrResponse(new Frame.Request(number, kind, body.slice())));
     }
 
-    private static ByteBuffer forwarded(BrokerId to, Duration within, byte kind, ByteBuffer body) {
+    private static ByteBuffer forwardRequestBody(BrokerId to, Duration timeout, byte kind, ByteBuffer body) {
         return ByteBuffer.allocate(FORWARD_HEAD_BYTES + body.remaining())
                 .putInt(to.value())
-                .putLong(within.toMillis())
+                .putLong(timeout.toMillis())
                 .put(kind)
                 .put(body.duplicate())
                 .flip();
@@ -108,18 +112,18 @@ final class BrokerRequests {
 
     /** Sends another broker's request to the one for which it is meant, and returns the response. */
     private CompletionStage<ByteBuffer> forward(ByteBuffer request) {
-        LinkSession wire = session(peers.apply(new BrokerId(request.getInt())));
-        long untilMs = clock.getAsLong() + request.getLong();
-        return send(wire, request.get(), request, untilMs);
+        LinkSession session = sessionWith(peers.apply(new BrokerId(request.getInt())));
+        long deadlineMs = clock.getAsLong() + request.getLong();
+        return send(session, request.get(), request, deadlineMs);
     }
 
     /** Another broker has sent a request. */
-    void received(Frame.Request request, Peer from, LinkSession wire, long nowMs) {
+    void onRequest(Frame.Request request, Peer from, LinkSession session, long nowMs) {
         int bytes = request.body().remaining();
-        if (!from.requests().take(bytes)) {
-            String why = "too many requests of this broker wait for a response";
-            warnings.refused(from.id(), why, nowMs);
-            wire.exchange(refusal(request.number(), why));
+        if (!from.requests().tryAcquire(bytes)) {
+            String reason = "too many requests of this broker wait for a response";
+            warnings.refused(from.id(), reason, nowMs);
+            session.sendRequestOrResponse(refusal(request.number(), reason));
             return;
         }
         respond(request.number(), request.kind(), request.body()).thenAccept(response -> {
@@ -132,19 +136,20 @@ final class BrokerRequests {
                                 .toString(),
                         nowMs);
             }
-            if (!wire.exchange(response)) {
-                from.dropped();
+            if (!session.sendRequestOrResponse(response)) {
+                from.countDropped();
             }
         });
     }
 
     /** Never fails. */
     private CompletionStage<Frame.Response> respond(long number, byte kind, ByteBuffer body) {
-        Function<ByteBuffer, CompletionStage<ByteBuffer>> by = answering.get(kind);
+        Function<ByteBuffer, CompletionStage<ByteBuffer>> handler = handlers.get(kind);
         CompletionStage<ByteBuffer> result;
         try {
-            result =
-                    by == null ? PendingRequests.failed("requests of kind=" + kind + " are not known") : by.apply(body);
+            result = handler == null
+                    ? PendingRequests.failed("requests of kind=" + kind + " are not known")
+                    : handler.apply(body);
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }
@@ -165,18 +170,18 @@ final class BrokerRequests {
         return reason.substring(0, Math.min(reason.length(), REASON_MAX));
     }
 
-    private static Frame.Response refusal(long number, String why) {
+    private static Frame.Response refusal(long number, String reason) {
         return new Frame.Response(
-                number, Frame.Response.REFUSED, ByteBuffer.wrap(why.getBytes(StandardCharsets.UTF_8)));
+                number, Frame.Response.REFUSED, ByteBuffer.wrap(reason.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Fails the requests whose time is over. */
     void expire(Collection<Peer> among, long nowMs) {
         local.expire(nowMs);
         for (Peer peer : among) {
-            LinkSession wire = peer.current();
-            if (wire != null) {
-                wire.requests().expire(nowMs);
+            LinkSession session = peer.current();
+            if (session != null) {
+                session.requests().expire(nowMs);
             }
         }
     }

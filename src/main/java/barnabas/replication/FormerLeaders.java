@@ -13,19 +13,21 @@ import org.apache.kafka.common.Uuid;
  * ends. Thread-safe.
  */
 final class FormerLeaders {
-    private final Map<TopicIdPartition, ReplicationLinks.Led> former = new ConcurrentHashMap<>();
+    private final Map<TopicIdPartition, ReplicationLinks.AnnouncedLeader> formerLeaders = new ConcurrentHashMap<>();
 
     /** A broker no longer leads a partition. */
-    void ended(BrokerId broker, Frame.InSync said) {
-        ReplicationLinks.Led led = new ReplicationLinks.Led(broker, said.epoch(), said.brokers());
-        former.merge(said.group(), led, (known, next) -> next.epoch() >= known.epoch() ? next : known);
+    void record(BrokerId broker, Frame.InSync announcement) {
+        ReplicationLinks.AnnouncedLeader led =
+                new ReplicationLinks.AnnouncedLeader(broker, announcement.epoch(), announcement.brokers());
+        formerLeaders.merge(
+                announcement.partition(), led, (known, next) -> next.epoch() >= known.epoch() ? next : known);
     }
 
-    Optional<ReplicationLinks.Led> of(TopicIdPartition group) {
-        return Optional.ofNullable(former.get(group));
+    Optional<ReplicationLinks.AnnouncedLeader> of(TopicIdPartition partition) {
+        return Optional.ofNullable(formerLeaders.get(partition));
     }
 
     void forget(Uuid topic) {
-        former.keySet().removeIf(group -> group.topicId().equals(topic));
+        formerLeaders.keySet().removeIf(partition -> partition.topicId().equals(topic));
     }
 }

@@ -26,42 +26,42 @@ sealed interface Frame {
      * A part of the list of all partitions that the sender leads. The session begins when the last part arrives
      * (rule T1).
      */
-    record Listed(List<InSync> groups, boolean last) implements Frame {
+    record LeaderList(List<InSync> partitions, boolean last) implements Frame {
         private static final int PART_BYTES = 64 << 10;
-        private static final int GROUP_BYTES = 26;
+        private static final int PARTITION_BYTES = 26;
         private static final int BROKER_BYTES = 4;
 
-        public Listed {
-            groups = List.copyOf(groups);
+        public LeaderList {
+            partitions = List.copyOf(partitions);
         }
 
         /** Splits a list into parts of about 64 KiB. There is at least one. */
-        static List<Listed> parts(Collection<InSync> groups) {
-            List<Listed> parts = new ArrayList<>();
+        static List<LeaderList> parts(Collection<InSync> partitions) {
+            List<LeaderList> parts = new ArrayList<>();
             List<InSync> part = new ArrayList<>();
             int bytes = 0;
-            for (InSync group : groups) {
+            for (InSync partition : partitions) {
                 if (bytes > PART_BYTES) {
-                    parts.add(new Listed(part, false));
+                    parts.add(new LeaderList(part, false));
                     part = new ArrayList<>();
                     bytes = 0;
                 }
-                part.add(group);
-                bytes += GROUP_BYTES + BROKER_BYTES * group.brokers().size();
+                part.add(partition);
+                bytes += PARTITION_BYTES + BROKER_BYTES * partition.brokers().size();
             }
-            parts.add(new Listed(part, true));
+            parts.add(new LeaderList(part, true));
             return parts;
         }
     }
 
     /** The sender leads a partition. */
-    record Lead(TopicIdPartition group, int epoch) implements Frame {}
+    record Lead(TopicIdPartition partition, int epoch) implements Frame {}
 
     /** The sender no longer leads a partition, in this epoch and all earlier ones. */
-    record TakeBack(TopicIdPartition group, int epoch) implements Frame {}
+    record Withdraw(TopicIdPartition partition, int epoch) implements Frame {}
 
     /** The in-sync replicas of a partition that the sender leads (rule C4). */
-    record InSync(TopicIdPartition group, int epoch, Set<BrokerId> brokers) implements Frame {
+    record InSync(TopicIdPartition partition, int epoch, Set<BrokerId> brokers) implements Frame {
         public InSync {
             brokers = Set.copyOf(brokers);
         }
@@ -71,8 +71,8 @@ sealed interface Frame {
      * All brokers that the sender knows but is not connected to. The receiver answers with {@link Relayed}
      * announcements of those that it is connected to. Sent whenever they change.
      */
-    record Missing(Set<BrokerId> brokers) implements Frame {
-        public Missing {
+    record Unreachable(Set<BrokerId> brokers) implements Frame {
+        public Unreachable {
             brokers = Set.copyOf(brokers);
         }
     }
@@ -80,16 +80,16 @@ sealed interface Frame {
     /**
      * Passes on what another broker has announced, to a broker that is not connected to it.
      *
-     * @param of the broker that has announced it
-     * @param said a {@link Listed}, {@link Lead}, {@link TakeBack} or {@link InSync}
+     * @param origin the broker that has announced it
+     * @param announcement a {@link LeaderList}, {@link Lead}, {@link Withdraw} or {@link InSync}
      */
-    record Relayed(BrokerId of, Frame said) implements Frame {}
+    record Relayed(BrokerId origin, Frame announcement) implements Frame {}
 
     /**
      * The sender passes on no more announcements of a broker. Either the sender has lost the connection to it, or the
      * receiver has one again.
      */
-    record Silent(BrokerId of) implements Frame {}
+    record RelayEnded(BrokerId origin) implements Frame {}
 
     /** A ping with the time of the sender's clock, to be echoed at once (rule T2). */
     record Ping(long sentMs) implements Frame {}
@@ -125,7 +125,7 @@ sealed interface Frame {
      * @param message an append does not contain its batches
      * @param recordsBytes the length of the records that follow the message, in frames of their own
      */
-    record Said(TopicIdPartition group, Message message, int recordsBytes) implements Frame {
+    record RaftMessage(TopicIdPartition partition, Message message, int recordsBytes) implements Frame {
         private static final int MESSAGE_BYTES = 256;
 
         /** How much of the receiver's memory a message takes, as both sides calculate it. */

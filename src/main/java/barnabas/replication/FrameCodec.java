@@ -48,21 +48,21 @@ final class FrameCodec {
     static final byte HELLO = 1;
     static final byte RECORDS = 10;
 
-    private static final byte LISTED = 2;
+    private static final byte LEADER_LIST = 2;
     private static final byte LEAD = 3;
-    private static final byte TAKE_BACK = 4;
+    private static final byte WITHDRAW = 4;
     private static final byte IN_SYNC = 5;
     private static final byte PING = 6;
     private static final byte ECHO = 7;
     private static final byte CREDIT = 8;
-    private static final byte SAID = 9;
-    private static final byte MISSING = 11;
+    private static final byte RAFT_MESSAGE = 9;
+    private static final byte UNREACHABLE = 11;
     private static final byte RELAYED = 12;
-    private static final byte SILENT = 13;
+    private static final byte RELAY_ENDED = 13;
     private static final byte REQUEST = 14;
     private static final byte RESPONSE = 15;
 
-    private static final int GROUP_BYTES = 20;
+    private static final int PARTITION_BYTES = 20;
     private static final int BROKER_BYTES = 4;
     /** What a request or a response has beside its body. */
     private static final int REQUEST_BYTES = 13;
@@ -74,45 +74,45 @@ final class FrameCodec {
         ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + bytesAtMost(frame));
         out.position(HEAD_BYTES);
         byte type = putBody(frame, out);
-        head(out, 0, out.position() - HEAD_BYTES, type);
+        putHead(out, 0, out.position() - HEAD_BYTES, type);
         return out.flip();
     }
 
-    static void head(ByteBuffer out, int at, int bodyBytes, byte type) {
+    static void putHead(ByteBuffer out, int at, int bodyBytes, byte type) {
         out.putInt(at, bodyBytes).put(at + Integer.BYTES, type);
     }
 
     private static int bytesAtMost(Frame frame) {
         if (frame instanceof Frame.Hello hello) {
             return 64 + 3 * hello.clusterId().orElse("").length();
-        } else if (frame instanceof Frame.Listed listed) {
-            return 5 + listed.groups().stream().mapToInt(FrameCodec::bytes).sum();
+        } else if (frame instanceof Frame.LeaderList list) {
+            return 5 + list.partitions().stream().mapToInt(FrameCodec::bytes).sum();
         } else if (frame instanceof Frame.InSync inSync) {
             return bytes(inSync);
-        } else if (frame instanceof Frame.Missing missing) {
-            return 2 + BROKER_BYTES * missing.brokers().size();
+        } else if (frame instanceof Frame.Unreachable unreachable) {
+            return 2 + BROKER_BYTES * unreachable.brokers().size();
         } else if (frame instanceof Frame.Relayed relayed) {
-            return BROKER_BYTES + 1 + bytesAtMost(relayed.said());
-        } else if (frame instanceof Frame.Said said) {
-            return GROUP_BYTES + Integer.BYTES + MessageCodec.bytesAtMost(said.message());
+            return BROKER_BYTES + 1 + bytesAtMost(relayed.announcement());
+        } else if (frame instanceof Frame.RaftMessage raft) {
+            return PARTITION_BYTES + Integer.BYTES + MessageCodec.bytesAtMost(raft.message());
         } else if (frame instanceof Frame.Request request) {
             return REQUEST_BYTES + request.body().remaining();
         } else if (frame instanceof Frame.Response response) {
             return REQUEST_BYTES + response.body().remaining();
         }
-        return GROUP_BYTES + Long.BYTES;
+        return PARTITION_BYTES + Long.BYTES;
     }
 
     private static int bytes(Frame.InSync inSync) {
-        return GROUP_BYTES + 6 + inSync.brokers().size() * BROKER_BYTES;
+        return PARTITION_BYTES + 6 + inSync.brokers().size() * BROKER_BYTES;
     }
 
     private static byte putBody(Frame frame, ByteBuffer out) {
-        if (frame instanceof Frame.Said said) {
-            put(said.group(), out);
-            out.putInt(said.recordsBytes());
-            MessageCodec.put(said.message(), out);
-            return SAID;
+        if (frame instanceof Frame.RaftMessage raft) {
+            put(raft.partition(), out);
+            out.putInt(raft.recordsBytes());
+            MessageCodec.put(raft.message(), out);
+            return RAFT_MESSAGE;
         } else if (frame instanceof Frame.Request request) {
             put(request.number(), request.kind(), request.body(), out);
             return REQUEST;
@@ -129,29 +129,29 @@ final class FrameCodec {
             out.putLong(credit.doneBytes());
             return CREDIT;
         } else if (frame instanceof Frame.Lead lead) {
-            put(lead.group(), out);
+            put(lead.partition(), out);
             out.putInt(lead.epoch());
             return LEAD;
-        } else if (frame instanceof Frame.TakeBack takeBack) {
-            put(takeBack.group(), out);
-            out.putInt(takeBack.epoch());
-            return TAKE_BACK;
+        } else if (frame instanceof Frame.Withdraw withdraw) {
+            put(withdraw.partition(), out);
+            out.putInt(withdraw.epoch());
+            return WITHDRAW;
         } else if (frame instanceof Frame.InSync inSync) {
             put(inSync, out);
             return IN_SYNC;
-        } else if (frame instanceof Frame.Missing missing) {
-            put(missing.brokers(), out);
-            return MISSING;
+        } else if (frame instanceof Frame.Unreachable unreachable) {
+            put(unreachable.brokers(), out);
+            return UNREACHABLE;
         } else if (frame instanceof Frame.Relayed relayed) {
             put(relayed, out);
             return RELAYED;
-        } else if (frame instanceof Frame.Silent silent) {
-            out.putInt(silent.of().value());
-            return SILENT;
-        } else if (frame instanceof Frame.Listed listed) {
-            out.put((byte) (listed.last() ? 1 : 0)).putInt(listed.groups().size());
-            listed.groups().forEach(group -> put(group, out));
-            return LISTED;
+        } else if (frame instanceof Frame.RelayEnded ended) {
+            out.putInt(ended.origin().value());
+            return RELAY_ENDED;
+        } else if (frame instanceof Frame.LeaderList list) {
+            out.put((byte) (list.last() ? 1 : 0)).putInt(list.partitions().size());
+            list.partitions().forEach(partition -> put(partition, out));
+            return LEADER_LIST;
         } else if (frame instanceof Frame.Hello hello) {
             put(hello, out);
             return HELLO;
@@ -168,16 +168,16 @@ final class FrameCodec {
     }
 
     private static void put(Frame.InSync inSync, ByteBuffer out) {
-        put(inSync.group(), out);
+        put(inSync.partition(), out);
         out.putInt(inSync.epoch());
         put(inSync.brokers(), out);
     }
 
     private static void put(Frame.Relayed relayed, ByteBuffer out) {
-        out.putInt(relayed.of().value());
+        out.putInt(relayed.origin().value());
         int typeAt = out.position();
         out.put((byte) 0);
-        out.put(typeAt, putBody(relayed.said(), out));
+        out.put(typeAt, putBody(relayed.announcement(), out));
     }
 
     private static void put(long number, byte kind, ByteBuffer body, ByteBuffer out) {
@@ -189,10 +189,10 @@ final class FrameCodec {
         brokers.forEach(broker -> out.putInt(broker.value()));
     }
 
-    private static void put(TopicIdPartition group, ByteBuffer out) {
-        out.putLong(group.topicId().getMostSignificantBits());
-        out.putLong(group.topicId().getLeastSignificantBits());
-        out.putInt(group.partition());
+    private static void put(TopicIdPartition partition, ByteBuffer out) {
+        out.putLong(partition.topicId().getMostSignificantBits());
+        out.putLong(partition.topicId().getLeastSignificantBits());
+        out.putInt(partition.partition());
     }
 
     static void put(UUID id, ByteBuffer out) {
@@ -207,7 +207,7 @@ final class FrameCodec {
     static Frame decode(byte type, ByteBuffer body) throws BadFrameException {
         Frame frame;
         try {
-            frame = body(type, body);
+            frame = readBody(type, body);
         } catch (BufferUnderflowException e) {
             throw new BadFrameException("frame type=" + type + " ends too early");
         } catch (IllegalArgumentException e) {
@@ -219,27 +219,27 @@ final class FrameCodec {
         return frame;
     }
 
-    private static Frame body(byte type, ByteBuffer in) throws BadFrameException {
+    private static Frame readBody(byte type, ByteBuffer in) throws BadFrameException {
         return switch (type) {
-            case HELLO -> hello(in);
-            case LISTED -> listed(in);
-            case LEAD -> new Frame.Lead(group(in), in.getInt());
-            case TAKE_BACK -> new Frame.TakeBack(group(in), in.getInt());
-            case IN_SYNC -> inSync(in);
+            case HELLO -> readHello(in);
+            case LEADER_LIST -> readLeaderList(in);
+            case LEAD -> new Frame.Lead(readPartition(in), in.getInt());
+            case WITHDRAW -> new Frame.Withdraw(readPartition(in), in.getInt());
+            case IN_SYNC -> readInSync(in);
             case PING -> new Frame.Ping(in.getLong());
             case ECHO -> new Frame.Echo(in.getLong());
             case CREDIT -> new Frame.Credit(in.getLong());
-            case SAID -> said(in);
-            case MISSING -> new Frame.Missing(brokers(in));
-            case RELAYED -> relayed(in);
-            case SILENT -> new Frame.Silent(new BrokerId(in.getInt()));
+            case RAFT_MESSAGE -> readRaftMessage(in);
+            case UNREACHABLE -> new Frame.Unreachable(readBrokers(in));
+            case RELAYED -> readRelayed(in);
+            case RELAY_ENDED -> new Frame.RelayEnded(new BrokerId(in.getInt()));
             case REQUEST -> new Frame.Request(in.getLong(), in.get(), bytes(in));
             case RESPONSE -> new Frame.Response(in.getLong(), in.get(), bytes(in));
             default -> throw new BadFrameException("frame type=" + type + " is not known");
         };
     }
 
-    private static Frame hello(ByteBuffer in) throws BadFrameException {
+    private static Frame readHello(ByteBuffer in) throws BadFrameException {
         int magic = in.getInt();
         if (magic != MAGIC) {
             throw new BadFrameException("the sender is not a Barnabas broker: magic=0x" + Integer.toHexString(magic));
@@ -248,7 +248,7 @@ final class FrameCodec {
         if (version != VERSION) {
             throw new BadFrameException("protocol version=" + version + " is not supported, supported=" + VERSION);
         }
-        byte[] text = new byte[count(in.getShort(), 1, in)];
+        byte[] text = new byte[checkCount(in.getShort(), 1, in)];
         in.get(text);
         String clusterId = new String(text, StandardCharsets.UTF_8);
         return new Frame.Hello(
@@ -259,24 +259,24 @@ final class FrameCodec {
                 in.getLong());
     }
 
-    private static Frame listed(ByteBuffer in) {
+    private static Frame readLeaderList(ByteBuffer in) {
         boolean last = in.get() != 0;
-        int count = count(in.getInt(), GROUP_BYTES, in);
-        List<Frame.InSync> groups = new ArrayList<>(count);
+        int count = checkCount(in.getInt(), PARTITION_BYTES, in);
+        List<Frame.InSync> partitions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            groups.add(inSync(in));
+            partitions.add(readInSync(in));
         }
-        return new Frame.Listed(groups, last);
+        return new Frame.LeaderList(partitions, last);
     }
 
-    private static Frame.InSync inSync(ByteBuffer in) {
-        TopicIdPartition group = group(in);
+    private static Frame.InSync readInSync(ByteBuffer in) {
+        TopicIdPartition partition = readPartition(in);
         int epoch = in.getInt();
-        return new Frame.InSync(group, epoch, brokers(in));
+        return new Frame.InSync(partition, epoch, readBrokers(in));
     }
 
-    private static Set<BrokerId> brokers(ByteBuffer in) {
-        int count = count(in.getShort(), BROKER_BYTES, in);
+    private static Set<BrokerId> readBrokers(ByteBuffer in) {
+        int count = checkCount(in.getShort(), BROKER_BYTES, in);
         Set<BrokerId> brokers = new LinkedHashSet<>();
         for (int i = 0; i < count; i++) {
             brokers.add(new BrokerId(in.getInt()));
@@ -284,34 +284,34 @@ final class FrameCodec {
         return brokers;
     }
 
-    private static Frame relayed(ByteBuffer in) throws BadFrameException {
-        BrokerId of = new BrokerId(in.getInt());
+    private static Frame readRelayed(ByteBuffer in) throws BadFrameException {
+        BrokerId origin = new BrokerId(in.getInt());
         byte type = in.get();
-        if (type < LISTED || type > IN_SYNC) {
+        if (type < LEADER_LIST || type > IN_SYNC) {
             throw new BadFrameException("frame type=" + RELAYED + " must not contain type=" + type);
         }
-        return new Frame.Relayed(of, body(type, in));
+        return new Frame.Relayed(origin, readBody(type, in));
     }
 
-    private static Frame said(ByteBuffer in) {
-        TopicIdPartition group = group(in);
+    private static Frame readRaftMessage(ByteBuffer in) {
+        TopicIdPartition partition = readPartition(in);
         int recordsBytes = in.getInt();
-        return new Frame.Said(group, MessageCodec.get(in), recordsBytes);
+        return new Frame.RaftMessage(partition, MessageCodec.get(in), recordsBytes);
     }
 
     /** A copy, because {@code in} may be a small part of what has arrived, and would keep all of it in memory. */
     private static ByteBuffer bytes(ByteBuffer in) {
-        byte[] bytes = new byte[count(in.getInt(), 1, in)];
+        byte[] bytes = new byte[checkCount(in.getInt(), 1, in)];
         in.get(bytes);
         return ByteBuffer.wrap(bytes);
     }
 
-    private static TopicIdPartition group(ByteBuffer in) {
+    private static TopicIdPartition readPartition(ByteBuffer in) {
         return new TopicIdPartition(new Uuid(in.getLong(), in.getLong()), in.getInt());
     }
 
     /** Checks that this many items of at least this size can follow, so that no memory is reserved for more. */
-    static int count(int count, int eachBytes, ByteBuffer in) {
+    static int checkCount(int count, int eachBytes, ByteBuffer in) {
         if (count < 0 || count > in.remaining() / eachBytes) {
             throw new IllegalArgumentException("count=" + count + " is more than the frame can contain");
         }

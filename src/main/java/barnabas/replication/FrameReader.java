@@ -28,14 +28,14 @@ final class FrameReader {
     private final ByteBuffer head = ByteBuffer.allocate(FrameCodec.HEAD_BYTES);
     private int bodyBytes;
     private byte type;
-    private ByteBuffer gathered = NOTHING;
+    private ByteBuffer partialBody = NOTHING;
     /** A message whose records have not all arrived yet. */
-    private Frame.@Nullable Said unfinished;
+    private Frame.@Nullable RaftMessage unfinished;
 
     private ByteBuffer records = NOTHING;
     private int recordsBytes;
     /** How many bytes have arrived on this connection. */
-    private long brought;
+    private long receivedBytes;
 
     FrameReader(int recordsMax) {
         this.recordsMax = recordsMax;
@@ -44,7 +44,7 @@ final class FrameReader {
     /** Takes over {@code received}. Call this only after {@link #next} has returned null. */
     void add(ByteBuffer received) {
         chunk = received;
-        brought += received.remaining();
+        receivedBytes += received.remaining();
     }
 
     /**
@@ -77,7 +77,7 @@ final class FrameReader {
     }
 
     /** Whether the bytes so far end within a frame, or before the end of a message's records. */
-    boolean midFrame() {
+    boolean isMidFrame() {
         return head.position() > 0 || unfinished != null;
     }
 
@@ -103,7 +103,7 @@ final class FrameReader {
 
     private @Nullable Frame readRecords() {
         int count = Math.min(bodyBytes, chunk.remaining());
-        makeRoom(count);
+        growRecords(count);
         move(records, count);
         bodyBytes -= count;
         if (bodyBytes > 0) {
@@ -126,48 +126,49 @@ final class FrameReader {
         }
         head.clear();
         Frame frame = FrameCodec.decode(type, body);
-        if (!(frame instanceof Frame.Said said)) {
+        if (!(frame instanceof Frame.RaftMessage raft)) {
             return frame;
         }
         if (unfinished != null) {
             throw new BadFrameException("a message arrived before all records of the previous one");
         }
-        if (said.recordsBytes() == 0) {
+        if (raft.recordsBytes() == 0) {
             return frame;
         }
-        if (said.recordsBytes() < 0 || said.recordsBytes() > recordsMax) {
-            throw new BadFrameException("records bytes=" + said.recordsBytes() + " limit=" + recordsMax);
+        if (raft.recordsBytes() < 0 || raft.recordsBytes() > recordsMax) {
+            throw new BadFrameException("records bytes=" + raft.recordsBytes() + " limit=" + recordsMax);
         }
-        unfinished = said;
-        recordsBytes = said.recordsBytes();
-        records = ByteBuffer.allocate((int) Math.min(recordsBytes, Math.max(FIRST_RECORDS, brought)));
+        unfinished = raft;
+        recordsBytes = raft.recordsBytes();
+        records = ByteBuffer.allocate((int) Math.min(recordsBytes, Math.max(FIRST_RECORDS, receivedBytes)));
         return null;
     }
 
-    private void makeRoom(int count) {
+    private void growRecords(int count) {
         if (records.remaining() < count) {
-            int room = (int) Math.min(recordsBytes, 2L * (records.position() + count));
-            records = ByteBuffer.wrap(Arrays.copyOf(records.array(), room)).position(records.position());
+            int capacity = (int) Math.min(recordsBytes, 2L * (records.position() + count));
+            records = ByteBuffer.wrap(Arrays.copyOf(records.array(), capacity)).position(records.position());
         }
     }
 
     private @Nullable ByteBuffer body() {
-        if (gathered.position() == 0 && chunk.remaining() >= bodyBytes) {
+        if (partialBody.position() == 0 && chunk.remaining() >= bodyBytes) {
             ByteBuffer body = chunk.slice(chunk.position(), bodyBytes);
             chunk.position(chunk.position() + bodyBytes);
             return body;
         }
-        int count = Math.min(bodyBytes - gathered.position(), chunk.remaining());
-        if (gathered.remaining() < count) {
-            int room = (int) Math.min(bodyBytes, 2L * (gathered.position() + count));
-            gathered = ByteBuffer.wrap(Arrays.copyOf(gathered.array(), room)).position(gathered.position());
+        int count = Math.min(bodyBytes - partialBody.position(), chunk.remaining());
+        if (partialBody.remaining() < count) {
+            int capacity = (int) Math.min(bodyBytes, 2L * (partialBody.position() + count));
+            partialBody = ByteBuffer.wrap(Arrays.copyOf(partialBody.array(), capacity))
+                    .position(partialBody.position());
         }
-        move(gathered, count);
-        if (gathered.position() < bodyBytes) {
+        move(partialBody, count);
+        if (partialBody.position() < bodyBytes) {
             return null;
         }
-        ByteBuffer body = gathered.flip();
-        gathered = NOTHING;
+        ByteBuffer body = partialBody.flip();
+        partialBody = NOTHING;
         return body;
     }
 

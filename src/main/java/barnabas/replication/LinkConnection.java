@@ -46,7 +46,7 @@ final class LinkConnection extends AbstractActorWithTimers {
      * {@link #CONNECT_MAX} has to end first, because Akka reports its own timeout with the same kind of exception as a
      * refused connection.
      */
-    private static final Duration AKKAS_CONNECT_MAX = CONNECT_MAX.multipliedBy(10);
+    private static final Duration AKKA_CONNECT_MAX = CONNECT_MAX.multipliedBy(10);
     /** Limit for the time from there to the session. An overloaded broker needs longer than a second. */
     private static final Duration OPEN_MAX = Duration.ofSeconds(3);
     /** How much a broker may send even if bytes of its earlier sessions are still held. */
@@ -63,13 +63,13 @@ final class LinkConnection extends AbstractActorWithTimers {
         NOT_OPEN_IN_TIME
     }
 
-    private final LinkRouter board;
-    private final ThrottledWarnings complaints;
+    private final LinkRouter router;
+    private final ThrottledWarnings warnings;
     /** The broker that is dialed, and its address; null if the other side has dialed. */
     private final @Nullable Peer dialed;
 
     private final @Nullable InetSocketAddress address;
-    private final LinkSession wire;
+    private final LinkSession session;
     private final FrameReader frames;
     private final List<Frame.InSync> list = new ArrayList<>();
     /** Provides the socket of the connection that is dialed. */
@@ -88,7 +88,7 @@ final class LinkConnection extends AbstractActorWithTimers {
     /** The broker at the other end, once it has introduced itself. */
     private @Nullable Peer peer;
 
-    private String who;
+    private String peerName;
     private boolean open;
     private boolean refused;
     private boolean closing;
@@ -97,35 +97,34 @@ final class LinkConnection extends AbstractActorWithTimers {
     private boolean socketFull;
 
     private LinkConnection(
-            LinkRouter board,
-            ThrottledWarnings complaints,
+            LinkRouter router,
+            ThrottledWarnings warnings,
             @Nullable Peer dialed,
             @Nullable InetSocketAddress address,
             @Nullable Accepted accepted,
-            String who) {
-        this.board = board;
-        this.complaints = complaints;
+            String peerName) {
+        this.router = router;
+        this.warnings = warnings;
         this.dialed = dialed;
         this.address = address;
         this.accepted = accepted;
-        this.who = who;
-        LinkSettings settings = board.settings();
+        this.peerName = peerName;
+        LinkSettings settings = router.settings();
         ActorRef self = getSelf();
-        this.wire = new LinkSession(
+        this.session = new LinkSession(
                 command -> self.tell(command, ActorRef.noSender()), dialed != null, settings.outgoingBytes());
         this.frames = new FrameReader(settings.recordsBytes());
         this.entry =
-                Optional.ofNullable(accepted).map(it -> it.unauthenticated().add(it.from(), wire::abort));
+                Optional.ofNullable(accepted).map(it -> it.unauthenticated().add(it.from(), session::abort));
     }
 
-    static LinkConnection dialing(
-            LinkRouter board, ThrottledWarnings complaints, Peer peer, InetSocketAddress address) {
-        return new LinkConnection(board, complaints, peer, address, null, "broker-id=" + peer.id());
+    static LinkConnection dialing(LinkRouter router, ThrottledWarnings warnings, Peer peer, InetSocketAddress address) {
+        return new LinkConnection(router, warnings, peer, address, null, "broker-id=" + peer.id());
     }
 
-    static LinkConnection accepted(LinkRouter board, ThrottledWarnings complaints, Accepted accepted) {
+    static LinkConnection accepted(LinkRouter router, ThrottledWarnings warnings, Accepted accepted) {
         return new LinkConnection(
-                board, complaints, null, null, accepted, accepted.from().getHostAddress());
+                router, warnings, null, null, accepted, accepted.from().getHostAddress());
     }
 
     @Override
@@ -133,12 +132,12 @@ final class LinkConnection extends AbstractActorWithTimers {
         openWithin(CONNECT_MAX);
         if (accepted != null) {
             begin(accepted.tcp(), accepted.socket());
-        } else if (dialed != null && address != null && dialed.dialing(wire)) {
+        } else if (dialed != null && address != null && dialed.tryBeginDial(session)) {
             Tcp.get(getContext().getSystem())
                     .manager()
                     .tell(
                             TcpMessage.connect(
-                                    address, null, List.of(TcpSO.tcpNoDelay(true), sockets), AKKAS_CONNECT_MAX, true),
+                                    address, null, List.of(TcpSO.tcpNoDelay(true), sockets), AKKA_CONNECT_MAX, true),
                             getSelf());
         } else {
             stop();
@@ -151,14 +150,17 @@ final class LinkConnection extends AbstractActorWithTimers {
         if (channel != null) {
             channel.close();
         }
-        board.announcements().end(wire);
-        board.relay().end(wire);
-        wire.outbox().close();
-        wire.requests().end();
-        Peer of = dialed != null ? dialed : peer;
-        if (of != null && of.ended(wire, refused, board.awakeMs())) {
-            LOG.info("link {} counts as dead: the broker {}", who, refused ? "refuses connections" : "does not answer");
-            board.changed(of.id());
+        router.announcements().removeSession(session);
+        router.relay().removeSession(session);
+        session.outbox().close();
+        session.requests().end();
+        Peer remote = dialed != null ? dialed : peer;
+        if (remote != null && remote.onConnectionEnded(session, refused, router.nowAfterPauseCheckMs())) {
+            LOG.info(
+                    "link {} counts as dead: the broker {}",
+                    peerName,
+                    refused ? "refuses connections" : "does not answer");
+            router.notifyLinkChanged(remote.id());
         }
     }
 
@@ -187,28 +189,28 @@ final class LinkConnection extends AbstractActorWithTimers {
         getTimers().startSingleTimer(Deadline.NOT_OPEN_IN_TIME, Deadline.NOT_OPEN_IN_TIME, time);
     }
 
-    private void begin(ActorRef akkas, SocketChannel socket) throws IOException {
+    private void begin(ActorRef tcpActor, SocketChannel socket) throws IOException {
         openWithin(OPEN_MAX);
         ActorRef self = getSelf();
-        tcp = akkas;
-        WireChannel encrypted = board.settings()
+        tcp = tcpActor;
+        WireChannel encrypted = router.settings()
                 .channels(dialed == null)
                 .open(socket, () -> self.tell(Ready.READY, ActorRef.noSender()));
         channel = encrypted;
-        writer = new LinkWriter(wire.outbox(), encrypted);
-        akkas.tell(TcpMessage.register(self), self);
+        writer = new LinkWriter(session.outbox(), encrypted);
+        tcpActor.tell(TcpMessage.register(self), self);
         if (dialed != null) {
-            sayHello(dialed);
+            sendHello(dialed);
         }
         encrypted.awaitReadable();
         flush();
     }
 
-    private void sayHello(Peer to) {
+    private void sendHello(Peer to) {
         long window = Math.max(
-                WINDOW_MIN, board.settings().incomingBytes() - to.held().get());
-        wire.window(window);
-        wire.say(board.hello(window));
+                WINDOW_MIN, router.settings().incomingBytes() - to.heldBytes().get());
+        session.setWindow(window);
+        session.sendControl(router.hello(window));
     }
 
     private void onFailed(Tcp.CommandFailed failed) {
@@ -218,18 +220,18 @@ final class LinkConnection extends AbstractActorWithTimers {
         stop();
     }
 
-    private void onClosed(String why) {
+    private void onClosed(String reason) {
         if (open) {
-            LOG.info("link {} session={} ended: {}", who, wire.session(), why);
-        } else if (hello == null && frames.midFrame()) {
-            complain("the connection ended before the other side had introduced itself");
+            LOG.info("link {} session={} ended: {}", peerName, session.number(), reason);
+        } else if (hello == null && frames.isMidFrame()) {
+            warn("the connection ended before the other side had introduced itself");
         }
         stop();
     }
 
     private void onNotOpenInTime() {
-        if (hello == null && frames.midFrame()) {
-            unwanted("the other side did not introduce itself in time");
+        if (hello == null && frames.isMidFrame()) {
+            warnAndStop("the other side did not introduce itself in time");
         } else {
             stop();
         }
@@ -247,9 +249,9 @@ final class LinkConnection extends AbstractActorWithTimers {
     private void flush() {
         if (writer != null && tcp != null) {
             try {
-                LinkWriter.Progress progress = writer.write(board.nowMs());
+                LinkWriter.Progress progress = writer.write(router.nowMs());
                 socketFull = progress == LinkWriter.Progress.SOCKET_FULL;
-                if (progress == LinkWriter.Progress.OTHERS_TURN) {
+                if (progress == LinkWriter.Progress.YIELDED) {
                     getSelf().tell(LinkSession.Command.FLUSH, getSelf());
                 } else if (progress == LinkWriter.Progress.DONE && closing) {
                     tcp.tell(TcpMessage.close(), getSelf());
@@ -267,15 +269,15 @@ final class LinkConnection extends AbstractActorWithTimers {
         if (from == null || stopping) {
             return;
         }
-        entry.ifPresent(Unauthenticated.Entry::heard);
+        entry.ifPresent(Unauthenticated.Entry::onReceived);
         try {
             byte[] received = ReceiveBuffer.read(from);
             if (received.length > 0) {
                 onReceived(received);
             }
         } catch (SSLException refused) {
-            report(RefusedCertificate.reason(refused));
-            unwanted("TLS: " + refused.getMessage());
+            reportFailedLogin(RefusedCertificate.reason(refused));
+            warnAndStop("TLS: " + refused.getMessage());
         } catch (IOException ended) {
             onClosed(String.valueOf(ended.getMessage()));
         }
@@ -288,8 +290,8 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private void onReceived(byte[] received) {
-        long now = board.awakeMs();
-        if (open && peer != null && !peer.heard(wire, now)) {
+        long now = router.nowAfterPauseCheckMs();
+        if (open && peer != null && !peer.onReceived(session, now)) {
             stop(); // it was silent for too long, or a newer session has replaced it: ignore what has arrived
             return;
         }
@@ -297,85 +299,85 @@ final class LinkConnection extends AbstractActorWithTimers {
         try {
             Frame frame = frames.next();
             while (frame != null && !stopping) {
-                on(frame, now);
+                onFrame(frame, now);
                 frame = frames.next();
             }
         } catch (BadFrameException e) {
-            unwanted(e.getMessage());
+            warnAndStop(e.getMessage());
         }
     }
 
-    private void on(Frame frame, long now) throws BadFrameException {
+    private void onFrame(Frame frame, long now) throws BadFrameException {
         if (peer == null || hello == null) {
-            onFirst(frame, now);
+            onHello(frame, now);
         } else if (open) {
-            inSession(peer, hello, frame, now);
+            onSessionFrame(peer, hello, frame, now);
         } else {
-            onListed(peer, hello, frame, now);
+            onLeaderList(peer, hello, frame, now);
         }
     }
 
-    private void onFirst(Frame frame, long now) throws BadFrameException {
-        if (!(frame instanceof Frame.Hello introduced)) {
+    private void onHello(Frame frame, long now) throws BadFrameException {
+        if (!(frame instanceof Frame.Hello remoteHello)) {
             throw new BadFrameException("the first frame is not a hello: " + frame);
         }
         // First of all, because an unproven introduction says nothing.
-        Refusal refusal = channel == null || board.settings().provesToBe(introduced.broker(), channel)
-                ? board.stranger(introduced)
-                : unproven(introduced);
-        if (refusal == null && dialed != null && !dialed.id().equals(introduced.broker())) {
-            refusal = new Refusal("broker-id=" + introduced.broker() + " answers at " + address, true);
+        Refusal refusal = channel == null || router.settings().isAuthenticatedAs(remoteHello.broker(), channel)
+                ? router.validateHello(remoteHello)
+                : refuseCertificate(remoteHello);
+        if (refusal == null && dialed != null && !dialed.id().equals(remoteHello.broker())) {
+            refusal = new Refusal("broker-id=" + remoteHello.broker() + " answers at " + address, true);
         }
         if (refusal == null) {
-            refusal = welcome(introduced, dialed != null ? dialed : board.peer(introduced.broker()), now);
+            refusal = acceptHello(remoteHello, dialed != null ? dialed : router.peer(remoteHello.broker()), now);
         }
         if (refusal != null) {
-            if (refusal.loud()) {
-                complain(refusal.reason());
+            if (refusal.warn()) {
+                warn(refusal.reason());
             }
             stop();
         }
     }
 
-    private Refusal unproven(Frame.Hello introduced) {
-        String reason = "its certificate is not that of broker-id=" + introduced.broker();
-        report(reason);
+    private Refusal refuseCertificate(Frame.Hello remoteHello) {
+        String reason = "its certificate is not that of broker-id=" + remoteHello.broker();
+        reportFailedLogin(reason);
         return new Refusal(reason, true);
     }
 
     /** Tells the operators that somebody wanted to connect who may not. */
-    private void report(@Nullable String reason) {
+    private void reportFailedLogin(@Nullable String reason) {
         if (accepted != null && reason != null) {
-            board.settings().events().tell(FailedLogin.event("replication", accepted.from(), reason));
+            router.settings().events().tell(FailedLogin.event("replication", accepted.from(), reason));
         }
     }
 
-    private @Nullable Refusal welcome(Frame.Hello introduced, Peer as, long now) {
-        wire.introduced(introduced, as.held());
-        Refusal refusal = as.greeted(wire, introduced, now);
+    private @Nullable Refusal acceptHello(Frame.Hello remoteHello, Peer remote, long now) {
+        session.onHello(remoteHello, remote.heldBytes());
+        Refusal refusal = remote.onHello(session, remoteHello, now);
         if (refusal == null) {
             entry.ifPresent(Unauthenticated.Entry::remove);
-            hello = introduced;
-            peer = as;
-            who = "broker-id=" + as.id();
+            hello = remoteHello;
+            peer = remote;
+            peerName = "broker-id=" + remote.id();
             if (dialed == null) {
-                sayHello(as);
+                sendHello(remote);
             }
-            board.announcements().begin(wire);
-            board.relay().begin(wire);
+            router.announcements().addSession(session);
+            router.relay().addSession(session);
         }
         return refusal;
     }
 
-    private void onListed(Peer of, Frame.Hello introduced, Frame frame, long now) throws BadFrameException {
-        if (!(frame instanceof Frame.Listed part)) {
+    private void onLeaderList(Peer remote, Frame.Hello remoteHello, Frame frame, long now) throws BadFrameException {
+        if (!(frame instanceof Frame.LeaderList part)) {
             throw new BadFrameException("expected the list of partitions that the broker leads, got: " + frame);
         }
-        list.addAll(part.groups());
+        list.addAll(part.partitions());
         if (!part.last()) {
             return;
         }
-        if (!of.open(wire, introduced, list, now)) {
+        if (!remote.open(session, remoteHello, list, now)) {
             stop();
             return;
         }
@@ -383,68 +385,68 @@ final class LinkConnection extends AbstractActorWithTimers {
         getTimers().cancel(Deadline.NOT_OPEN_IN_TIME);
         LOG.info(
                 "link {} session={} begins: incarnation={} leads={}",
-                who,
-                wire.session(),
-                introduced.incarnation(),
+                peerName,
+                session.number(),
+                remoteHello.incarnation(),
                 list.size());
-        of.ping();
-        board.opened(of, introduced.directory(), list);
+        remote.ping();
+        router.onSessionOpened(remote, remoteHello.directory(), list);
         list.clear();
     }
 
-    private void inSession(Peer of, Frame.Hello introduced, Frame frame, long now) throws BadFrameException {
-        if (frame instanceof Frame.Said said) {
-            if (!said.message().from().broker().equals(of.id())) {
+    private void onSessionFrame(Peer remote, Frame.Hello remoteHello, Frame frame, long now) throws BadFrameException {
+        if (frame instanceof Frame.RaftMessage raft) {
+            if (!raft.message().from().broker().equals(remote.id())) {
                 throw new BadFrameException(
-                        "a message with a wrong sender: " + said.message().from());
+                        "a message with a wrong sender: " + raft.message().from());
             }
-            board.received(said, frames.records(), wire);
+            router.onRaftMessage(raft, frames.records(), session);
         } else if (frame instanceof Frame.Ping ping) {
-            wire.echo(ping.sentMs());
+            session.echo(ping.sentMs());
         } else if (frame instanceof Frame.Echo echo) {
-            if (of.echoed(wire, echo.sentMs(), now)) {
-                board.leaseMayBegin(of.id());
+            if (remote.onEcho(session, echo.sentMs(), now)) {
+                router.notifyLeaders(remote.id());
             }
         } else if (frame instanceof Frame.Credit credit) {
-            wire.credited(credit.doneBytes());
-        } else if (frame instanceof Frame.Missing missing) {
-            board.relay().misses(wire, missing.brokers());
+            session.onCredit(credit.doneBytes());
+        } else if (frame instanceof Frame.Unreachable unreachable) {
+            router.relay().onUnreachable(session, unreachable.brokers());
         } else if (frame instanceof Frame.Relayed relayed) {
-            of.passedOn(wire, relayed);
-        } else if (frame instanceof Frame.Silent silent) {
-            of.endsPassingOn(wire, silent.of());
+            remote.onRelayed(session, relayed);
+        } else if (frame instanceof Frame.RelayEnded ended) {
+            remote.onRelayEnded(session, ended.origin());
         } else if (frame instanceof Frame.Request request) {
-            board.requests().received(request, of, wire, now);
+            router.requests().onRequest(request, remote, session, now);
         } else if (frame instanceof Frame.Response response) {
-            wire.requests().responded(response);
-        } else if (!aboutLeaders(of, introduced, frame)) {
+            session.requests().onResponse(response);
+        } else if (!onAnnouncement(remote, remoteHello, frame)) {
             throw new BadFrameException("unexpected frame in a session: " + frame);
         }
     }
 
-    private boolean aboutLeaders(Peer of, Frame.Hello introduced, Frame frame) {
+    private boolean onAnnouncement(Peer remote, Frame.Hello remoteHello, Frame frame) {
         if (frame instanceof Frame.Lead lead) {
-            of.said(wire, lead.group(), lead.epoch());
-            board.announced(new ReplicaId(of.id(), introduced.directory()), lead.group(), lead.epoch());
-        } else if (frame instanceof Frame.TakeBack takeBack) {
-            of.tookBack(wire, takeBack.group(), takeBack.epoch());
-            board.tookBack(takeBack.group());
+            remote.onAnnounced(session, lead.partition(), lead.epoch());
+            router.onAnnounced(new ReplicaId(remote.id(), remoteHello.directory()), lead.partition(), lead.epoch());
+        } else if (frame instanceof Frame.Withdraw withdraw) {
+            remote.onWithdrawn(session, withdraw.partition(), withdraw.epoch());
+            router.onWithdrawn(withdraw.partition());
         } else if (frame instanceof Frame.InSync inSync) {
-            of.toldInSync(wire, inSync);
+            remote.onInSync(session, inSync);
         } else {
             return false;
         }
-        board.relay().pass(of.id(), frame);
+        router.relay().relay(remote.id(), frame);
         return true;
     }
 
-    private void unwanted(@Nullable String what) {
-        complain(what);
+    private void warnAndStop(@Nullable String what) {
+        warn(what);
         stop();
     }
 
-    private void complain(@Nullable String what) {
-        complaints.about(who, String.valueOf(what), board.nowMs());
+    private void warn(@Nullable String what) {
+        warnings.closed(peerName, String.valueOf(what), router.nowMs());
     }
 
     private void stop() {

@@ -50,10 +50,10 @@ final class LinkHub extends AbstractActorWithTimers {
         GIVE_UP_CLOSING
     }
 
-    private final LinkRouter board;
+    private final LinkRouter router;
     private final CompletableFuture<InetSocketAddress> bound;
     private final CompletableFuture<Void> closed;
-    private final ThrottledWarnings complaints = new ThrottledWarnings("link");
+    private final ThrottledWarnings warnings = new ThrottledWarnings("link");
     private final ConnectedSockets sockets = new ConnectedSockets();
     private final Unauthenticated unauthenticated = new Unauthenticated("replication", Unauthenticated.FEW);
     private final Set<ActorRef> connections = new HashSet<>();
@@ -62,8 +62,8 @@ final class LinkHub extends AbstractActorWithTimers {
     private long pingedMs = Long.MIN_VALUE / 2;
     private long dropsLoggedMs = Long.MIN_VALUE / 2;
 
-    LinkHub(LinkRouter board, CompletableFuture<InetSocketAddress> bound, CompletableFuture<Void> closed) {
-        this.board = board;
+    LinkHub(LinkRouter router, CompletableFuture<InetSocketAddress> bound, CompletableFuture<Void> closed) {
+        this.router = router;
         this.bound = bound;
         this.closed = closed;
     }
@@ -71,7 +71,7 @@ final class LinkHub extends AbstractActorWithTimers {
     @Override
     public void preStart() {
         List<Inet.SocketOption> options = List.of(TcpSO.tcpNoDelay(true), sockets);
-        LinkSettings settings = board.settings();
+        LinkSettings settings = router.settings();
         InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
         Tcp.get(getContext().getSystem())
                 .manager()
@@ -109,7 +109,7 @@ final class LinkHub extends AbstractActorWithTimers {
     }
 
     private void onFailed(Tcp.CommandFailed failed) {
-        LinkSettings settings = board.settings();
+        LinkSettings settings = router.settings();
         bound.completeExceptionally(new BindException("cannot listen on " + settings.host() + ":" + settings.port()
                 + ": " + failed.cause().map(Throwable::getMessage).getOrElse(() -> "unknown cause")));
         getContext().stop(getSelf());
@@ -123,17 +123,17 @@ final class LinkHub extends AbstractActorWithTimers {
             tcp.tell(TcpMessage.abort(), getSelf());
         } else {
             Accepted connection = new Accepted(tcp, accepted, from.getAddress(), unauthenticated);
-            connection(
-                    Props.create(LinkConnection.class, () -> LinkConnection.accepted(board, complaints, connection)));
+            spawnConnection(
+                    Props.create(LinkConnection.class, () -> LinkConnection.accepted(router, warnings, connection)));
         }
         if (socket != null && !closing) {
             socket.tell(TcpMessage.resumeAccepting(1), getSelf());
         }
     }
 
-    private void connection(Props props) {
+    private void spawnConnection(Props props) {
         ActorRef connection =
-                getContext().actorOf(props.withDispatcher(board.settings().dispatcher()));
+                getContext().actorOf(props.withDispatcher(router.settings().dispatcher()));
         getContext().watch(connection);
         connections.add(connection);
     }
@@ -143,13 +143,13 @@ final class LinkHub extends AbstractActorWithTimers {
         if (closing) {
             stopWhenClosed();
         } else {
-            dial(board.awakeMs());
+            dial(router.nowAfterPauseCheckMs());
         }
     }
 
     private void onCommand(Command command) {
         switch (command) {
-            case DIAL -> dial(board.awakeMs());
+            case DIAL -> dial(router.nowAfterPauseCheckMs());
             case TICK -> onTick();
             case CLOSE -> close();
             case GIVE_UP_CLOSING -> getContext().stop(getSelf());
@@ -157,14 +157,14 @@ final class LinkHub extends AbstractActorWithTimers {
     }
 
     private void onTick() {
-        long now = board.tick();
-        if (now - pingedMs >= board.settings().heartbeatMs()) {
+        long now = router.tick();
+        if (now - pingedMs >= router.settings().heartbeatMs()) {
             pingedMs = now;
-            board.peers().forEach(Peer::ping);
+            router.peers().forEach(Peer::ping);
         }
         if (now - dropsLoggedMs >= DROPS_LOGGED_MS) {
             dropsLoggedMs = now;
-            board.peers().forEach(LinkHub::logDrops);
+            router.peers().forEach(LinkHub::logDrops);
         }
         dial(now);
     }
@@ -181,11 +181,11 @@ final class LinkHub extends AbstractActorWithTimers {
         if (closing || socket == null) {
             return;
         }
-        for (Peer peer : board.peers()) {
-            InetSocketAddress address = peer.toDial(now);
+        for (Peer peer : router.peers()) {
+            InetSocketAddress address = peer.addressToDial(now);
             if (address != null) {
-                connection(Props.create(
-                        LinkConnection.class, () -> LinkConnection.dialing(board, complaints, peer, address)));
+                spawnConnection(Props.create(
+                        LinkConnection.class, () -> LinkConnection.dialing(router, warnings, peer, address)));
             }
         }
     }

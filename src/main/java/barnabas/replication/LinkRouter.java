@@ -2,8 +2,8 @@ package barnabas.replication;
 
 import barnabas.consensus.Message;
 import barnabas.consensus.ObservedSince;
-import barnabas.consensus.Patience;
 import barnabas.consensus.ReplicaId;
+import barnabas.consensus.SilenceTimeout;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicIdPartition;
 import java.nio.ByteBuffer;
@@ -36,30 +36,31 @@ final class LinkRouter {
     static final long LATE_MS = 200;
 
     private final LinkSettings settings;
-    private final FormerLeaders former = new FormerLeaders();
+    private final FormerLeaders formerLeaders = new FormerLeaders();
     private final Announcements announcements;
-    private final Relay relay = new Relay(this::allLed);
+    private final Relay relay = new Relay(this::allAnnouncementsOf);
     private final BrokerRequests requests;
     private final List<Consumer<TopicIdPartition>> leaderListeners = new CopyOnWriteArrayList<>();
     private final ConcurrentHashMap<BrokerId, Peer> peers = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<TopicIdPartition, RaftEndpoint> seats = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<TopicIdPartition, RaftEndpoint> endpoints = new ConcurrentHashMap<>();
     /** Replicas whose disk hangs. */
-    private final Set<RaftEndpoint> hanging = ConcurrentHashMap.newKeySet();
+    private final Set<RaftEndpoint> hungEndpoints = ConcurrentHashMap.newKeySet();
 
     private final LongSupplier clock;
-    private final ObservedSince uptime;
-    private final Patience patience;
+    private final ObservedSince observedSince;
+    private final SilenceTimeout silenceTimeout;
     private volatile long tickedMs;
 
     /** @param clock monotonic, in milliseconds */
     LinkRouter(LinkSettings settings, LongSupplier clock) {
         this.settings = settings;
-        this.announcements = new Announcements(settings.self(), former);
+        this.announcements = new Announcements(settings.self(), formerLeaders);
         this.clock = clock;
         this.tickedMs = clock.getAsLong();
-        this.uptime = new ObservedSince(settings.electionTimeoutMs(), tickedMs);
-        this.patience = new Patience(settings.electionTimeoutMs());
-        this.requests = new BrokerRequests(settings, this::find, to -> between(to, awakeMs()), this::awakeMs);
+        this.observedSince = new ObservedSince(settings.electionTimeoutMs(), tickedMs);
+        this.silenceTimeout = new SilenceTimeout(settings.electionTimeoutMs());
+        this.requests = new BrokerRequests(
+                settings, this::find, to -> relayFor(to, nowAfterPauseCheckMs()), this::nowAfterPauseCheckMs);
     }
 
     LinkSettings settings() {
@@ -78,9 +79,9 @@ final class LinkRouter {
         return requests;
     }
 
-    private List<Frame.InSync> allLed(BrokerId of) {
-        Peer peer = find(of);
-        return peer == null ? List.of() : peer.allLed();
+    private List<Frame.InSync> allAnnouncementsOf(BrokerId origin) {
+        Peer peer = find(origin);
+        return peer == null ? List.of() : peer.allAnnouncements();
     }
 
     long nowMs() {
@@ -90,42 +91,42 @@ final class LinkRouter {
     /**
      * The current time. If the last tick was too long ago, all links first learn that this broker itself was paused.
      */
-    long awakeMs() {
+    long nowAfterPauseCheckMs() {
         long now = nowMs();
         if (now - tickedMs > TICK_MS + LATE_MS) {
-            wake(now);
+            onLocalPause(now);
         }
         return now;
     }
 
-    private synchronized void wake(long now) {
+    private synchronized void onLocalPause(long now) {
         long awakeMs = tickedMs;
         if (now - awakeMs > TICK_MS + LATE_MS) {
-            peers.values().forEach(peer -> peer.wokeLate(awakeMs, now));
-            uptime.wokeLate(awakeMs, now);
-            patience.wokeLate(now);
+            peers.values().forEach(peer -> peer.onLocalPause(awakeMs, now));
+            observedSince.onLocalPause(awakeMs, now);
+            silenceTimeout.onLocalPause(now);
             tickedMs = now;
         }
     }
 
     /** How long another broker may be silent at present. */
-    long patienceMs() {
-        return patience.ms(nowMs());
+    long silenceTimeoutMs() {
+        return silenceTimeout.ms(nowMs());
     }
 
-    long watchedSinceMs() {
-        return uptime.sinceMs();
+    long observedSinceMs() {
+        return observedSince.sinceMs();
     }
 
     /** The links' timer has fired. */
     long tick() {
-        long now = awakeMs();
+        long now = nowAfterPauseCheckMs();
         synchronized (this) {
             tickedMs = Math.max(tickedMs, now);
         }
         // A broker without a lease may already count as dead elsewhere. Passing on its announcements would revive it
         // there.
-        relay.look(
+        relay.update(
                 ids(peer -> peer.isConnected(now) && !peer.isWithoutLease(now)), ids(peer -> !peer.isConnected(now)));
         requests.expire(peers.values(), now);
         return now;
@@ -133,11 +134,11 @@ final class LinkRouter {
 
     /** Closes the links of silent brokers, and notifies the replicas that depend on those brokers. */
     void checkSilence() {
-        long now = awakeMs();
+        long now = nowAfterPauseCheckMs();
         for (Peer peer : peers.values()) {
-            if (peer.check(now)) {
+            if (peer.checkSilence(now)) {
                 LOG.info("link broker-id={} counts as dead: the broker does not answer", peer.id());
-                changed(peer.id());
+                notifyLinkChanged(peer.id());
             }
         }
     }
@@ -151,7 +152,7 @@ final class LinkRouter {
     }
 
     Peer peer(BrokerId broker) {
-        return peers.computeIfAbsent(broker, id -> new Peer(id, settings, patience, former));
+        return peers.computeIfAbsent(broker, id -> new Peer(id, settings, silenceTimeout, formerLeaders));
     }
 
     Collection<Peer> peers() {
@@ -169,7 +170,7 @@ final class LinkRouter {
     }
 
     /** Why a connection with this introduction is refused in any case (rule F6); null if it is not. */
-    @Nullable Refusal stranger(Frame.Hello hello) {
+    @Nullable Refusal validateHello(Frame.Hello hello) {
         Optional<String> ours = settings.clusterId().get();
         if (ours.isPresent()
                 && hello.clusterId().isPresent()
@@ -187,33 +188,33 @@ final class LinkRouter {
         return null;
     }
 
-    RaftLink join(TopicIdPartition group, RaftMember member) {
-        RaftEndpoint seat = new RaftEndpoint(this, group, member);
-        RaftEndpoint former = seats.put(group, seat);
-        if (former != null) {
-            former.vacate();
+    RaftLink join(TopicIdPartition partition, RaftMember member) {
+        RaftEndpoint endpoint = new RaftEndpoint(this, partition, member);
+        RaftEndpoint formerLeaders = endpoints.put(partition, endpoint);
+        if (formerLeaders != null) {
+            formerLeaders.detach();
         }
         // The replica has not seen the earlier announcements.
-        long now = awakeMs();
+        long now = nowAfterPauseCheckMs();
         for (Peer peer : peers.values()) {
             Optional<UUID> directory = peer.directory();
-            Optional<Frame.InSync> led = peer.led(group, now);
+            Optional<Frame.InSync> led = peer.announcement(partition, now);
             if (directory.isPresent() && led.isPresent()) {
-                seat.announced(
+                endpoint.onAnnounced(
                         new ReplicaId(peer.id(), directory.get()), led.get().epoch());
             }
         }
-        return seat;
+        return endpoint;
     }
 
-    void left(TopicIdPartition group, RaftEndpoint seat) {
-        seats.remove(group, seat);
+    void leave(TopicIdPartition partition, RaftEndpoint endpoint) {
+        endpoints.remove(partition, endpoint);
     }
 
-    void send(TopicIdPartition group, Message message, ByteBuffer records) {
+    void send(TopicIdPartition partition, Message message, ByteBuffer records) {
         Peer peer = find(message.to().broker());
         if (peer != null) {
-            peer.send(FrameCodec.encode(new Frame.Said(group, message, records.remaining())), records);
+            peer.send(FrameCodec.encode(new Frame.RaftMessage(partition, message, records.remaining())), records);
         }
     }
 
@@ -222,14 +223,16 @@ final class LinkRouter {
      * because there is no link to it. Empty if the leader's lease has ended, so that clients that have just given up on
      * it are not sent there again.
      */
-    Optional<ReplicationLinks.Led> leader(TopicIdPartition group, long nowMs) {
-        Optional<ReplicationLinks.Led> newest =
-                Optional.ofNullable(announcements.led(group)).map(led -> led(settings.self(), led));
+    Optional<ReplicationLinks.AnnouncedLeader> leader(TopicIdPartition partition, long nowMs) {
+        Optional<ReplicationLinks.AnnouncedLeader> newest =
+                Optional.ofNullable(announcements.announcement(partition)).map(led -> toLeader(settings.self(), led));
         for (Peer peer : peers.values()) {
-            newest = newer(newest, peer.led(group, nowMs).map(led -> led(peer.id(), led)));
-            for (BrokerId of : peer.passesOn(nowMs)) {
-                if (isBeyond(of, nowMs)) {
-                    newest = newer(newest, peer.ledBy(of, group, nowMs).map(led -> led(of, led)));
+            newest = newer(newest, peer.announcement(partition, nowMs).map(led -> toLeader(peer.id(), led)));
+            for (BrokerId origin : peer.relayedBrokers(nowMs)) {
+                if (hasNoDirectLink(origin, nowMs)) {
+                    newest = newer(
+                            newest,
+                            peer.relayedAnnouncement(origin, partition, nowMs).map(led -> toLeader(origin, led)));
                 }
             }
         }
@@ -237,17 +240,18 @@ final class LinkRouter {
     }
 
     /** The leader of a partition, or its last one, as far as this broker has heard since it started. */
-    Optional<ReplicationLinks.Led> lastLeader(TopicIdPartition group) {
-        Optional<ReplicationLinks.Led> newest = newer(
-                former.of(group), Optional.ofNullable(announcements.led(group)).map(led -> led(settings.self(), led)));
+    Optional<ReplicationLinks.AnnouncedLeader> lastLeader(TopicIdPartition partition) {
+        Optional<ReplicationLinks.AnnouncedLeader> newest = newer(
+                formerLeaders.of(partition),
+                Optional.ofNullable(announcements.announcement(partition)).map(led -> toLeader(settings.self(), led)));
         for (Peer peer : peers.values()) {
-            newest = newer(newest, peer.lastLed(group).map(led -> led(peer.id(), led)));
+            newest = newer(newest, peer.lastAnnouncement(partition).map(led -> toLeader(peer.id(), led)));
         }
         return newest;
     }
 
     void forget(Uuid topic) {
-        former.forget(topic);
+        formerLeaders.forget(topic);
     }
 
     private boolean isWithoutLease(BrokerId broker, long nowMs) {
@@ -255,117 +259,117 @@ final class LinkRouter {
         return peer != null && peer.isWithoutLease(nowMs);
     }
 
-    private static ReplicationLinks.Led led(BrokerId broker, Frame.InSync told) {
-        return new ReplicationLinks.Led(broker, told.epoch(), told.brokers());
+    private static ReplicationLinks.AnnouncedLeader toLeader(BrokerId broker, Frame.InSync announced) {
+        return new ReplicationLinks.AnnouncedLeader(broker, announced.epoch(), announced.brokers());
     }
 
-    private static Optional<ReplicationLinks.Led> newer(
-            Optional<ReplicationLinks.Led> one, Optional<ReplicationLinks.Led> other) {
-        boolean otherIs = other.isPresent()
+    private static Optional<ReplicationLinks.AnnouncedLeader> newer(
+            Optional<ReplicationLinks.AnnouncedLeader> one, Optional<ReplicationLinks.AnnouncedLeader> other) {
+        boolean otherIsNewer = other.isPresent()
                 && (one.isEmpty() || one.get().epoch() < other.get().epoch());
-        return otherIs ? other : one;
+        return otherIsNewer ? other : one;
     }
 
     /** Whether this is another broker, and there is no link to it. */
-    private boolean isBeyond(BrokerId broker, long nowMs) {
+    private boolean hasNoDirectLink(BrokerId broker, long nowMs) {
         Peer peer = find(broker);
         return !broker.equals(settings.self()) && (peer == null || !peer.isConnected(nowMs));
     }
 
     /** Whether there is a link to a broker, or to one that has a link to it. */
-    boolean isWithinReach(BrokerId broker, long nowMs) {
-        return !isBeyond(broker, nowMs) || between(broker, nowMs) != null;
+    boolean isReachable(BrokerId broker, long nowMs) {
+        return !hasNoDirectLink(broker, nowMs) || relayFor(broker, nowMs) != null;
     }
 
     /** A broker with a link to this one, and to another one that has none. Null if there is no such broker. */
-    private @Nullable Peer between(BrokerId broker, long nowMs) {
+    private @Nullable Peer relayFor(BrokerId broker, long nowMs) {
         return peers.values().stream()
-                .filter(peer -> peer.passesOn(nowMs).contains(broker))
+                .filter(peer -> peer.relayedBrokers(nowMs).contains(broker))
                 .findAny()
                 .orElse(null);
     }
 
     /** A session with a broker has begun with this list. */
-    void opened(Peer peer, UUID directory, List<Frame.InSync> led) {
+    void onSessionOpened(Peer peer, UUID directory, List<Frame.InSync> led) {
         ReplicaId leader = new ReplicaId(peer.id(), directory);
-        led.forEach(group -> announced(leader, group.group(), group.epoch()));
-        relay.listed(peer.id());
-        changed(peer.id());
+        led.forEach(partition -> onAnnounced(leader, partition.partition(), partition.epoch()));
+        relay.onLeaderList(peer.id());
+        notifyLinkChanged(peer.id());
     }
 
-    void announced(ReplicaId leader, TopicIdPartition group, int epoch) {
-        RaftEndpoint seat = seats.get(group);
-        if (seat != null) {
-            seat.announced(leader, epoch);
+    void onAnnounced(ReplicaId leader, TopicIdPartition partition, int epoch) {
+        RaftEndpoint endpoint = endpoints.get(partition);
+        if (endpoint != null) {
+            endpoint.onAnnounced(leader, epoch);
         }
-        leads(group);
+        notifyLeaderListeners(partition);
     }
 
-    void onLeader(Consumer<TopicIdPartition> listener) {
+    void addLeaderListener(Consumer<TopicIdPartition> listener) {
         leaderListeners.add(listener);
     }
 
     /** A leader has announced itself, here or on a link (rule X17). */
-    void leads(TopicIdPartition group) {
+    void notifyLeaderListeners(TopicIdPartition partition) {
         for (Consumer<TopicIdPartition> listener : leaderListeners) {
             try {
-                listener.accept(group);
+                listener.accept(partition);
             } catch (RuntimeException e) {
-                LOG.error("group=" + group + ": a listener for leaders has failed", e);
+                LOG.error("group=" + partition + ": a listener for leaders has failed", e);
             }
         }
     }
 
     /** A broker no longer leads a partition. */
-    void tookBack(TopicIdPartition group) {
-        RaftEndpoint seat = seats.get(group);
-        if (seat != null) {
-            seat.linkChanged();
+    void onWithdrawn(TopicIdPartition partition) {
+        RaftEndpoint endpoint = endpoints.get(partition);
+        if (endpoint != null) {
+            endpoint.linkChanged();
         }
     }
 
-    void received(Frame.Said said, ByteBuffer records, LinkSession wire) {
-        wire.received(Frame.Said.heldBytes(said.recordsBytes()));
-        RaftEndpoint seat = seats.get(said.group());
-        if (seat == null) {
-            wire.done(Frame.Said.heldBytes(said.recordsBytes()));
+    void onRaftMessage(Frame.RaftMessage raft, ByteBuffer records, LinkSession session) {
+        session.hold(Frame.RaftMessage.heldBytes(raft.recordsBytes()));
+        RaftEndpoint endpoint = endpoints.get(raft.partition());
+        if (endpoint == null) {
+            session.release(Frame.RaftMessage.heldBytes(raft.recordsBytes()));
         } else {
-            seat.received(said, records, wire);
+            endpoint.onRaftMessage(raft, records, session);
         }
     }
 
     /** Whether the disk of any replica hangs. All replicas of a broker share one disk. */
     boolean diskHangs() {
-        return !hanging.isEmpty();
+        return !hungEndpoints.isEmpty();
     }
 
-    void reportDisk(RaftEndpoint seat, boolean hangs) {
-        boolean first = hangs && hanging.isEmpty();
-        boolean changed = hangs ? hanging.add(seat) : hanging.remove(seat);
+    void reportDisk(RaftEndpoint endpoint, boolean hangs) {
+        boolean first = hangs && hungEndpoints.isEmpty();
+        boolean changed = hangs ? hungEndpoints.add(endpoint) : hungEndpoints.remove(endpoint);
         if (first) {
             LOG.warn("the disk does not answer. Until it does, this broker leads only partitions that no other"
                     + " broker can lead");
-            seats.values().stream().filter(RaftEndpoint::leads).forEach(RaftEndpoint::linkChanged);
-        } else if (changed && hanging.isEmpty()) {
+            endpoints.values().stream().filter(RaftEndpoint::isLeader).forEach(RaftEndpoint::linkChanged);
+        } else if (changed && hungEndpoints.isEmpty()) {
             LOG.info("the disk answers again");
-            seats.values().forEach(RaftEndpoint::linkChanged);
+            endpoints.values().forEach(RaftEndpoint::linkChanged);
         }
     }
 
     /** Notifies the replicas that depend on a broker. */
-    void changed(BrokerId broker) {
-        for (RaftEndpoint seat : seats.values()) {
-            if (seat.concerns(broker)) {
-                seat.linkChanged();
+    void notifyLinkChanged(BrokerId broker) {
+        for (RaftEndpoint endpoint : endpoints.values()) {
+            if (endpoint.watches(broker)) {
+                endpoint.linkChanged();
             }
         }
     }
 
     /** The same, but only for replicas that lead, because only they have leases. */
-    void leaseMayBegin(BrokerId broker) {
-        for (RaftEndpoint seat : seats.values()) {
-            if (seat.leads() && seat.concerns(broker)) {
-                seat.linkChanged();
+    void notifyLeaders(BrokerId broker) {
+        for (RaftEndpoint endpoint : endpoints.values()) {
+            if (endpoint.isLeader() && endpoint.watches(broker)) {
+                endpoint.linkChanged();
             }
         }
     }

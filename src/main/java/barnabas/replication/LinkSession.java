@@ -34,9 +34,9 @@ final class LinkSession {
     private final AtomicLong doneBytes = new AtomicLong();
     private final AtomicLong creditedBytes = new AtomicLong();
     private volatile Optional<Frame.Hello> hello = Optional.empty();
-    private volatile AtomicLong held = new AtomicLong();
+    private volatile AtomicLong heldBytes = new AtomicLong();
     private volatile long window;
-    private volatile long session;
+    private volatile long number;
 
     /**
      * @param connection receives the commands
@@ -57,15 +57,15 @@ final class LinkSession {
     }
 
     /** Sets how much this broker allows the other side to send before some of it is credited. */
-    void window(long bytes) {
+    void setWindow(long bytes) {
         window = bytes;
     }
 
     /** @param heldOfBroker counts the bytes from this broker that replicas hold, in all sessions together */
-    void introduced(Frame.Hello as, AtomicLong heldOfBroker) {
-        hello = Optional.of(as);
-        held = heldOfBroker;
-        outbox.window(as.window());
+    void onHello(Frame.Hello remoteHello, AtomicLong heldOfBroker) {
+        hello = Optional.of(remoteHello);
+        heldBytes = heldOfBroker;
+        outbox.setWindow(remoteHello.window());
     }
 
     /** How the other side has introduced itself; empty before that. */
@@ -73,17 +73,17 @@ final class LinkSession {
         return hello;
     }
 
-    void opened(long asSession) {
-        session = asSession;
+    void onOpened(long sessionNumber) {
+        number = sessionNumber;
     }
 
     /** The number of the session on this connection, once it has begun. */
-    long session() {
-        return session;
+    long number() {
+        return number;
     }
 
-    void say(Frame frame) {
-        wakeIf(outbox.say(frame));
+    void sendControl(Frame frame) {
+        wakeIf(outbox.offerControl(frame));
     }
 
     /** Sends a message. Returns false if there was no room for it. */
@@ -99,8 +99,8 @@ final class LinkSession {
     }
 
     /** Sends a request or a response. Returns false if there was no room for it. */
-    boolean exchange(Frame frame) {
-        Outbox.Offer offer = outbox.exchange(FrameCodec.encode(frame));
+    boolean sendRequestOrResponse(Frame frame) {
+        Outbox.Offer offer = outbox.offerRequestOrResponse(FrameCodec.encode(frame));
         wakeIf(offer == Outbox.Offer.WAKE);
         return offer != Outbox.Offer.FULL;
     }
@@ -115,18 +115,18 @@ final class LinkSession {
     }
 
     /** The other side has processed this many bytes, in total, so that more can be sent. */
-    void credited(long doneOfOther) {
-        wakeIf(outbox.credited(doneOfOther));
+    void onCredit(long doneOfOther) {
+        wakeIf(outbox.onCredit(doneOfOther));
     }
 
     /** These bytes have arrived on this connection, and are held from now on. */
-    void received(int bytes) {
-        held.addAndGet(bytes);
+    void hold(int bytes) {
+        heldBytes.addAndGet(bytes);
     }
 
     /** These bytes are no longer held. */
-    void done(int bytes) {
-        held.addAndGet(-bytes);
+    void release(int bytes) {
+        heldBytes.addAndGet(-bytes);
         doneBytes.addAndGet(bytes);
         credit(window / CREDIT_PART);
     }

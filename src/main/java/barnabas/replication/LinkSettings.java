@@ -99,12 +99,14 @@ public record LinkSettings(
             return Channels.PLAIN;
         }
         return Channels.tls(
-                accepted ? certificates::server : () -> certificates.files().client("", -1, false));
+                accepted
+                        ? certificates::serverEngine
+                        : () -> certificates.files().clientEngine("", -1, false));
     }
 
     /** Whether the other side of a connection is the broker that it says it is. */
-    boolean provesToBe(BrokerId broker, WireChannel connection) {
-        return certificates == null || certificates.areOf(broker.value(), connection.certificate());
+    boolean isAuthenticatedAs(BrokerId broker, WireChannel connection) {
+        return certificates == null || certificates.isCertificateOf(broker.value(), connection.certificate());
     }
 
     /** How long a lease lasts after a ping that was echoed (rule T2). */

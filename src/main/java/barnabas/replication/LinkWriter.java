@@ -15,7 +15,7 @@ final class LinkWriter {
          * There may be more to write, but other connections need the thread, and this one has to read, too. Call again
          * later.
          */
-        OTHERS_TURN
+        YIELDED
     }
 
     /** Limit for the writes of one call. */
@@ -51,7 +51,7 @@ final class LinkWriter {
                 return Progress.SOCKET_FULL;
             }
         }
-        return Progress.OTHERS_TURN;
+        return Progress.YIELDED;
     }
 
     private void writeTaken() throws IOException {

@@ -50,7 +50,7 @@ final class MessageCodec {
             out.putLong(append.commit()).putLong(append.leaderEnd()).putLong(append.logStart());
         } else if (message instanceof Message.AppendReply reply) {
             begin(APPEND_REPLY, message, out);
-            out.putLong(reply.asked());
+            out.putLong(reply.requestedOffset());
             put(reply.matched(), out);
             out.putLong(reply.acked());
             put(reply.hint(), out);
@@ -58,13 +58,13 @@ final class MessageCodec {
             out.putLong(reply.highWatermark()).putLong(reply.logStart());
         } else if (message instanceof Message.VoteRequest request) {
             begin(VOTE_REQUEST, message, out);
-            put(request.pre(), out);
+            put(request.preVote(), out);
             put(request.position(), out);
             out.putInt(request.handedOverBy());
         } else if (message instanceof Message.VoteReply reply) {
             begin(VOTE_REPLY, message, out);
-            out.putInt(reply.asked());
-            put(reply.pre(), out);
+            out.putInt(reply.requestedTerm());
+            put(reply.preVote(), out);
             put(reply.granted(), out);
             put(reply.sound(), out);
             out.putLong(reply.logStart());
@@ -144,7 +144,7 @@ final class MessageCodec {
     }
 
     private static Membership membership(ByteBuffer in) {
-        int count = FrameCodec.count(in.getShort(), REPLICA_BYTES, in);
+        int count = FrameCodec.checkCount(in.getShort(), REPLICA_BYTES, in);
         List<ReplicaId> voters = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             voters.add(replica(in));

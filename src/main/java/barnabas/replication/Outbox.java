@@ -15,7 +15,7 @@ final class Outbox {
     /** How much the socket gets at a time. A ping waits for no more than that. */
     static final int WRITE_MAX = 256 << 10;
     /** A write with less room than this counts as full. */
-    private static final int ROOM_MIN = 2 << 10;
+    private static final int FREE_BYTES_MIN = 2 << 10;
 
     /** Messages without records may exceed the limit by {@code 1 / RESERVE} of it, because elections depend on them. */
     private static final int RESERVE = 4;
@@ -45,7 +45,7 @@ final class Outbox {
         }
 
         int heldBytes() {
-            return Frame.Said.heldBytes(records.remaining());
+            return Frame.RaftMessage.heldBytes(records.remaining());
         }
     }
 
@@ -65,7 +65,7 @@ final class Outbox {
     /** How many bytes of the queue are in the current write. */
     private long takenBytes;
     /** Records that still have to be written. Their message has already been taken. */
-    private ByteBuffer rest = NOTHING;
+    private ByteBuffer remainingRecords = NOTHING;
 
     private long window;
     private long sentBytes;
@@ -91,11 +91,11 @@ final class Outbox {
      *
      * @return whether the taker has to be woken
      */
-    synchronized boolean say(Frame frame) {
+    synchronized boolean offerControl(Frame frame) {
         if (closed) {
             return false;
         }
-        boolean begins = frame instanceof Frame.Listed list && list.last();
+        boolean begins = frame instanceof Frame.LeaderList list && list.last();
         add(new Outgoing(FrameCodec.encode(frame), NOTHING, false, begins));
         return wake();
     }
@@ -106,8 +106,8 @@ final class Outbox {
         if (closed) {
             return Offer.CLOSED;
         }
-        long most = records.hasRemaining() ? bytesMax : bytesMax + bytesMax / RESERVE;
-        if (queuedBytes > 0 && queuedBytes + message.bytes() > most) {
+        long limit = records.hasRemaining() ? bytesMax : bytesMax + bytesMax / RESERVE;
+        if (queuedBytes > 0 && queuedBytes + message.bytes() > limit) {
             return Offer.FULL;
         }
         add(message);
@@ -115,7 +115,7 @@ final class Outbox {
     }
 
     /** Queues a request or a response. */
-    synchronized Offer exchange(ByteBuffer frame) {
+    synchronized Offer offerRequestOrResponse(ByteBuffer frame) {
         if (closed) {
             return Offer.CLOSED;
         }
@@ -152,12 +152,12 @@ final class Outbox {
     }
 
     /** Sets how many bytes the other side accepts before it credits some of them. */
-    synchronized void window(long bytes) {
+    synchronized void setWindow(long bytes) {
         window = bytes;
     }
 
     /** The other side has processed this many bytes, in total. */
-    synchronized boolean credited(long doneBytes) {
+    synchronized boolean onCredit(long doneBytes) {
         creditedBytes = Math.max(creditedBytes, Math.min(doneBytes, sentBytes));
         return wake();
     }
@@ -177,10 +177,10 @@ final class Outbox {
         }
         write.clear();
         if (begun) {
-            urgent(nowMs);
+            takeUrgent(nowMs);
             takeRequests();
         }
-        while (room() >= ROOM_MIN && (takeRest() || takeNext())) {
+        while (freeBytes() >= FREE_BYTES_MIN && (takeRecords() || takeNext())) {
             // Repeat until there is no room, or nothing else that may be sent.
         }
         awake = write.position() > 0;
@@ -194,7 +194,7 @@ final class Outbox {
     }
 
     /** Whether everything is written. */
-    synchronized boolean idle() {
+    synchronized boolean isIdle() {
         return queuedBytes == 0 && requestBytes == 0;
     }
 
@@ -203,7 +203,7 @@ final class Outbox {
         queue.clear();
         requests.clear();
         requestBytes = 0;
-        rest = NOTHING;
+        remainingRecords = NOTHING;
         queuedBytes = 0;
         takenBytes = 0;
     }
@@ -223,11 +223,11 @@ final class Outbox {
         return asleep;
     }
 
-    private int room() {
+    private int freeBytes() {
         return WRITE_MAX - write.position();
     }
 
-    private void urgent(long nowMs) {
+    private void takeUrgent(long nowMs) {
         if (credit != null) {
             write.put(FrameCodec.encode(new Frame.Credit(credit)));
             credit = null;
@@ -250,22 +250,22 @@ final class Outbox {
         }
     }
 
-    private boolean takeRest() {
-        if (!rest.hasRemaining()) {
+    private boolean takeRecords() {
+        if (!remainingRecords.hasRemaining()) {
             return false;
         }
-        int count = Math.min(rest.remaining(), room() - FrameCodec.HEAD_BYTES);
-        FrameCodec.head(write, write.position(), count, FrameCodec.RECORDS);
+        int count = Math.min(remainingRecords.remaining(), freeBytes() - FrameCodec.HEAD_BYTES);
+        FrameCodec.putHead(write, write.position(), count, FrameCodec.RECORDS);
         write.position(write.position() + FrameCodec.HEAD_BYTES);
-        write.put(rest.slice(rest.position(), count));
-        rest.position(rest.position() + count);
+        write.put(remainingRecords.slice(remainingRecords.position(), count));
+        remainingRecords.position(remainingRecords.position() + count);
         takenBytes += count;
         return true;
     }
 
     private boolean takeNext() {
         Outgoing next = queue.peekFirst();
-        if (next == null || !mayGo(next) || !fits(next.frame())) {
+        if (next == null || !hasCreditFor(next) || !fits(next.frame())) {
             return false;
         }
         queue.removeFirst();
@@ -274,16 +274,16 @@ final class Outbox {
         }
         begun |= next.begins();
         takenBytes += next.frame().remaining();
-        rest = next.records().slice();
+        remainingRecords = next.records().slice();
         write.put(next.frame().duplicate());
         return true;
     }
 
     private boolean fits(ByteBuffer frame) {
-        return write.position() == 0 || frame.remaining() <= room();
+        return write.position() == 0 || frame.remaining() <= freeBytes();
     }
 
-    private boolean mayGo(Outgoing next) {
+    private boolean hasCreditFor(Outgoing next) {
         long held = sentBytes - creditedBytes;
         return !next.message() || held == 0 || held + next.heldBytes() <= window;
     }

@@ -2,7 +2,7 @@ package barnabas.replication;
 
 import barnabas.consensus.LinkWatch;
 import barnabas.consensus.Links;
-import barnabas.consensus.Patience;
+import barnabas.consensus.SilenceTimeout;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicIdPartition;
 import java.net.InetSocketAddress;
@@ -27,20 +27,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class Peer {
     /** What {@link Links} says about one broker and one partition, all read at the same moment. */
-    record Glance(boolean alive, long session, long echoedMs, int leads) {
-        static final Glance NOT_CONNECTED = new Glance(false, 0, Links.NEVER, Links.LEADS_NOT);
+    record Snapshot(boolean alive, long session, long echoedMs, int announcedEpoch) {
+        static final Snapshot NOT_CONNECTED = new Snapshot(false, 0, Links.NEVER, Links.NO_EPOCH);
     }
 
     private final BrokerId id;
-    private final boolean decides;
+    private final boolean hasLowerId;
     private final long leaseMs;
     private final LinkWatch<TopicIdPartition> watch;
     /** What the broker leads, by its last announcements. */
-    private final Map<TopicIdPartition, Frame.InSync> led = new HashMap<>();
+    private final Map<TopicIdPartition, Frame.InSync> announcements = new HashMap<>();
     /** What the broker passes on about others. */
-    private final RelayedLeaders hearsay = new RelayedLeaders();
+    private final RelayedLeaders relayedLeaders = new RelayedLeaders();
 
-    private final Retry retry = new Retry();
+    private final ReconnectBackoff retry = new ReconnectBackoff();
     private @Nullable InetSocketAddress address;
     private @Nullable UUID directory;
     /** The connection that is to become the session. */
@@ -49,28 +49,28 @@ final class Peer {
     private @Nullable LinkSession current;
 
     private final AtomicLong dropped = new AtomicLong();
-    private final AtomicLong held = new AtomicLong();
+    private final AtomicLong heldBytes = new AtomicLong();
     private final RequestBudget requests = new RequestBudget();
     private boolean refused;
-    private boolean everInTouch;
+    private boolean everConnected;
     /**
      * The address has changed since the last session. If the new address refuses a connection, that says nothing about
      * the process of that session.
      */
-    private boolean movedSince;
+    private boolean addressChanged;
     /** Whether the broker was alive when it was last checked. */
     private boolean alive;
 
     private ReplicationLinks.Contact contact = new ReplicationLinks.Contact(false, false, 0);
 
-    private final FormerLeaders former;
+    private final FormerLeaders formerLeaders;
 
-    Peer(BrokerId id, LinkSettings settings, Patience patience, FormerLeaders former) {
+    Peer(BrokerId id, LinkSettings settings, SilenceTimeout silenceTimeout, FormerLeaders formerLeaders) {
         this.id = id;
-        this.former = former;
-        this.decides = settings.self().compareTo(id) < 0;
+        this.formerLeaders = formerLeaders;
+        this.hasLowerId = settings.self().compareTo(id) < 0;
         this.leaseMs = settings.leaseMs();
-        this.watch = new LinkWatch<>(patience);
+        this.watch = new LinkWatch<>(silenceTimeout);
     }
 
     BrokerId id() {
@@ -79,33 +79,35 @@ final class Peer {
 
     // For replicas and the rest of the broker.
 
-    synchronized Glance glance(TopicIdPartition group, long nowMs) {
-        return new Glance(watch.alive(nowMs), watch.session(), watch.echoedMs(), watch.leads(group));
+    synchronized Snapshot snapshot(TopicIdPartition partition, long nowMs) {
+        return new Snapshot(watch.isAlive(nowMs), watch.session(), watch.echoedMs(), watch.announcedEpoch(partition));
     }
 
     /** What the broker announced last about a partition that it led, whether it is alive or not. */
-    synchronized Optional<Frame.InSync> lastLed(TopicIdPartition group) {
-        return Optional.ofNullable(led.get(group));
+    synchronized Optional<Frame.InSync> lastAnnouncement(TopicIdPartition partition) {
+        return Optional.ofNullable(announcements.get(partition));
     }
 
     /** What the broker announces about a partition that it leads. Empty if the broker is not alive. */
-    synchronized Optional<Frame.InSync> led(TopicIdPartition group, long nowMs) {
-        return watch.alive(nowMs) ? Optional.ofNullable(led.get(group)) : Optional.empty();
+    synchronized Optional<Frame.InSync> announcement(TopicIdPartition partition, long nowMs) {
+        return watch.isAlive(nowMs) ? Optional.ofNullable(announcements.get(partition)) : Optional.empty();
     }
 
     /** Everything that the broker leads. */
-    synchronized List<Frame.InSync> allLed() {
-        return List.copyOf(led.values());
+    synchronized List<Frame.InSync> allAnnouncements() {
+        return List.copyOf(announcements.values());
     }
 
-    /** What the broker passes on about a partition that {@code of} leads. Empty if the broker is not alive. */
-    synchronized Optional<Frame.InSync> ledBy(BrokerId of, TopicIdPartition group, long nowMs) {
-        return watch.alive(nowMs) ? Optional.ofNullable(hearsay.led(of, group)) : Optional.empty();
+    /** What the broker passes on about a partition that {@code origin} leads. Empty if the broker is not alive. */
+    synchronized Optional<Frame.InSync> relayedAnnouncement(BrokerId origin, TopicIdPartition partition, long nowMs) {
+        return watch.isAlive(nowMs)
+                ? Optional.ofNullable(relayedLeaders.announcement(origin, partition))
+                : Optional.empty();
     }
 
     /** The brokers whose announcements this one passes on. */
-    synchronized Set<BrokerId> passesOn(long nowMs) {
-        return watch.alive(nowMs) ? hearsay.brokers() : Set.of();
+    synchronized Set<BrokerId> relayedBrokers(long nowMs) {
+        return watch.isAlive(nowMs) ? relayedLeaders.brokers() : Set.of();
     }
 
     synchronized Optional<UUID> directory() {
@@ -114,13 +116,13 @@ final class Peer {
 
     /** Empty if there has never been a session. */
     synchronized Optional<ReplicationLinks.Contact> contact(long nowMs) {
-        look(nowMs);
-        return everInTouch ? Optional.of(contact) : Optional.empty();
+        updateContact(nowMs);
+        return everConnected ? Optional.of(contact) : Optional.empty();
     }
 
     /** Whether there is a session, and something has arrived in it within the election timeout. */
     synchronized boolean isConnected(long nowMs) {
-        return current != null && watch.alive(nowMs);
+        return current != null && watch.isAlive(nowMs);
     }
 
     /**
@@ -128,7 +130,7 @@ final class Peer {
      * (rule T2).
      */
     synchronized boolean isWithoutLease(long nowMs) {
-        return isConnected(nowMs) && !watch.heardWithin(leaseMs, nowMs);
+        return isConnected(nowMs) && !watch.receivedWithin(leaseMs, nowMs);
     }
 
     /** The connection for messages; null if there is no session. */
@@ -138,15 +140,15 @@ final class Peer {
 
     /** Sends a message. Drops it if there is no session, or if too much is queued. */
     void send(ByteBuffer frame, ByteBuffer records) {
-        LinkSession wire = current();
-        if (wire != null && !wire.send(frame, records)) {
+        LinkSession session = current();
+        if (session != null && !session.send(frame, records)) {
             dropped.incrementAndGet();
         }
     }
 
     /** How many bytes from this broker the replicas still hold, in all sessions together. */
-    AtomicLong held() {
-        return held;
+    AtomicLong heldBytes() {
+        return heldBytes;
     }
 
     /** Limits the requests of this broker that wait for a response, in all sessions together. */
@@ -155,7 +157,7 @@ final class Peer {
     }
 
     /** A response was dropped, because too much was queued. */
-    void dropped() {
+    void countDropped() {
         dropped.incrementAndGet();
     }
 
@@ -166,25 +168,25 @@ final class Peer {
 
     // Connecting.
 
-    synchronized void address(InetSocketAddress to) {
+    synchronized void setAddress(InetSocketAddress to) {
         if (!to.equals(address)) {
-            movedSince = address != null;
+            addressChanged = address != null;
             address = to;
-            retry.now();
+            retry.reset();
         }
     }
 
     /** The address to connect to; null if no attempt is due. */
-    synchronized @Nullable InetSocketAddress toDial(long nowMs) {
+    synchronized @Nullable InetSocketAddress addressToDial(long nowMs) {
         return current == null && attempt == null && retry.waitMs(nowMs) == 0 ? address : null;
     }
 
     /** Whether this broker's attempt to connect may continue. */
-    synchronized boolean dialing(LinkSession wire) {
+    synchronized boolean tryBeginDial(LinkSession session) {
         if (current != null || attempt != null) {
             return false;
         }
-        attempt = wire;
+        attempt = session;
         return true;
     }
 
@@ -193,9 +195,9 @@ final class Peer {
      *
      * @return why the connection is refused; null if it is not
      */
-    synchronized @Nullable Refusal greeted(LinkSession wire, Frame.Hello hello, long nowMs) {
+    synchronized @Nullable Refusal onHello(LinkSession session, Frame.Hello hello, long nowMs) {
         Frame.Hello known = current == null ? null : current.hello().orElse(null);
-        if (known != null && watch.alive(nowMs) && isFormer(hello, known)) {
+        if (known != null && watch.isAlive(nowMs) && isOlderIncarnation(hello, known)) {
             return new Refusal(
                     "incarnation=" + hello.incarnation() + " directory=" + hello.directory()
                             + " is not from the newest process of broker-id=" + id + ": incarnation="
@@ -203,20 +205,20 @@ final class Peer {
                             + " directory=" + known.directory() + " is connected",
                     true);
         }
-        if (wire.dialed()) {
-            return wire.equals(attempt) ? null : new Refusal("another connection is in use", false);
+        if (session.dialed()) {
+            return session.equals(attempt) ? null : new Refusal("another connection is in use", false);
         }
-        if (attempt != null && attempt.dialed() && decides) {
+        if (attempt != null && attempt.dialed() && hasLowerId) {
             return new Refusal("this broker is already connecting to the other one", false);
         }
         if (attempt != null) {
             attempt.abort();
         }
-        attempt = wire;
+        attempt = session;
         return null;
     }
 
-    private static boolean isFormer(Frame.Hello hello, Frame.Hello known) {
+    private static boolean isOlderIncarnation(Frame.Hello hello, Frame.Hello known) {
         return hello.incarnation() < known.incarnation()
                 || (hello.incarnation() == known.incarnation()
                         && !hello.directory().equals(known.directory()));
@@ -227,32 +229,32 @@ final class Peer {
      *
      * @return false if another connection is used
      */
-    synchronized boolean open(LinkSession wire, Frame.Hello hello, List<Frame.InSync> list, long nowMs) {
-        if (!wire.equals(attempt)) {
+    synchronized boolean open(LinkSession session, Frame.Hello hello, List<Frame.InSync> list, long nowMs) {
+        if (!session.equals(attempt)) {
             return false;
         }
         attempt = null;
         if (current != null) {
             current.abort();
         }
-        current = wire;
-        watch.opened(nowMs);
-        wire.opened(watch.session());
+        current = session;
+        watch.onSessionOpened(nowMs);
+        session.onOpened(watch.session());
         Map<TopicIdPartition, Integer> epochs = new HashMap<>();
-        led.values().forEach(group -> former.ended(id, group));
-        led.clear();
-        hearsay.clear();
-        for (Frame.InSync group : list) {
-            epochs.put(group.group(), group.epoch());
-            led.put(group.group(), group);
+        announcements.values().forEach(partition -> formerLeaders.record(id, partition));
+        announcements.clear();
+        relayedLeaders.clear();
+        for (Frame.InSync partition : list) {
+            epochs.put(partition.partition(), partition.epoch());
+            announcements.put(partition.partition(), partition);
         }
-        watch.listed(epochs);
+        watch.onLeaderList(epochs);
         directory = hello.directory();
         refused = false;
-        everInTouch = true;
-        movedSince = false;
-        retry.opened(nowMs);
-        settle(nowMs);
+        everConnected = true;
+        addressChanged = false;
+        retry.onOpened(nowMs);
+        updateLiveness(nowMs);
         return true;
     }
 
@@ -261,21 +263,21 @@ final class Peer {
      *
      * @return whether the broker counts as dead because of that
      */
-    synchronized boolean ended(LinkSession wire, boolean wasRefused, long nowMs) {
-        if (wire.equals(current)) {
+    synchronized boolean onConnectionEnded(LinkSession session, boolean wasRefused, long nowMs) {
+        if (session.equals(current)) {
             current = null;
-            retry.lost(nowMs);
-        } else if (wire.equals(attempt)) {
+            retry.onLost(nowMs);
+        } else if (session.equals(attempt)) {
             attempt = null;
-            retry.failed(nowMs);
-            if (current == null && wire.dialed()) {
+            retry.onFailed(nowMs);
+            if (current == null && session.dialed()) {
                 refused = wasRefused;
             }
-            if (current == null && wasRefused && !movedSince) {
-                watch.gone();
+            if (current == null && wasRefused && !addressChanged) {
+                watch.markDead();
             }
         }
-        return settle(nowMs);
+        return updateLiveness(nowMs);
     }
 
     // What arrives.
@@ -285,50 +287,50 @@ final class Peer {
      *
      * @return whether it counts; if not, close the connection
      */
-    synchronized boolean heard(LinkSession wire, long nowMs) {
-        if (!wire.equals(current) || !watch.heard(nowMs)) {
+    synchronized boolean onReceived(LinkSession session, long nowMs) {
+        if (!session.equals(current) || !watch.onReceived(nowMs)) {
             return false;
         }
         return true;
     }
 
-    synchronized void said(LinkSession wire, TopicIdPartition group, int epoch) {
-        if (wire.equals(current)) {
-            watch.said(group, epoch);
-            Frame.InSync told = led.get(group);
-            if (told == null || told.epoch() < epoch) {
-                led.put(group, new Frame.InSync(group, epoch, Set.of(id)));
+    synchronized void onAnnounced(LinkSession session, TopicIdPartition partition, int epoch) {
+        if (session.equals(current)) {
+            watch.onAnnounced(partition, epoch);
+            Frame.InSync announced = announcements.get(partition);
+            if (announced == null || announced.epoch() < epoch) {
+                announcements.put(partition, new Frame.InSync(partition, epoch, Set.of(id)));
             }
         }
     }
 
-    synchronized void passedOn(LinkSession wire, Frame.Relayed relayed) {
-        if (wire.equals(current)) {
-            hearsay.heard(relayed);
+    synchronized void onRelayed(LinkSession session, Frame.Relayed relayed) {
+        if (session.equals(current)) {
+            relayedLeaders.onRelayed(relayed);
         }
     }
 
-    synchronized void endsPassingOn(LinkSession wire, BrokerId of) {
-        if (wire.equals(current)) {
-            hearsay.silent(of);
+    synchronized void onRelayEnded(LinkSession session, BrokerId origin) {
+        if (session.equals(current)) {
+            relayedLeaders.forget(origin);
         }
     }
 
-    synchronized void tookBack(LinkSession wire, TopicIdPartition group, int epoch) {
-        if (wire.equals(current)) {
-            watch.tookBack(group, epoch);
-            if (watch.leads(group) == Links.LEADS_NOT) {
-                Frame.InSync last = led.remove(group);
-                if (last != null && epoch != RaftEndpoint.LEAVES) {
-                    former.ended(id, last);
+    synchronized void onWithdrawn(LinkSession session, TopicIdPartition partition, int epoch) {
+        if (session.equals(current)) {
+            watch.onWithdrawn(partition, epoch);
+            if (watch.announcedEpoch(partition) == Links.NO_EPOCH) {
+                Frame.InSync last = announcements.remove(partition);
+                if (last != null && epoch != RaftEndpoint.ALL_EPOCHS) {
+                    formerLeaders.record(id, last);
                 }
             }
         }
     }
 
-    synchronized void toldInSync(LinkSession wire, Frame.InSync told) {
-        if (wire.equals(current) && watch.leads(told.group()) == told.epoch()) {
-            led.put(told.group(), told);
+    synchronized void onInSync(LinkSession session, Frame.InSync announced) {
+        if (session.equals(current) && watch.announcedEpoch(announced.partition()) == announced.epoch()) {
+            announcements.put(announced.partition(), announced);
         }
     }
 
@@ -337,9 +339,9 @@ final class Peer {
      *
      * @return whether a lease that had ended because of this link may begin again
      */
-    synchronized boolean echoed(LinkSession wire, long sentMs, long nowMs) {
+    synchronized boolean onEcho(LinkSession session, long sentMs, long nowMs) {
         long before = watch.echoedMs();
-        watch.echoed(wire.session(), sentMs);
+        watch.onEcho(session.number(), sentMs);
         return watch.echoedMs() > before && nowMs - before >= leaseMs;
     }
 
@@ -350,16 +352,16 @@ final class Peer {
      * process is dead. The suspicion itself proves nothing: the broker may have a lease that relies on this broker's
      * echoes (rule T4).
      */
-    synchronized void doubt() {
+    synchronized void probe() {
         if (current != null) {
             current.ping();
         } else {
-            retry.now();
+            retry.reset();
         }
     }
 
-    synchronized void wokeLate(long awakeMs, long nowMs) {
-        watch.wokeLate(awakeMs, nowMs);
+    synchronized void onLocalPause(long awakeMs, long nowMs) {
+        watch.onLocalPause(awakeMs, nowMs);
     }
 
     synchronized void ping() {
@@ -373,28 +375,28 @@ final class Peer {
      *
      * @return whether the broker counts as dead now, and did not at the last check
      */
-    synchronized boolean check(long nowMs) {
-        if (current != null && !watch.alive(nowMs)) {
+    synchronized boolean checkSilence(long nowMs) {
+        if (current != null && !watch.isAlive(nowMs)) {
             current.abort();
             current = null;
-            retry.lost(nowMs);
+            retry.onLost(nowMs);
         }
-        return settle(nowMs);
+        return updateLiveness(nowMs);
     }
 
-    private boolean settle(long nowMs) {
+    private boolean updateLiveness(long nowMs) {
         boolean was = alive;
-        alive = watch.alive(nowMs);
-        look(nowMs);
+        alive = watch.isAlive(nowMs);
+        updateContact(nowMs);
         if (was && !alive) {
             // Others may be candidates by now. So the broker must not revive if this one learns that it was paused.
-            watch.gone();
+            watch.markDead();
             return true;
         }
         return false;
     }
 
-    private void look(long nowMs) {
+    private void updateContact(long nowMs) {
         boolean connected = isConnected(nowMs);
         if (connected != contact.connected() || refused != contact.knownDead()) {
             contact = new ReplicationLinks.Contact(connected, refused, nowMs);

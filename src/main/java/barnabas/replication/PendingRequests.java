@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * session, because the other broker may have restarted. Thread-safe.
  */
 final class PendingRequests {
-    private record Sent(CompletableFuture<ByteBuffer> response, int bytes, long untilMs) {}
+    private record Sent(CompletableFuture<ByteBuffer> response, int bytes, long deadlineMs) {}
 
     private final Map<Long, Sent> sent = new HashMap<>();
     private final RequestBudget budget = new RequestBudget();
@@ -28,18 +28,18 @@ final class PendingRequests {
      *
      * @param send gets the number of the request; returns false if the request could not be sent
      */
-    CompletionStage<ByteBuffer> ask(int bytes, long untilMs, LongPredicate send) {
+    CompletionStage<ByteBuffer> ask(int bytes, long deadlineMs, LongPredicate send) {
         CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
         long number;
         synchronized (this) {
             if (ended) {
                 return failed("the link's session has ended");
             }
-            if (!budget.take(bytes)) {
+            if (!budget.tryAcquire(bytes)) {
                 return failed("too many requests wait for a response of this broker");
             }
             number = ++lastNumber;
-            sent.put(number, new Sent(response, bytes, untilMs));
+            sent.put(number, new Sent(response, bytes, deadlineMs));
         }
         if (!send.test(number)) {
             fail(take(number), "the send queue for this broker is full");
@@ -47,12 +47,12 @@ final class PendingRequests {
         return response;
     }
 
-    static CompletionStage<ByteBuffer> failed(String why) {
-        return CompletableFuture.failedFuture(new NoResponseException(why));
+    static CompletionStage<ByteBuffer> failed(String reason) {
+        return CompletableFuture.failedFuture(new NoResponseException(reason));
     }
 
     /** A response has arrived. It is ignored if its request has failed already, for example because it came too late. */
-    void responded(Frame.Response response) {
+    void onResponse(Frame.Response response) {
         Sent request = take(response.number());
         if (response.kind() == Frame.Response.REFUSED) {
             fail(request, StandardCharsets.UTF_8.decode(response.body()).toString());
@@ -63,7 +63,7 @@ final class PendingRequests {
 
     /** Fails the requests whose time is over. */
     void expire(long nowMs) {
-        remove(nowMs).forEach(request -> fail(request, "the broker did not respond in time"));
+        removeExpired(nowMs).forEach(request -> fail(request, "the broker did not respond in time"));
     }
 
     /** Fails all requests, because the session has ended. */
@@ -71,14 +71,14 @@ final class PendingRequests {
         synchronized (this) {
             ended = true;
         }
-        remove(Long.MAX_VALUE).forEach(request -> fail(request, "the link's session has ended"));
+        removeExpired(Long.MAX_VALUE).forEach(request -> fail(request, "the link's session has ended"));
     }
 
-    private synchronized List<Sent> remove(long nowMs) {
-        List<Sent> over = new ArrayList<>();
-        sent.values().removeIf(request -> request.untilMs() <= nowMs && over.add(request));
-        over.forEach(request -> budget.release(request.bytes()));
-        return over;
+    private synchronized List<Sent> removeExpired(long nowMs) {
+        List<Sent> expired = new ArrayList<>();
+        sent.values().removeIf(request -> request.deadlineMs() <= nowMs && expired.add(request));
+        expired.forEach(request -> budget.release(request.bytes()));
+        return expired;
     }
 
     private synchronized @Nullable Sent take(long number) {
@@ -89,9 +89,9 @@ final class PendingRequests {
         return request;
     }
 
-    private static void fail(@Nullable Sent request, String why) {
+    private static void fail(@Nullable Sent request, String reason) {
         if (request != null) {
-            request.response().completeExceptionally(new NoResponseException(why));
+            request.response().completeExceptionally(new NoResponseException(reason));
         }
     }
 }

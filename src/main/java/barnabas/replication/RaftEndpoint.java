@@ -22,177 +22,177 @@ final class RaftEndpoint implements RaftLink {
     private static final Logger LOG = LoggerFactory.getLogger(RaftEndpoint.class);
 
     /** Takes the place of an epoch if the replica ends, perhaps because its topic was deleted. */
-    static final int LEAVES = Integer.MAX_VALUE;
+    static final int ALL_EPOCHS = Integer.MAX_VALUE;
 
-    private final LinkRouter board;
-    private final TopicIdPartition group;
+    private final LinkRouter router;
+    private final TopicIdPartition partition;
     private final RaftMember member;
-    private final Set<Held> held = ConcurrentHashMap.newKeySet();
-    private volatile Set<BrokerId> concerns = Set.of();
-    private volatile int announced = LEADS_NOT;
+    private final Set<HeldBytes> held = ConcurrentHashMap.newKeySet();
+    private volatile Set<BrokerId> watchedBrokers = Set.of();
+    private volatile int announcedEpoch = NO_EPOCH;
     private volatile boolean left;
 
-    RaftEndpoint(LinkRouter board, TopicIdPartition group, RaftMember member) {
-        this.board = board;
-        this.group = group;
+    RaftEndpoint(LinkRouter router, TopicIdPartition partition, RaftMember member) {
+        this.router = router;
+        this.partition = partition;
         this.member = member;
     }
 
     @Override
-    public boolean alive(BrokerId broker) {
-        return glance(broker, board.awakeMs()).alive();
+    public boolean isAlive(BrokerId broker) {
+        return snapshot(broker, router.nowAfterPauseCheckMs()).alive();
     }
 
     @Override
     public long session(BrokerId broker) {
-        return glance(broker, board.awakeMs()).session();
+        return snapshot(broker, router.nowAfterPauseCheckMs()).session();
     }
 
     @Override
     public long echoedMs(BrokerId broker) {
-        return glance(broker, board.awakeMs()).echoedMs();
+        return snapshot(broker, router.nowAfterPauseCheckMs()).echoedMs();
     }
 
     @Override
-    public int leads(BrokerId broker) {
-        return glance(broker, board.awakeMs()).leads();
+    public int announcedEpoch(BrokerId broker) {
+        return snapshot(broker, router.nowAfterPauseCheckMs()).announcedEpoch();
     }
 
     @Override
-    public int announced() {
-        return announced;
+    public int ownAnnouncedEpoch() {
+        return announcedEpoch;
     }
 
     @Override
-    public long patienceMs() {
-        return board.patienceMs();
+    public long silenceTimeoutMs() {
+        return router.silenceTimeoutMs();
     }
 
     @Override
-    public long watchedSinceMs() {
-        return board.watchedSinceMs();
+    public long observedSinceMs() {
+        return router.observedSinceMs();
     }
 
     @Override
     public boolean diskHangs() {
-        return board.diskHangs();
+        return router.diskHangs();
     }
 
     @Override
     public void reportDisk(boolean hangs) {
-        board.reportDisk(this, hangs);
+        router.reportDisk(this, hangs);
     }
 
     @Override
     public Links at(long nowMs) {
-        board.awakeMs();
-        return new Still(nowMs);
+        router.nowAfterPauseCheckMs();
+        return new LinksSnapshot(nowMs);
     }
 
-    private Peer.Glance glance(BrokerId broker, long nowMs) {
-        Peer peer = board.find(broker);
-        return peer == null ? Peer.Glance.NOT_CONNECTED : peer.glance(group, nowMs);
-    }
-
-    @Override
-    public void concerns(Set<BrokerId> brokers) {
-        concerns = Set.copyOf(brokers);
+    private Peer.Snapshot snapshot(BrokerId broker, long nowMs) {
+        Peer peer = router.find(broker);
+        return peer == null ? Peer.Snapshot.NOT_CONNECTED : peer.snapshot(partition, nowMs);
     }
 
     @Override
-    public synchronized void lead(int epoch) {
-        if (!left && epoch > announced) {
-            board.announcements().lead(group, epoch);
-            announced = epoch;
-            board.leads(group);
+    public void watchBrokers(Set<BrokerId> brokers) {
+        watchedBrokers = Set.copyOf(brokers);
+    }
+
+    @Override
+    public synchronized void announceLeader(int epoch) {
+        if (!left && epoch > announcedEpoch) {
+            router.announcements().announce(partition, epoch);
+            announcedEpoch = epoch;
+            router.notifyLeaderListeners(partition);
         }
     }
 
     @Override
-    public synchronized void inSync(int epoch, Set<BrokerId> brokers) {
+    public synchronized void announceInSync(int epoch, Set<BrokerId> brokers) {
         if (!left) {
-            board.announcements().inSync(group, epoch, brokers);
+            router.announcements().announceInSync(partition, epoch, brokers);
         }
     }
 
     @Override
-    public synchronized void takeBack(int epoch) {
-        if (announced != LEADS_NOT && announced <= epoch) {
-            announced = LEADS_NOT;
-            board.announcements().takeBack(group, epoch);
+    public synchronized void withdraw(int epoch) {
+        if (announcedEpoch != NO_EPOCH && announcedEpoch <= epoch) {
+            announcedEpoch = NO_EPOCH;
+            router.announcements().withdraw(partition, epoch);
         }
     }
 
     @Override
     public void send(Message message, ByteBuffer records) {
         if (!left) {
-            board.send(group, message, records);
+            router.send(partition, message, records);
         }
     }
 
     @Override
     public void leave() {
-        board.left(group, this);
-        vacate();
+        router.leave(partition, this);
+        detach();
     }
 
     /** From now on, the replica gets no notifications and sends nothing. */
-    void vacate() {
+    void detach() {
         synchronized (this) {
-            takeBack(LEAVES);
+            withdraw(ALL_EPOCHS);
             left = true;
         }
-        held.forEach(Held::run);
-        board.reportDisk(this, false);
+        held.forEach(HeldBytes::run);
+        router.reportDisk(this, false);
     }
 
-    boolean concerns(BrokerId broker) {
-        return !left && concerns.contains(broker);
+    boolean watches(BrokerId broker) {
+        return !left && watchedBrokers.contains(broker);
     }
 
-    boolean leads() {
-        return announced != LEADS_NOT;
+    boolean isLeader() {
+        return announcedEpoch != NO_EPOCH;
     }
 
     void linkChanged() {
-        tell(member::linkChanged);
+        notifyMember(member::linkChanged);
     }
 
-    void announced(ReplicaId leader, int epoch) {
-        tell(() -> member.announced(leader, epoch));
+    void onAnnounced(ReplicaId leader, int epoch) {
+        notifyMember(() -> member.announced(leader, epoch));
     }
 
     /** Notifies the replica. If that fails, the other replicas must not lose their link. */
-    private void tell(Runnable what) {
+    private void notifyMember(Runnable what) {
         try {
             if (!left) {
                 what.run();
             }
         } catch (RuntimeException e) {
-            LOG.error("group=" + group + " could not be notified by its links", e);
+            LOG.error("group=" + partition + " could not be notified by its links", e);
         }
     }
 
-    void received(Frame.Said said, ByteBuffer records, LinkSession wire) {
-        Held bytes = new Held(held, wire, Frame.Said.heldBytes(said.recordsBytes()));
+    void onRaftMessage(Frame.RaftMessage raft, ByteBuffer records, LinkSession session) {
+        HeldBytes bytes = new HeldBytes(held, session, Frame.RaftMessage.heldBytes(raft.recordsBytes()));
         held.add(bytes);
-        tell(() -> member.received(said.message(), records, wire.session(), bytes));
+        notifyMember(() -> member.received(raft.message(), records, session.number(), bytes));
         if (left) {
             bytes.run(); // the replica may have left before these bytes were in the set
         }
     }
 
     /** The bytes of a received message that the replica has not processed yet. */
-    private static final class Held extends AtomicBoolean implements Runnable {
+    private static final class HeldBytes extends AtomicBoolean implements Runnable {
         private static final long serialVersionUID = 1;
 
-        private final transient Set<Held> among;
-        private final transient LinkSession wire;
+        private final transient Set<HeldBytes> among;
+        private final transient LinkSession session;
         private final int bytes;
 
-        Held(Set<Held> among, LinkSession wire, int bytes) {
+        HeldBytes(Set<HeldBytes> among, LinkSession session, int bytes) {
             this.among = among;
-            this.wire = wire;
+            this.session = session;
             this.bytes = bytes;
         }
 
@@ -200,26 +200,26 @@ final class RaftEndpoint implements RaftLink {
         public void run() {
             if (compareAndSet(false, true)) {
                 among.remove(this);
-                wire.done(bytes);
+                session.release(bytes);
             }
         }
     }
 
     /** The links at one moment, see {@link RaftLink#at}. */
-    private final class Still implements Links {
+    private final class LinksSnapshot implements Links {
         private final long nowMs;
-        private final Map<BrokerId, Peer.Glance> seen = new HashMap<>();
+        private final Map<BrokerId, Peer.Snapshot> seen = new HashMap<>();
 
-        Still(long nowMs) {
+        LinksSnapshot(long nowMs) {
             this.nowMs = nowMs;
         }
 
-        private Peer.Glance of(BrokerId broker) {
-            return seen.computeIfAbsent(broker, unseen -> glance(unseen, nowMs));
+        private Peer.Snapshot of(BrokerId broker) {
+            return seen.computeIfAbsent(broker, unseen -> snapshot(unseen, nowMs));
         }
 
         @Override
-        public boolean alive(BrokerId broker) {
+        public boolean isAlive(BrokerId broker) {
             return of(broker).alive();
         }
 
@@ -234,28 +234,28 @@ final class RaftEndpoint implements RaftLink {
         }
 
         @Override
-        public int leads(BrokerId broker) {
-            return of(broker).leads();
+        public int announcedEpoch(BrokerId broker) {
+            return of(broker).announcedEpoch();
         }
 
         @Override
-        public int announced() {
-            return announced;
+        public int ownAnnouncedEpoch() {
+            return announcedEpoch;
         }
 
         @Override
         public boolean diskHangs() {
-            return board.diskHangs();
+            return router.diskHangs();
         }
 
         @Override
-        public long patienceMs() {
-            return board.patienceMs();
+        public long silenceTimeoutMs() {
+            return router.silenceTimeoutMs();
         }
 
         @Override
-        public long watchedSinceMs() {
-            return board.watchedSinceMs();
+        public long observedSinceMs() {
+            return router.observedSinceMs();
         }
     }
 }

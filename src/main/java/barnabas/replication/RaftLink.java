@@ -20,16 +20,16 @@ public interface RaftLink extends Links {
     Links at(long nowMs);
 
     /** Sets the brokers about whose links this replica is notified: those in its membership and its target. */
-    void concerns(Set<BrokerId> brokers);
+    void watchBrokers(Set<BrokerId> brokers);
 
     /** Announces on all links that this replica leads, BEFORE anything that is sent after this call (rule T1). */
-    void lead(int epoch);
+    void announceLeader(int epoch);
 
     /** Announces this leader's in-sync replicas to all brokers, which show them to clients (rule C4). */
-    void inSync(int epoch, Set<BrokerId> brokers);
+    void announceInSync(int epoch, Set<BrokerId> brokers);
 
     /** Withdraws the announcement that this replica leads, for this epoch and all earlier ones. */
-    void takeBack(int epoch);
+    void withdraw(int epoch);
 
     /**
      * Sends a message. Drops it if there is no session with the broker, or if too much is queued for it. Replicas

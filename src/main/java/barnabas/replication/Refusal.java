@@ -3,6 +3,6 @@ package barnabas.replication;
 /**
  * The reason why this broker refuses a connection.
  *
- * @param loud whether it is logged as a warning
+ * @param warn whether it is logged as a warning
  */
-record Refusal(String reason, boolean loud) {}
+record Refusal(String reason, boolean warn) {}

@@ -15,89 +15,90 @@ import java.util.function.Function;
  */
 final class Relay {
     /**
-     * What is relayed to one broker: {@code misses} are the brokers that it is not connected to, and {@code told} those
+     * What is relayed to one broker: {@code unreachable} are the brokers that it is not connected to, and {@code relayed} those
      * whose announcements it gets.
      */
     private static final class Listener {
-        private Set<BrokerId> misses = Set.of();
-        private final Set<BrokerId> told = new HashSet<>();
+        private Set<BrokerId> unreachable = Set.of();
+        private final Set<BrokerId> relayed = new HashSet<>();
     }
 
-    private final Function<BrokerId, List<Frame.InSync>> leads;
+    private final Function<BrokerId, List<Frame.InSync>> announcementsOf;
     private final Map<LinkSession, Listener> listeners = new HashMap<>();
-    private Set<BrokerId> heard = Set.of();
-    private Set<BrokerId> missed = Set.of();
+    private Set<BrokerId> connected = Set.of();
+    private Set<BrokerId> disconnected = Set.of();
 
-    /** @param leads returns what a connected broker leads */
-    Relay(Function<BrokerId, List<Frame.InSync>> leads) {
-        this.leads = leads;
+    /** @param announcementsOf returns what a connected broker leads */
+    Relay(Function<BrokerId, List<Frame.InSync>> announcementsOf) {
+        this.announcementsOf = announcementsOf;
     }
 
     /** A session begins. This broker's own list has already been sent on it. */
-    synchronized void begin(LinkSession wire) {
-        listeners.put(wire, new Listener());
-        if (!missed.isEmpty()) {
-            wire.say(new Frame.Missing(missed));
+    synchronized void addSession(LinkSession session) {
+        listeners.put(session, new Listener());
+        if (!disconnected.isEmpty()) {
+            session.sendControl(new Frame.Unreachable(disconnected));
         }
     }
 
-    synchronized void end(LinkSession wire) {
-        listeners.remove(wire);
+    synchronized void removeSession(LinkSession session) {
+        listeners.remove(session);
     }
 
     /** Updates which brokers this one is connected to, and which it knows but is not connected to. */
-    synchronized void look(Set<BrokerId> nowHeard, Set<BrokerId> nowMissed) {
-        if (!nowMissed.equals(missed)) {
-            missed = Set.copyOf(nowMissed);
-            listeners.keySet().forEach(wire -> wire.say(new Frame.Missing(missed)));
+    synchronized void update(Set<BrokerId> nowConnected, Set<BrokerId> nowDisconnected) {
+        if (!nowDisconnected.equals(disconnected)) {
+            disconnected = Set.copyOf(nowDisconnected);
+            listeners.keySet().forEach(session -> session.sendControl(new Frame.Unreachable(disconnected)));
         }
-        if (!nowHeard.equals(heard)) {
-            heard = Set.copyOf(nowHeard);
-            listeners.forEach(this::tell);
+        if (!nowConnected.equals(connected)) {
+            connected = Set.copyOf(nowConnected);
+            listeners.forEach(this::updateRelayed);
         }
     }
 
     /** The broker at the other end of a connection is not connected to these. */
-    synchronized void misses(LinkSession wire, Set<BrokerId> brokers) {
-        Listener listener = listeners.get(wire);
+    synchronized void onUnreachable(LinkSession session, Set<BrokerId> brokers) {
+        Listener listener = listeners.get(session);
         if (listener != null) {
-            listener.misses = Set.copyOf(brokers);
-            tell(wire, listener);
+            listener.unreachable = Set.copyOf(brokers);
+            updateRelayed(session, listener);
         }
     }
 
-    private void tell(LinkSession wire, Listener listener) {
-        for (BrokerId of : Set.copyOf(listener.told)) {
-            if (!listener.misses.contains(of) || !heard.contains(of)) {
-                listener.told.remove(of);
-                wire.say(new Frame.Silent(of));
+    private void updateRelayed(LinkSession session, Listener listener) {
+        for (BrokerId origin : Set.copyOf(listener.relayed)) {
+            if (!listener.unreachable.contains(origin) || !connected.contains(origin)) {
+                listener.relayed.remove(origin);
+                session.sendControl(new Frame.RelayEnded(origin));
             }
         }
-        for (BrokerId of : listener.misses) {
-            if (heard.contains(of) && listener.told.add(of)) {
-                list(wire, of);
+        for (BrokerId origin : listener.unreachable) {
+            if (connected.contains(origin) && listener.relayed.add(origin)) {
+                relayLeaderList(session, origin);
             }
         }
     }
 
-    private void list(LinkSession wire, BrokerId of) {
-        Frame.Listed.parts(leads.apply(of)).forEach(part -> wire.say(new Frame.Relayed(of, part)));
+    private void relayLeaderList(LinkSession session, BrokerId origin) {
+        Frame.LeaderList.parts(announcementsOf.apply(origin))
+                .forEach(part -> session.sendControl(new Frame.Relayed(origin, part)));
     }
 
     /** A new session with a broker has begun, with a new list. */
-    synchronized void listed(BrokerId of) {
-        listeners.forEach((wire, listener) -> {
-            if (listener.told.contains(of)) {
-                list(wire, of);
+    synchronized void onLeaderList(BrokerId origin) {
+        listeners.forEach((session, listener) -> {
+            if (listener.relayed.contains(origin)) {
+                relayLeaderList(session, origin);
             }
         });
     }
 
     /** A broker has announced this. */
-    synchronized void pass(BrokerId of, Frame said) {
-        listeners.forEach((wire, listener) -> {
-            if (listener.told.contains(of)) {
-                wire.say(new Frame.Relayed(of, said));
+    synchronized void relay(BrokerId origin, Frame announcement) {
+        listeners.forEach((session, listener) -> {
+            if (listener.relayed.contains(origin)) {
+                session.sendControl(new Frame.Relayed(origin, announcement));
             }
         });
     }

@@ -15,58 +15,59 @@ import org.jspecify.annotations.Nullable;
  * announcements. Not thread-safe.
  */
 final class RelayedLeaders {
-    private final Map<BrokerId, Map<TopicIdPartition, Frame.InSync>> led = new HashMap<>();
+    private final Map<BrokerId, Map<TopicIdPartition, Frame.InSync>> announcements = new HashMap<>();
     /** Lists whose last part has not arrived yet. */
-    private final Map<BrokerId, List<Frame.InSync>> begun = new HashMap<>();
+    private final Map<BrokerId, List<Frame.InSync>> partialLists = new HashMap<>();
 
     private Set<BrokerId> brokers = Set.of();
 
     /** Stores an announcement that was passed on. A list replaces everything that its broker has announced before. */
-    void heard(Frame.Relayed relayed) {
-        BrokerId of = relayed.of();
-        Frame said = relayed.said();
-        if (said instanceof Frame.Listed part) {
-            List<Frame.InSync> parts = begun.computeIfAbsent(of, broker -> new ArrayList<>());
-            parts.addAll(part.groups());
+    void onRelayed(Frame.Relayed relayed) {
+        BrokerId origin = relayed.origin();
+        Frame frame = relayed.announcement();
+        if (frame instanceof Frame.LeaderList part) {
+            List<Frame.InSync> parts = partialLists.computeIfAbsent(origin, broker -> new ArrayList<>());
+            parts.addAll(part.partitions());
             if (part.last()) {
-                begun.remove(of);
+                partialLists.remove(origin);
                 Map<TopicIdPartition, Frame.InSync> all = new HashMap<>();
-                parts.forEach(group -> all.put(group.group(), group));
-                led.put(of, all);
-                brokers = Set.copyOf(led.keySet());
+                parts.forEach(partition -> all.put(partition.partition(), partition));
+                announcements.put(origin, all);
+                brokers = Set.copyOf(announcements.keySet());
             }
         } else {
-            change(led.get(of), of, said);
+            apply(announcements.get(origin), origin, frame);
         }
     }
 
-    private static void change(@Nullable Map<TopicIdPartition, Frame.InSync> groups, BrokerId of, Frame said) {
-        if (groups == null) {
+    private static void apply(@Nullable Map<TopicIdPartition, Frame.InSync> partitions, BrokerId origin, Frame frame) {
+        if (partitions == null) {
             return;
         }
-        if (said instanceof Frame.Lead lead) {
-            Frame.InSync known = groups.get(lead.group());
+        if (frame instanceof Frame.Lead lead) {
+            Frame.InSync known = partitions.get(lead.partition());
             if (known == null || known.epoch() < lead.epoch()) {
-                groups.put(lead.group(), new Frame.InSync(lead.group(), lead.epoch(), Set.of(of)));
+                partitions.put(lead.partition(), new Frame.InSync(lead.partition(), lead.epoch(), Set.of(origin)));
             }
-        } else if (said instanceof Frame.InSync inSync) {
-            groups.computeIfPresent(inSync.group(), (group, known) -> known.epoch() == inSync.epoch() ? inSync : known);
-        } else if (said instanceof Frame.TakeBack takeBack) {
-            groups.computeIfPresent(
-                    takeBack.group(), (group, known) -> known.epoch() <= takeBack.epoch() ? null : known);
+        } else if (frame instanceof Frame.InSync inSync) {
+            partitions.computeIfPresent(
+                    inSync.partition(), (partition, known) -> known.epoch() == inSync.epoch() ? inSync : known);
+        } else if (frame instanceof Frame.Withdraw withdraw) {
+            partitions.computeIfPresent(
+                    withdraw.partition(), (partition, known) -> known.epoch() <= withdraw.epoch() ? null : known);
         }
     }
 
     /** Forgets a broker about which nothing is passed on any more. */
-    void silent(BrokerId of) {
-        led.remove(of);
-        begun.remove(of);
-        brokers = Set.copyOf(led.keySet());
+    void forget(BrokerId origin) {
+        announcements.remove(origin);
+        partialLists.remove(origin);
+        brokers = Set.copyOf(announcements.keySet());
     }
 
     void clear() {
-        led.clear();
-        begun.clear();
+        announcements.clear();
+        partialLists.clear();
         brokers = Set.of();
     }
 
@@ -79,8 +80,8 @@ final class RelayedLeaders {
      * What a broker announces about a partition that it leads; null if it does not lead it, or if nothing is passed on
      * about this broker.
      */
-    Frame.@Nullable InSync led(BrokerId of, TopicIdPartition group) {
-        Map<TopicIdPartition, Frame.InSync> groups = led.get(of);
-        return groups == null ? null : groups.get(group);
+    Frame.@Nullable InSync announcement(BrokerId origin, TopicIdPartition partition) {
+        Map<TopicIdPartition, Frame.InSync> partitions = announcements.get(origin);
+        return partitions == null ? null : partitions.get(partition);
     }
 }

@@ -27,7 +27,7 @@ public interface ReplicationLinks {
      *
      * @param inSync the in-sync replicas, by the leader's last announcement; includes the leader itself (rule C4)
      */
-    record Led(BrokerId broker, int epoch, Set<BrokerId> inSync) {}
+    record AnnouncedLeader(BrokerId broker, int epoch, Set<BrokerId> inSync) {}
 
     /**
      * The state of the link to a broker.
@@ -45,10 +45,10 @@ public interface ReplicationLinks {
      * Registers a replica, which gets the messages for its partition from now on. It replaces an earlier one of the
      * same partition.
      */
-    RaftLink join(TopicIdPartition group, RaftMember member);
+    RaftLink join(TopicIdPartition partition, RaftMember member);
 
     /** Sets the address of a broker's replication port, and keeps a connection to it. The newest address counts. */
-    void peer(BrokerId broker, InetSocketAddress address);
+    void setPeerAddress(BrokerId broker, InetSocketAddress address);
 
     /**
      * Akka's membership suspects a broker, so it is contacted at once. It is dead if its machine refuses the
@@ -61,19 +61,19 @@ public interface ReplicationLinks {
      * epoch counts. The announcements of a broker without a link to this one are passed on by others. Empty if the
      * leader has been silent for as long as a lease lasts (rule T2).
      */
-    Optional<Led> leader(TopicIdPartition group);
+    Optional<AnnouncedLeader> leader(TopicIdPartition partition);
 
     /**
      * Like {@link #leader}, or the last leader while there is none. Only for operators. Empty if this broker has not
      * heard of any leader since it started.
      */
-    Optional<Led> lastLeader(TopicIdPartition group);
+    Optional<AnnouncedLeader> lastLeader(TopicIdPartition partition);
 
     /** A topic was deleted, so its last leaders can be forgotten. */
     void topicDeleted(Uuid topic);
 
     /** Whether a broker is this one, or is connected to it directly or through one other broker. */
-    boolean isWithinReach(BrokerId broker);
+    boolean isReachable(BrokerId broker);
 
     /** All brokers with which there has ever been a session, and the state of their links. */
     Map<BrokerId, Contact> contacts();
@@ -91,24 +91,24 @@ public interface ReplicationLinks {
      * may have carried out the request nevertheless. The stage completes on the links' threads, so what depends on it
      * must not block.
      *
-     * @param kind says who answers, see {@link #answer}; from 1 on
+     * @param kind says who answers, see {@link #registerHandler}; from 1 on
      * @param body at most {@link #REQUEST_MAX} bytes, from position to limit
      */
-    CompletionStage<ByteBuffer> ask(BrokerId to, byte kind, ByteBuffer body, Duration within);
+    CompletionStage<ByteBuffer> ask(BrokerId to, byte kind, ByteBuffer body, Duration timeout);
 
     /**
      * Registers who answers the requests of a kind, whichever broker sends them. The function runs on the links'
      * threads, so it must not block. If it throws, or its stage fails, the sender gets the message of the exception.
      *
-     * @param by returns a response of at most {@link #REQUEST_MAX} bytes. It must complete some time, because only a
+     * @param handler returns a response of at most {@link #REQUEST_MAX} bytes. It must complete some time, because only a
      *     limited number of requests can wait for one
      */
-    void answer(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by);
+    void registerHandler(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> handler);
 
     /**
      * Registers a listener that is notified whenever a leader announces itself, on this broker or on a link, and of
      * everything that a broker leads when its link's session begins. The listener runs on the threads of links and
      * replicas: it should first check whether anything waits for this partition.
      */
-    void onLeader(Consumer<TopicIdPartition> listener);
+    void addLeaderListener(Consumer<TopicIdPartition> listener);
 }

@@ -9,7 +9,7 @@ final class RequestBudget {
     private long bytes;
 
     /** Whether another request may wait. If so, call {@link #release} later. */
-    synchronized boolean take(int requestBytes) {
+    synchronized boolean tryAcquire(int requestBytes) {
         if (count >= COUNT_MAX || bytes + requestBytes > BYTES_MAX) {
             return false;
         }

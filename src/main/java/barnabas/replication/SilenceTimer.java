@@ -13,25 +13,25 @@ import org.slf4j.LoggerFactory;
 final class SilenceTimer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SilenceTimer.class);
 
-    private final LinkRouter board;
-    private final Runnable alsoDo;
+    private final LinkRouter router;
+    private final Runnable beforeCheck;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread named = new Thread(task, "barnabas-links-silence");
         named.setDaemon(true);
         return named;
     });
 
-    /** @param alsoDo runs before each check */
-    SilenceTimer(LinkRouter board, Runnable alsoDo) {
-        this.board = board;
-        this.alsoDo = alsoDo;
-        thread.scheduleWithFixedDelay(this::look, LinkRouter.TICK_MS, LinkRouter.TICK_MS, TimeUnit.MILLISECONDS);
+    /** @param beforeCheck runs before each check */
+    SilenceTimer(LinkRouter router, Runnable beforeCheck) {
+        this.router = router;
+        this.beforeCheck = beforeCheck;
+        thread.scheduleWithFixedDelay(this::check, LinkRouter.TICK_MS, LinkRouter.TICK_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void check() {
         try {
-            alsoDo.run();
-            board.checkSilence();
+            beforeCheck.run();
+            router.checkSilence();
         } catch (RuntimeException bug) {
             LOG.error("checking the links for silent brokers failed", bug); // the next check follows anyway
         }

@@ -24,14 +24,14 @@ import org.apache.kafka.common.Uuid;
 public final class TcpReplicationLinks implements ReplicationLinks {
     private static final AtomicInteger HUBS = new AtomicInteger();
 
-    private final LinkRouter board;
+    private final LinkRouter router;
     private final ActorRef hub;
     private final InetSocketAddress address;
     private final CompletableFuture<Void> closed;
 
     private TcpReplicationLinks(
-            LinkRouter board, ActorRef hub, InetSocketAddress address, CompletableFuture<Void> closed) {
-        this.board = board;
+            LinkRouter router, ActorRef hub, InetSocketAddress address, CompletableFuture<Void> closed) {
+        this.router = router;
         this.hub = hub;
         this.address = address;
         this.closed = closed;
@@ -40,21 +40,21 @@ public final class TcpReplicationLinks implements ReplicationLinks {
     /** Begins to listen. Fails with a {@link java.net.BindException} if the port is not available. */
     public static CompletionStage<TcpReplicationLinks> start(ActorSystem<?> system, LinkSettings settings) {
         SuspendAwareClock clock = SuspendAwareClock.ofThisMachine();
-        LinkRouter board = new LinkRouter(settings, clock);
-        SilenceTimer timer = new SilenceTimer(board, clock::compare);
+        LinkRouter router = new LinkRouter(settings, clock);
+        SilenceTimer timer = new SilenceTimer(router, clock::compare);
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
         CompletableFuture<Void> closed = new CompletableFuture<>();
         closed.whenComplete((done, failed) -> {
             timer.close();
-            board.requests().close();
+            router.requests().close();
         });
         // A system actor, because the user guardian of a typed actor system accepts no children from outside.
         ActorRef hub = ((ExtendedActorSystem) system.classicSystem())
                 .systemActorOf(
-                        Props.create(LinkHub.class, () -> new LinkHub(board, bound, closed))
+                        Props.create(LinkHub.class, () -> new LinkHub(router, bound, closed))
                                 .withDispatcher(settings.dispatcher()),
                         "replication-links-" + HUBS.incrementAndGet());
-        return bound.thenApply(address -> new TcpReplicationLinks(board, hub, address, closed));
+        return bound.thenApply(address -> new TcpReplicationLinks(router, hub, address, closed));
     }
 
     /** The address at which it listens, with the port that it got. */
@@ -73,78 +73,78 @@ public final class TcpReplicationLinks implements ReplicationLinks {
 
     @Override
     public long nowMs() {
-        return board.nowMs();
+        return router.nowMs();
     }
 
     @Override
-    public RaftLink join(TopicIdPartition group, RaftMember member) {
-        return board.join(group, member);
+    public RaftLink join(TopicIdPartition partition, RaftMember member) {
+        return router.join(partition, member);
     }
 
     @Override
-    public void peer(BrokerId broker, InetSocketAddress to) {
-        if (!broker.equals(board.settings().self())) {
-            board.peer(broker).address(to);
+    public void setPeerAddress(BrokerId broker, InetSocketAddress to) {
+        if (!broker.equals(router.settings().self())) {
+            router.peer(broker).setAddress(to);
             hub.tell(LinkHub.Command.DIAL, ActorRef.noSender());
         }
     }
 
     @Override
     public void suspect(BrokerId broker) {
-        Peer peer = board.find(broker);
+        Peer peer = router.find(broker);
         if (peer != null) {
-            peer.doubt();
+            peer.probe();
             hub.tell(LinkHub.Command.DIAL, ActorRef.noSender());
         }
     }
 
     @Override
-    public Optional<Led> leader(TopicIdPartition group) {
-        return board.leader(group, board.awakeMs());
+    public Optional<AnnouncedLeader> leader(TopicIdPartition partition) {
+        return router.leader(partition, router.nowAfterPauseCheckMs());
     }
 
     @Override
-    public Optional<Led> lastLeader(TopicIdPartition group) {
-        return board.lastLeader(group);
+    public Optional<AnnouncedLeader> lastLeader(TopicIdPartition partition) {
+        return router.lastLeader(partition);
     }
 
     @Override
     public void topicDeleted(Uuid topic) {
-        board.forget(topic);
+        router.forget(topic);
     }
 
     @Override
-    public boolean isWithinReach(BrokerId broker) {
-        return board.isWithinReach(broker, board.awakeMs());
+    public boolean isReachable(BrokerId broker) {
+        return router.isReachable(broker, router.nowAfterPauseCheckMs());
     }
 
     @Override
     public Map<BrokerId, Contact> contacts() {
-        long now = board.awakeMs();
+        long now = router.nowAfterPauseCheckMs();
         Map<BrokerId, Contact> contacts = new HashMap<>();
-        board.peers().forEach(peer -> peer.contact(now).ifPresent(contact -> contacts.put(peer.id(), contact)));
+        router.peers().forEach(peer -> peer.contact(now).ifPresent(contact -> contacts.put(peer.id(), contact)));
         return contacts;
     }
 
     @Override
     public Map<BrokerId, UUID> directories() {
         Map<BrokerId, UUID> directories = new HashMap<>();
-        board.peers().forEach(peer -> peer.directory().ifPresent(id -> directories.put(peer.id(), id)));
+        router.peers().forEach(peer -> peer.directory().ifPresent(id -> directories.put(peer.id(), id)));
         return directories;
     }
 
     @Override
     public CompletionStage<ByteBuffer> ask(BrokerId to, byte kind, ByteBuffer body, Duration within) {
-        return board.requests().ask(to, kind, body, within);
+        return router.requests().ask(to, kind, body, within);
     }
 
     @Override
-    public void answer(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by) {
-        board.requests().answer(kind, by);
+    public void registerHandler(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by) {
+        router.requests().registerHandler(kind, by);
     }
 
     @Override
-    public void onLeader(Consumer<TopicIdPartition> listener) {
-        board.onLeader(listener);
+    public void addLeaderListener(Consumer<TopicIdPartition> listener) {
+        router.addLeaderListener(listener);
     }
 }

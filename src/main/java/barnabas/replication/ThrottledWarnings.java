@@ -15,7 +15,7 @@ public final class ThrottledWarnings {
     private static final int KNOWN_MAX = 256;
     private static final Logger LOG = LoggerFactory.getLogger(ThrottledWarnings.class);
 
-    private final Map<String, Long> complainedMs = new LinkedHashMap<>() {
+    private final Map<String, Long> lastWarnedMs = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
@@ -32,25 +32,25 @@ public final class ThrottledWarnings {
     }
 
     /** A connection of this peer was closed. */
-    public void about(String peer, String what, long nowMs) {
+    public void closed(String peer, String what, long nowMs) {
         if (mayLog(peer, nowMs)) {
             LOG.warn("{} peer={} closed: {}", subject, peer, what);
         }
     }
 
-    void refused(BrokerId peer, String why, long nowMs) {
+    void refused(BrokerId peer, String reason, long nowMs) {
         if (mayLog(peer.toString(), nowMs)) {
-            LOG.warn("{} broker-id={} request refused: {}", subject, peer, why);
+            LOG.warn("{} broker-id={} request refused: {}", subject, peer, reason);
         }
     }
 
     private synchronized boolean mayLog(String peer, long nowMs) {
-        Long last = complainedMs.get(peer);
+        Long last = lastWarnedMs.get(peer);
         if (last != null && nowMs - last < QUIET_MS) {
             return false;
         }
-        complainedMs.remove(peer);
-        complainedMs.put(peer, nowMs);
+        lastWarnedMs.remove(peer);
+        lastWarnedMs.put(peer, nowMs);
         return true;
     }
 }

@@ -30,7 +30,7 @@ record CertificateReader(Config node, CertificateCache certificates) {
             return null;
         }
         if (!isGiven(files.ca())) {
-            throw files.ca().bad(node, "it must name the CA that signs the certificates of the other brokers");
+            throw files.ca().invalidValue(node, "it must name the CA that signs the certificates of the other brokers");
         }
         return new BrokerCertificates(read(files, files), read(TlsRows.BROKER_NAME));
     }
@@ -51,11 +51,11 @@ record CertificateReader(Config node, CertificateCache certificates) {
                 ClientCertificates.valueOf(read(AccessRows.CLIENT_CERTIFICATES.at(section + ".client-certificates"))
                         .toUpperCase(Locale.ROOT));
         if (!isGiven(certificate.certificate())) {
-            throw own.certificate().bad(node, "TLS needs a certificate");
+            throw own.certificate().invalidValue(node, "TLS needs a certificate");
         }
         if (ofClients != ClientCertificates.NONE && !isGiven(ca.ca())) {
             throw own.ca()
-                    .bad(
+                    .invalidValue(
                             node,
                             "it must name the CA of the clients' certificates, because everybody can get one from a"
                                     + " public CA");
@@ -66,7 +66,7 @@ record CertificateReader(Config node, CertificateCache certificates) {
     /** For the management port; null if it is not encrypted. */
     @Nullable Tls ofManagement() {
         if (isGiven(ManagementRows.KEY) != isGiven(ManagementRows.CERTIFICATE)) {
-            throw ManagementRows.CERTIFICATE.bad(node, "a certificate and its key must be given together");
+            throw ManagementRows.CERTIFICATE.invalidValue(node, "a certificate and its key must be given together");
         }
         TlsRows.Files own = new TlsRows.Files(
                 ManagementRows.CERTIFICATE,
@@ -106,9 +106,9 @@ record CertificateReader(Config node, CertificateCache certificates) {
                         case CA -> ca.ca();
                         case CA_PASSWORD -> ca.caPassword();
                     };
-            throw setting.bad(node, String.valueOf(unusable.getMessage()));
+            throw setting.invalidValue(node, String.valueOf(unusable.getMessage()));
         } catch (IllegalArgumentException unusable) {
-            throw files.certificate().bad(node, String.valueOf(unusable.getMessage()));
+            throw files.certificate().invalidValue(node, String.valueOf(unusable.getMessage()));
         }
     }
 

@@ -76,7 +76,7 @@ record CertificateUses(NodeConfig config) {
     }
 
     private static void requireCa(String section, LiveCertificates files) {
-        Optional<String> lack = files.lackOfCa();
+        Optional<String> lack = files.caProblem();
         if (lack.isPresent()) {
             throw new ConfigException("nobody could connect with the CA of 'barnabas." + section + "': " + lack.get());
         }

@@ -61,7 +61,7 @@ record ImageFollowers(
                 .toList();
         tellBroker(image, deleted);
         if (!deleted.isEmpty()) {
-            meters.keepOnly(image.topics().keySet());
+            meters.retainTopics(image.topics().keySet());
         }
         deleted.forEach(coordinators::topicDeleted);
         for (Uuid topic : deleted) {

@@ -8,11 +8,11 @@ import barnabas.coordinator.Coordinators;
 import barnabas.events.Events;
 import barnabas.events.FailedLogin;
 import barnabas.gateway.ApiHandler;
-import barnabas.gateway.Entrance;
 import barnabas.gateway.Features;
 import barnabas.gateway.Gateway;
 import barnabas.gateway.GatewayConfig;
 import barnabas.gateway.Limits;
+import barnabas.gateway.ListenerSecurity;
 import barnabas.gateway.admin.AdminContext;
 import barnabas.gateway.admin.AdminHandlers;
 import barnabas.gateway.data.DescribeProducersHandler;
@@ -102,7 +102,7 @@ final class KafkaListeners {
         }
         Map.Entry<String, NodeConfig.Listener> next = left.remove(0);
         Endpoint place = next.getValue().bind();
-        return main.also(
+        return main.bindAdditional(
                         next.getKey(),
                         place.host(),
                         place.port(),
@@ -113,11 +113,11 @@ final class KafkaListeners {
                 });
     }
 
-    private Entrance entrance(NodeConfig.Protection protection) {
+    private ListenerSecurity entrance(NodeConfig.Protection protection) {
         PortCertificates certificates = protection.certificates();
         NodeConfig.Security security = config.security();
-        return new Entrance(
-                certificates == null ? Channels.PLAIN : Channels.tls(certificates::server, this::refused),
+        return new ListenerSecurity(
+                certificates == null ? Channels.PLAIN : Channels.tls(certificates::serverEngine, this::refused),
                 protection.mechanisms().isEmpty()
                         ? null
                         : new Authentication(

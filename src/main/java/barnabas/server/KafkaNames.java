@@ -56,7 +56,7 @@ final class KafkaNames {
                     + value.origin().description() + ") and '" + SECTION + "." + name.own()
                     + "' are one setting: remove one of them");
         }
-        ConfigValue own = ConfigValueFactory.fromAnyRef(name.unit().own(String.valueOf(value.unwrapped())))
+        ConfigValue own = ConfigValueFactory.fromAnyRef(name.unit().toConfigValue(String.valueOf(value.unwrapped())))
                 .withOrigin(value.origin());
         return without(given, name.kafka()).withValue(SECTION + "." + name.own(), own);
     }

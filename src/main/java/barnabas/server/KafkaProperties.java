@@ -115,7 +115,7 @@ final class KafkaProperties {
         return KafkaFile.plain(
                 setting.byDefault() instanceof Boolean
                         ? value.toLowerCase(Locale.ROOT)
-                        : KafkaUnit.of(entry.key()).own(value));
+                        : KafkaUnit.of(entry.key()).toConfigValue(value));
     }
 
     /** Only the names of unknown settings are shown, because their values can be secrets. */

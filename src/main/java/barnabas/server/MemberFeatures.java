@@ -20,7 +20,7 @@ record MemberFeatures(Cluster cluster) implements FeatureSupport {
      * because it does not know them before.
      */
     Optional<Set<BrokerId>> others(BrokerId self, int level) {
-        if (!ClusterFormationActor.isLetIn(cluster)) {
+        if (!ClusterFormationActor.isAdmitted(cluster)) {
             return Optional.empty();
         }
         Set<BrokerId> others = new HashSet<>();

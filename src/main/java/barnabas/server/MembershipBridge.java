@@ -108,8 +108,9 @@ final class MembershipBridge {
     }
 
     private void learn(Member member) {
-        BrokerRoles.broker(member).filter(broker -> !broker.equals(self)).ifPresent(broker -> BrokerRoles.place(member)
-                .ifPresent(place -> {
+        BrokerRoles.broker(member)
+                .filter(broker -> !broker.equals(self))
+                .ifPresent(broker -> BrokerRoles.replicationAddress(member).ifPresent(place -> {
                     if (connect(broker, place)) {
                         keep();
                     }
@@ -121,7 +122,7 @@ final class MembershipBridge {
             return false;
         }
         // The link resolves the name when it connects. Here that would block an actor's thread.
-        links.peer(broker, InetSocketAddress.createUnresolved(place.host(), place.replicationPort()));
+        links.setPeerAddress(broker, InetSocketAddress.createUnresolved(place.host(), place.replicationPort()));
         return true;
     }
 

@@ -123,7 +123,7 @@ record NodeConfigReader(Config node) {
     }
 
     private ConfigException bad(Setting<?> setting, String why) {
-        return setting.bad(node, why);
+        return setting.invalidValue(node, why);
     }
 
     private Map<String, Listener> listeners(Endpoint kafka, CertificateCache certificates) {

@@ -271,7 +271,7 @@ final class NodeGuardian {
     /** A broker that its cluster does not admit starts again after a while. It must not lead anything until then. */
     private Behavior<Command> onWakeBroker() {
         Cluster cluster = Cluster.get(context.getSystem().classicSystem());
-        boolean letIn = ClusterFormationActor.isLetIn(cluster);
+        boolean letIn = ClusterFormationActor.isAdmitted(cluster);
         if (letIn && shards != null) {
             shards.startBroker();
         } else if (!letIn && System.nanoTime() - tellOutsideAt > 0) {

@@ -386,14 +386,14 @@ final class NodeParts {
      * links. This broker began its cluster when no other one answered, and can do nothing there.
      */
     boolean isAstray() {
-        return ClusterFormationActor.isLetIn(Cluster.get(system.classicSystem()))
+        return ClusterFormationActor.isAdmitted(Cluster.get(system.classicSystem()))
                 && leaders.leader(METADATA_LOG) != null
                 && controllerSeat() == null;
     }
 
     /** Updates what a broker waits for that has a cluster, but does not serve clients yet. */
     void tellWaiting() {
-        if (storage.isFormed() && ClusterFormationActor.isLetIn(Cluster.get(system.classicSystem()))) {
+        if (storage.isFormed() && ClusterFormationActor.isAdmitted(Cluster.get(system.classicSystem()))) {
             Leaders.Leader leader = leaders.leader(METADATA_LOG);
             start.waitsFor(
                     leader == null
@@ -411,7 +411,7 @@ final class NodeParts {
 
     /** Connects the brokers: Akka's membership and the links learn from each other (rules F2, F4). */
     void startNeighbours(ActorContext<?> context) {
-        LinkDowning.Known.of(system.classicSystem()).is(config.brokerId(), this::metadataVoters, links);
+        LinkDowning.DowningInputs.of(system.classicSystem()).is(config.brokerId(), this::metadataVoters, links);
         context.spawn(
                 MembershipBridge.create(config.brokerId(), links, storage.peers(), blocking, storage.events()),
                 "neighbours");

@@ -201,7 +201,7 @@ final class NodeStorage {
     Set<Uuid> topics() {
         boolean hasMetadata = directory.partitions().stream()
                         .anyMatch(partition -> partition.topicId().equals(PartitionId.METADATA.topicId()))
-                && !stateLog.state(PartitionId.METADATA.group()).damaged();
+                && !stateLog.state(PartitionId.METADATA.topicIdPartition()).damaged();
         return !hasMetadata
                 ? Set.of()
                 : directory.partitions().stream()

@@ -28,7 +28,7 @@ record OAuthReader(Config node) {
     private String required(Setting<String> setting, String what) {
         String value = setting.read(node);
         if (value.isBlank()) {
-            throw setting.bad(node, "kafka.mechanisms contains OAUTHBEARER, so " + what);
+            throw setting.invalidValue(node, "kafka.mechanisms contains OAUTHBEARER, so " + what);
         }
         return value;
     }
@@ -44,13 +44,13 @@ record OAuthReader(Config node) {
             }
             if (scheme.equals("file")) {
                 if (!Files.isReadable(Path.of(url))) {
-                    throw setting.bad(node, "cannot read the file '" + text + "'");
+                    throw setting.invalidValue(node, "cannot read the file '" + text + "'");
                 }
                 return url;
             }
         } catch (IllegalArgumentException noUrl) {
             // The exception below reports this.
         }
-        throw setting.bad(node, "'" + text + "' does not begin with https:// or file:///");
+        throw setting.invalidValue(node, "'" + text + "' does not begin with https:// or file:///");
     }
 }

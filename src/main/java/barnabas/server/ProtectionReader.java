@@ -37,12 +37,12 @@ record ProtectionReader(Config node, CertificateCache certificates) {
                 .map(name -> name.toUpperCase(Locale.ROOT))
                 .toList();
         if (mechanisms.isEmpty() || !MECHANISMS.containsAll(mechanisms)) {
-            throw setting.bad(node, "possible are " + MECHANISMS);
+            throw setting.invalidValue(node, "possible are " + MECHANISMS);
         }
         boolean insecure = AccessRows.KAFKA_INSECURE.at(section + ".insecure").read(node);
         for (String mechanism : mechanisms) {
             if (OPEN.containsKey(mechanism) && !protocol.endsWith("SSL") && !insecure) {
-                throw setting.bad(
+                throw setting.invalidValue(
                         node,
                         mechanism + " sends " + OPEN.get(mechanism) + " as they are: use protocol=SASL_SSL, or set "
                                 + section + ".insecure = true if only trusted machines can reach the port");

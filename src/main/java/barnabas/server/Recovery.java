@@ -167,14 +167,14 @@ public final class Recovery implements AutoCloseable {
                     "the metadata log cannot be read, and recovery is impossible without it: " + damaged.getMessage(),
                     damaged);
         }
-        Set<TopicIdPartition> known = new HashSet<>(Set.of(PartitionId.METADATA.group()));
+        Set<TopicIdPartition> known = new HashSet<>(Set.of(PartitionId.METADATA.topicIdPartition()));
         image.topics().values().stream()
                 .sorted(Comparator.comparing(TopicImage::name))
                 .forEach(topic -> topic.partitions().stream()
                         .filter(places -> places.replicas().contains(self.broker()))
                         .map(places -> new PartitionId(topic.name(), places.partition(), topic.id()))
                         .forEach(id -> {
-                            known.add(id.group());
+                            known.add(id.topicIdPartition());
                             groups.add(judge(id, image));
                         }));
         directory().partitions().stream()
@@ -208,7 +208,7 @@ public final class Recovery implements AutoCloseable {
             return new Group(id, Verdict.STRANGER, brokers, log.position(), "this broker is not a voter of it");
         }
         if (left.size() > voters.size() / 2) {
-            return storage.stateLog().state(id.group()).contradicted()
+            return storage.stateLog().state(id.topicIdPartition()).contradicted()
                     ? new Group(
                             id,
                             Verdict.REPLACE,
@@ -234,7 +234,7 @@ public final class Recovery implements AutoCloseable {
     }
 
     private PartitionLog openLog(PartitionId id) throws IOException {
-        ReplicaRecord state = storage.stateLog().state(id.group());
+        ReplicaRecord state = storage.stateLog().state(id.topicIdPartition());
         return PartitionLog.open(
                 directory().folder(PartitionFolder.of(id)),
                 OPTIONS,
@@ -332,7 +332,7 @@ public final class Recovery implements AutoCloseable {
      */
     private void replace(PartitionId id) {
         storage.stateLog()
-                .update(id.group(), ReplicaRecord::asDamaged)
+                .update(id.topicIdPartition(), ReplicaRecord::asDamaged)
                 .thenCompose(recorded ->
                         directory().setAside(PartitionFolder.of(id), false, System.currentTimeMillis(), Runnable::run))
                 .toCompletableFuture()
@@ -341,18 +341,19 @@ public final class Recovery implements AutoCloseable {
 
     private void recover(PartitionId id) throws IOException {
         try (PartitionLog log = openLog(id)) {
-            ReplicaRecord before = storage.stateLog().state(id.group());
+            ReplicaRecord before = storage.stateLog().state(id.topicIdPartition());
             int epoch = Math.max(before.term(), log.position().epoch()) + 1;
             // The vote comes first. Even if this is interrupted, the replica votes for no other broker in that epoch.
             Vote vote = new Vote(self.broker(), self.directoryId());
             storage.stateLog()
-                    .update(id.group(), state -> state.withVote(epoch, vote).sound(state.bootId()))
+                    .update(id.topicIdPartition(), state -> state.withVote(epoch, vote)
+                            .sound(state.bootId()))
                     .toCompletableFuture()
                     .join();
             ForcedMembership.append(log, epoch, List.of(vote), System.currentTimeMillis());
             long end = log.endOffset();
             storage.stateLog()
-                    .update(id.group(), state -> state.withFlushed(end))
+                    .update(id.topicIdPartition(), state -> state.withFlushed(end))
                     .toCompletableFuture()
                     .join();
         }

@@ -28,14 +28,14 @@ final class RemotingTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createClientSSLEngine(String host, int port) {
-        return certificates.files().client(host, port, false);
+        return certificates.files().clientEngine(host, port, false);
     }
 
     @Override
     public Option<Throwable> verifyClientSession(String host, SSLSession session) {
         return objection(
                 session,
-                certificates::areOfABroker,
+                certificates::isBrokerCertificate,
                 "does not contain the DNS name " + certificates.name() + ", so it is not that of a broker");
     }
 

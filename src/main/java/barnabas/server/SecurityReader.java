@@ -55,7 +55,7 @@ record SecurityReader(Config node) {
         try {
             return new CertificateNames(AccessRows.PRINCIPAL_RULES.read(node));
         } catch (IllegalArgumentException invalid) {
-            throw AccessRows.PRINCIPAL_RULES.bad(node, String.valueOf(invalid.getMessage()));
+            throw AccessRows.PRINCIPAL_RULES.invalidValue(node, String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -92,7 +92,7 @@ record SecurityReader(Config node) {
     }
 
     private RuntimeException invalid(String user, String why) {
-        return AccessRows.USERS.bad(
+        return AccessRows.USERS.invalidValue(
                 node,
                 "the credential of user '" + user + "' " + why + ". Create one with: barnabas hash-password --scram");
     }

@@ -122,7 +122,7 @@ final class SecurityTranslation {
             known.add(mechanism);
             file.take(ofMechanism + "sasl.jaas.config");
             take(ofMechanism, prefix, "connections.max.reauth.ms")
-                    .ifPresent(time -> share(AccessRows.SESSION_MAX, time, KafkaUnit.MILLISECONDS::own));
+                    .ifPresent(time -> share(AccessRows.SESSION_MAX, time, KafkaUnit.MILLISECONDS::toConfigValue));
             if (mechanism.equals(BearerSaslServer.MECHANISM)) {
                 oauth(ofMechanism, prefix);
             } else {

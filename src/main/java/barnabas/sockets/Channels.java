@@ -18,7 +18,7 @@ public interface Channels {
     /** Gets the failures of connections. Called on any thread, and must not block. */
     interface Failures {
         /** A connection from this address has failed. */
-        void failed(InetAddress from, SSLException why);
+        void failed(InetAddress from, SSLException reason);
     }
 
     /**
@@ -27,7 +27,7 @@ public interface Channels {
      * @param engines creates a new engine for each connection
      */
     static Channels tls(Supplier<SSLEngine> engines) {
-        return tls(engines, (from, why) -> {});
+        return tls(engines, (from, reason) -> {});
     }
 
     /** The same. Reports why a connection failed, in addition to the exception. */
@@ -35,7 +35,10 @@ public interface Channels {
         return (socket, whenReady) -> {
             InetAddress from = socket.socket().getInetAddress();
             return new TlsChannel(
-                    new PlainChannel(socket, whenReady), engines.get(), whenReady, why -> failures.failed(from, why));
+                    new PlainChannel(socket, whenReady),
+                    engines.get(),
+                    whenReady,
+                    reason -> failures.failed(from, reason));
         };
     }
 }

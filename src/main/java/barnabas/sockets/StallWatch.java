@@ -15,37 +15,37 @@ final class StallWatch implements Runnable {
 
     private final WorkerPool pool;
     private final List<Worker> workers;
-    private final long[] turns;
+    private final long[] taskCounts;
 
     StallWatch(WorkerPool pool, List<Worker> workers) {
         this.pool = pool;
         this.workers = workers;
-        this.turns = new long[workers.size()];
+        this.taskCounts = new long[workers.size()];
     }
 
     @Override
     public void run() {
         while (!pool.isStopped()) {
             LockSupport.parkNanos(pool.asleep().get() == workers.size() ? IDLE_PERIOD_NANOS : PERIOD_NANOS);
-            for (int i = 0; i < turns.length; i++) {
+            for (int i = 0; i < taskCounts.length; i++) {
                 Worker worker = workers.get(i);
-                long now = worker.turns();
-                if (now == turns[i] && !worker.isAsleep()) {
-                    relieve(worker);
+                long now = worker.taskCount();
+                if (now == taskCounts[i] && !worker.isAsleep()) {
+                    redistributeTasks(worker);
                 }
-                turns[i] = now;
+                taskCounts[i] = now;
             }
         }
     }
 
-    private void relieve(Worker stalled) {
-        boolean given = stalled.giveOne(pool.common());
-        while (given) {
-            given = stalled.giveOne(pool.common());
+    private void redistributeTasks(Worker stalled) {
+        boolean moved = stalled.moveOldestTask(pool.common());
+        while (moved) {
+            moved = stalled.moveOldestTask(pool.common());
         }
         pool.wakeOne();
         try {
-            stalled.lookNow();
+            stalled.selectNow();
         } catch (IOException | RuntimeException closed) {
             // The worker looks at its sockets itself when it goes on.
         }

@@ -33,7 +33,7 @@ public final class TlsChannel implements WireChannel {
     private static final int LAST_WORDS_MAX = 4;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-    private final WireChannel wire;
+    private final WireChannel transport;
     private final SSLEngine engine;
     private final Runnable whenReady;
     private final Consumer<SSLException> failures;
@@ -60,14 +60,14 @@ public final class TlsChannel implements WireChannel {
      *     within these calls
      * @param failures gets the reason if the connection fails
      */
-    TlsChannel(WireChannel wire, SSLEngine engine, Runnable whenReady, Consumer<SSLException> failures)
+    TlsChannel(WireChannel transport, SSLEngine engine, Runnable whenReady, Consumer<SSLException> failures)
             throws SSLException {
-        this.wire = wire;
+        this.transport = transport;
         this.engine = engine;
         this.whenReady = whenReady;
         this.failures = failures;
-        this.input = new TlsInput(engine, wire);
-        this.output = new TlsOutput(engine, wire);
+        this.input = new TlsInput(engine, transport);
+        this.output = new TlsOutput(engine, transport);
         engine.beginHandshake();
     }
 
@@ -87,7 +87,7 @@ public final class TlsChannel implements WireChannel {
         return received[0].flip();
     }
 
-    private int read(int most, IntFunction<ByteBuffer> room) throws IOException {
+    private int read(int most, IntFunction<ByteBuffer> allocator) throws IOException {
         if (failure != null) {
             throw failure;
         }
@@ -95,9 +95,9 @@ public final class TlsChannel implements WireChannel {
             return discard();
         }
         try {
-            return proceed() ? input.read(most, room, this::onRecord) : 0;
+            return advanceHandshake() ? input.read(most, allocator, this::onRecord) : 0;
         } catch (SSLException refused) {
-            end();
+            sendCloseNotify();
             failure = refused;
             failures.accept(refused);
             throw refused;
@@ -107,7 +107,7 @@ public final class TlsChannel implements WireChannel {
     /** Lets the other side read the alert. What it still sends does not matter. */
     private int discard() throws IOException {
         output.flush();
-        return wire.read(ByteBuffer.allocate(1 << 14)) < 0 ? -1 : 0;
+        return transport.read(ByteBuffer.allocate(1 << 14)) < 0 ? -1 : 0;
     }
 
     private boolean onRecord(SSLEngineResult result) throws IOException {
@@ -123,20 +123,20 @@ public final class TlsChannel implements WireChannel {
                 && engine.getSession().getProtocol().equals("TLSv1.2")) {
             throw new SSLException("a new handshake on an open connection");
         }
-        return proceed();
+        return advanceHandshake();
     }
 
     /**
      * Does what TLS needs next, until it needs something from the other side. Returns false while a signature is being
      * computed.
      */
-    private boolean proceed() throws IOException {
+    private boolean advanceHandshake() throws IOException {
         if (computing) {
             return false;
         }
         HandshakeStatus status = engine.getHandshakeStatus();
         while (status == HandshakeStatus.NEED_WRAP && !engine.isOutboundDone()) {
-            output.speak();
+            output.writeTlsMessage();
             status = engine.getHandshakeStatus();
         }
         output.flush();
@@ -146,7 +146,7 @@ public final class TlsChannel implements WireChannel {
         }
         if (!established && status == HandshakeStatus.NOT_HANDSHAKING) {
             if (engine.isInboundDone()) {
-                output.speak(); // throws what a task has found
+                output.writeTlsMessage(); // throws what a task has found
                 throw new SSLException("the handshake has failed");
             }
             requireValidDates();
@@ -205,7 +205,7 @@ public final class TlsChannel implements WireChannel {
         if (ended) {
             throw new ClosedChannelException();
         }
-        return proceed() && established ? output.write(bytes, offset, length) : 0;
+        return advanceHandshake() && established ? output.write(bytes, offset, length) : 0;
     }
 
     @Override
@@ -218,9 +218,9 @@ public final class TlsChannel implements WireChannel {
             return;
         }
         if (!output.isFlushed()) {
-            wire.awaitWritable();
+            transport.awaitWritable();
         }
-        wire.awaitReadable();
+        transport.awaitReadable();
     }
 
     @Override
@@ -229,10 +229,10 @@ public final class TlsChannel implements WireChannel {
             return;
         }
         if (established || !output.isFlushed()) {
-            wire.awaitWritable();
+            transport.awaitWritable();
         }
         if (!established) {
-            wire.awaitReadable();
+            transport.awaitReadable();
         }
     }
 
@@ -264,13 +264,13 @@ public final class TlsChannel implements WireChannel {
 
     @Override
     public void closeOutput() throws IOException {
-        end();
+        sendCloseNotify();
         failure = null;
-        wire.closeOutput();
+        transport.closeOutput();
     }
 
     /** Tells the other side that nothing follows, or why. */
-    private void end() {
+    private void sendCloseNotify() {
         if (ended || computing) {
             return;
         }
@@ -278,7 +278,7 @@ public final class TlsChannel implements WireChannel {
         engine.closeOutbound();
         for (int i = 0; i < LAST_WORDS_MAX && !engine.isOutboundDone(); i++) {
             try {
-                output.speak();
+                output.writeTlsMessage();
             } catch (SSLException known) {
                 // The engine reports its failure once more before it returns the alert.
             }
@@ -292,14 +292,14 @@ public final class TlsChannel implements WireChannel {
 
     @Override
     public boolean isOpen() {
-        return wire.isOpen();
+        return transport.isOpen();
     }
 
     @Override
     public void close() throws IOException {
         if (established) { // an alert in the middle of a handshake would look like an attack
-            end();
+            sendCloseNotify();
         }
-        wire.close();
+        transport.close();
     }
 }

@@ -27,7 +27,7 @@ final class TlsInput {
             ThreadLocal.withInitial(() -> ByteBuffer.allocate(RECORD_MAX));
 
     private final SSLEngine engine;
-    private final WireChannel wire;
+    private final WireChannel transport;
     /** Arrived, but not decrypted. */
     private byte[] encrypted = NO_BYTES;
     /** Decrypted, but not read. */
@@ -35,9 +35,9 @@ final class TlsInput {
     /** The other side has said that nothing follows. */
     private boolean closed;
 
-    TlsInput(SSLEngine engine, WireChannel wire) {
+    TlsInput(SSLEngine engine, WireChannel transport) {
         this.engine = engine;
-        this.wire = wire;
+        this.transport = transport;
     }
 
     /** Decides after each record whether the next one may be decrypted. */
@@ -62,11 +62,11 @@ final class TlsInput {
     /**
      * The same.
      *
-     * @param room provides the buffer, for so many bytes at most
+     * @param allocator provides the buffer, for so many bytes at most
      */
-    int read(int most, IntFunction<ByteBuffer> room, Reaction reaction) throws IOException {
+    int read(int most, IntFunction<ByteBuffer> allocator, Reaction reaction) throws IOException {
         if (decrypted.remaining() >= most) {
-            ByteBuffer into = room.apply(most);
+            ByteBuffer into = allocator.apply(most);
             move(decrypted, into);
             return most;
         }
@@ -74,7 +74,7 @@ final class TlsInput {
         encrypted = NO_BYTES;
         boolean ended = !hasRecord(arrived.duplicate().flip()) && receive(arrived, most - decrypted.remaining()) < 0;
         arrived.flip();
-        ByteBuffer into = room.apply(Math.min(most, decrypted.remaining() + arrived.remaining()));
+        ByteBuffer into = allocator.apply(Math.min(most, decrypted.remaining() + arrived.remaining()));
         int before = into.position();
         move(decrypted, into);
         try {
@@ -96,10 +96,10 @@ final class TlsInput {
     }
 
     /** Reads not much more than there is room for when it is decrypted. */
-    private int receive(ByteBuffer arrived, int room) throws IOException {
-        int most = Math.max(RECORD_MAX, Math.min(READ_MAX, room));
+    private int receive(ByteBuffer arrived, int freeBytes) throws IOException {
+        int most = Math.max(RECORD_MAX, Math.min(READ_MAX, freeBytes));
         arrived.limit(Math.min(arrived.capacity(), arrived.position() + most));
-        return wire.read(arrived);
+        return transport.read(arrived);
     }
 
     private SSLEngineResult decrypt(ByteBuffer arrived, ByteBuffer into) throws IOException {

@@ -20,15 +20,15 @@ final class TlsOutput {
     private static final ThreadLocal<ByteBuffer> BUFFER = ThreadLocal.withInitial(() -> ByteBuffer.allocate(BYTES));
 
     private final SSLEngine engine;
-    private final WireChannel wire;
+    private final WireChannel transport;
     /** Encrypted bytes that the socket has not taken. */
     private ByteBuffer unsent = NOTHING;
     /** How many of the bytes that the writer will offer next are in {@link #unsent}. */
-    private int ahead;
+    private int encryptedAhead;
 
-    TlsOutput(SSLEngine engine, WireChannel wire) {
+    TlsOutput(SSLEngine engine, WireChannel transport) {
         this.engine = engine;
-        this.wire = wire;
+        this.transport = transport;
     }
 
     boolean isFlushed() {
@@ -38,20 +38,20 @@ final class TlsOutput {
     /** Writes what is left of earlier calls. Returns whether the socket has taken all of it. */
     boolean flush() throws IOException {
         if (unsent.hasRemaining()) {
-            wire.write(unsent);
+            transport.write(unsent);
         }
         return isFlushed();
     }
 
     /** Adds the next message that TLS itself has to send, such as a part of the handshake. */
-    SSLEngineResult speak() throws SSLException {
+    SSLEngineResult writeTlsMessage() throws SSLException {
         ByteBuffer buffer = BUFFER.get().clear();
         SSLEngineResult result = engine.wrap(NOTHING, buffer);
-        keep(buffer.flip());
+        appendUnsent(buffer.flip());
         return result;
     }
 
-    private void keep(ByteBuffer more) {
+    private void appendUnsent(ByteBuffer more) {
         unsent = ByteBuffer.allocate(unsent.remaining() + more.remaining())
                 .put(unsent)
                 .put(more)
@@ -67,17 +67,17 @@ final class TlsOutput {
         for (int i = 0; i < length; i++) {
             left[i] = from[offset + i].duplicate();
         }
-        long sent = skip(left, 0, length, ahead);
-        ahead -= (int) sent;
-        while (ahead == 0 && hasRemaining(left)) {
+        long sent = skip(left, 0, length, encryptedAhead);
+        encryptedAhead -= (int) sent;
+        while (encryptedAhead == 0 && hasRemaining(left)) {
             ByteBuffer buffer = BUFFER.get().clear();
             int taken = encrypt(left, buffer);
             if (buffer.flip().hasRemaining()) {
-                wire.write(buffer);
+                transport.write(buffer);
             }
             if (buffer.hasRemaining()) {
-                keep(buffer);
-                ahead = taken;
+                appendUnsent(buffer);
+                encryptedAhead = taken;
             } else if (taken > 0) {
                 sent += taken;
             } else {

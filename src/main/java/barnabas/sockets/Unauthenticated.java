@@ -26,18 +26,18 @@ public final class Unauthenticated {
     private static final Logger LOG = LoggerFactory.getLogger(Unauthenticated.class);
 
     private final String port;
-    private final int most;
+    private final int limit;
     private final Queues all = new Queues();
     private final Map<InetAddress, Queues> byAddress = new HashMap<>();
     private long warnedAt = System.nanoTime() - WARN_EVERY.toNanos();
 
     /**
      * @param port its name in the log
-     * @param most the limit for all addresses together. One address gets half of it
+     * @param limit the limit for all addresses together. One address gets half of it
      */
-    public Unauthenticated(String port, int most) {
+    public Unauthenticated(String port, int limit) {
         this.port = port;
-        this.most = most;
+        this.limit = limit;
     }
 
     /** The time for a timer. The setting has no upper limit, and Akka's scheduler refuses times of many months. */
@@ -53,9 +53,9 @@ public final class Unauthenticated {
     public synchronized Entry add(InetAddress from, Runnable close) {
         Entry added = new Entry(from, close);
         Queues same = byAddress.get(from);
-        if (same != null && same.size() >= most / 2) {
+        if (same != null && same.size() >= limit / 2) {
             closeOneOf(same);
-        } else if (all.size() >= most) {
+        } else if (all.size() >= limit) {
             closeOneOf(all);
         }
         all.silent.add(added);
@@ -103,11 +103,11 @@ public final class Unauthenticated {
         });
     }
 
-    private synchronized void heard(Entry entry) {
+    private synchronized void onReceived(Entry entry) {
         Queues same = byAddress.get(entry.from);
         if (same != null) {
-            same.heard(entry);
-            all.heard(entry);
+            same.onReceived(entry);
+            all.onReceived(entry);
         }
     }
 
@@ -123,9 +123,9 @@ public final class Unauthenticated {
         }
 
         /** The connection has sent something. */
-        public void heard() {
+        public void onReceived() {
             if (counted) {
-                Unauthenticated.this.heard(this);
+                Unauthenticated.this.onReceived(this);
             }
         }
 
@@ -139,27 +139,25 @@ public final class Unauthenticated {
 
     private static final class Queues {
         final Set<Entry> silent = new LinkedHashSet<>();
-        final Set<Entry> talking = new LinkedHashSet<>();
+        final Set<Entry> active = new LinkedHashSet<>();
 
         int size() {
-            return silent.size() + talking.size();
+            return silent.size() + active.size();
         }
 
         Entry oldestOfLonger() {
-            return (silent.size() >= talking.size() ? silent : talking)
-                    .iterator()
-                    .next();
+            return (silent.size() >= active.size() ? silent : active).iterator().next();
         }
 
-        void heard(Entry entry) {
+        void onReceived(Entry entry) {
             if (silent.remove(entry)) {
-                talking.add(entry);
+                active.add(entry);
             }
         }
 
         void remove(Entry entry) {
             silent.remove(entry);
-            talking.remove(entry);
+            active.remove(entry);
         }
     }
 }

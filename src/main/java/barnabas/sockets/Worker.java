@@ -29,10 +29,10 @@ final class Worker implements Runnable {
     private final Selector selector;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
-    private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong taskCount = new AtomicLong();
     private final AtomicBoolean asleep = new AtomicBoolean();
     /** Held while a thread uses the selector, which would make another one wait. */
-    private final ReentrantLock looking = new ReentrantLock();
+    private final ReentrantLock selectorLock = new ReentrantLock();
 
     Worker(WorkerPool pool) {
         this.pool = pool;
@@ -64,7 +64,7 @@ final class Worker implements Runnable {
     }
 
     /** Moves the oldest task to another queue. Thread-safe. */
-    boolean giveOne(Queue<Runnable> to) {
+    boolean moveOldestTask(Queue<Runnable> to) {
         Runnable task = take();
         return task != null && to.add(task);
     }
@@ -87,7 +87,7 @@ final class Worker implements Runnable {
         CURRENT.set(this);
         try {
             while (!pool.isStopped() || !tasks.isEmpty() || !pool.common().isEmpty()) {
-                look(runTasks());
+                selectOrSleep(runTasks());
             }
         } finally {
             CURRENT.remove();
@@ -118,7 +118,7 @@ final class Worker implements Runnable {
 
     /** A task that fails must not end the worker, because its queue and its sockets would end with it. */
     private void run(Runnable task) {
-        turns.lazySet(turns.getPlain() + 1);
+        taskCount.lazySet(taskCount.getPlain() + 1);
         try {
             task.run();
         } catch (Throwable failure) {
@@ -132,19 +132,19 @@ final class Worker implements Runnable {
     }
 
     /** How many tasks have begun. Any thread may ask. */
-    long turns() {
-        return turns.get();
+    long taskCount() {
+        return taskCount.get();
     }
 
     // sockets
 
     /** Handles sockets that are ready. If the worker has nothing to do, it sleeps until there is something. */
-    private void look(boolean idle) {
+    private void selectOrSleep(boolean idle) {
         try {
             if (idle) {
                 sleep();
             } else {
-                lookNow();
+                selectNow();
             }
         } catch (IOException | RuntimeException failure) {
             report(failure);
@@ -152,23 +152,23 @@ final class Worker implements Runnable {
     }
 
     private void sleep() throws IOException {
-        looking.lock();
+        selectorLock.lock();
         asleep.set(true);
         pool.asleep().incrementAndGet();
         try {
             // Whoever adds a task after this check sees that the worker sleeps, and wakes it.
             if (tasks.isEmpty() && pool.common().isEmpty() && !pool.isStopped()) {
-                selector.select(this::ready);
+                selector.select(this::onReady);
             } else {
-                selector.selectNow(this::ready);
+                selector.selectNow(this::onReady);
             }
         } finally {
-            awake();
-            looking.unlock();
+            markAwake();
+            selectorLock.unlock();
         }
     }
 
-    private boolean awake() {
+    private boolean markAwake() {
         boolean slept = asleep.compareAndSet(true, false);
         if (slept) {
             pool.asleep().decrementAndGet();
@@ -182,7 +182,7 @@ final class Worker implements Runnable {
 
     /** Returns false if the worker is awake already. */
     boolean wake() {
-        boolean slept = awake();
+        boolean slept = markAwake();
         if (slept) {
             selector.wakeup();
         }
@@ -193,17 +193,17 @@ final class Worker implements Runnable {
      * Handles sockets that are ready, without waiting. {@link StallWatch} does this for a worker that is busy with
      * another task.
      */
-    void lookNow() throws IOException {
-        if (looking.tryLock()) {
+    void selectNow() throws IOException {
+        if (selectorLock.tryLock()) {
             try {
-                selector.selectNow(this::ready);
+                selector.selectNow(this::onReady);
             } finally {
-                looking.unlock();
+                selectorLock.unlock();
             }
         }
     }
 
-    private void ready(SelectionKey key) {
+    private void onReady(SelectionKey key) {
         try {
             key.interestOpsAnd(~key.readyOps());
         } catch (CancelledKeyException closed) {

@@ -14,21 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record BrokerCertificates(LiveCertificates files, String name) {
     /** A new engine for a connection that was accepted. */
-    public SSLEngine server() {
-        return files.server(ClientCertificates.REQUIRED);
+    public SSLEngine serverEngine() {
+        return files.serverEngine(ClientCertificates.REQUIRED);
     }
 
     /** Whether a certificate belongs to a broker of this cluster. */
-    public boolean areOfABroker(@Nullable X509Certificate certificate) {
+    public boolean isBrokerCertificate(@Nullable X509Certificate certificate) {
         return HostNames.dnsNames(certificate).contains(name);
     }
 
     /** Whether a certificate belongs to the broker with this id. */
-    public boolean areOf(int brokerId, @Nullable X509Certificate certificate) {
-        return areOf(brokerId, name, certificate);
+    public boolean isCertificateOf(int brokerId, @Nullable X509Certificate certificate) {
+        return isCertificateOf(brokerId, name, certificate);
     }
 
-    static boolean areOf(int brokerId, String name, @Nullable X509Certificate certificate) {
+    static boolean isCertificateOf(int brokerId, String name, @Nullable X509Certificate certificate) {
         List<String> names = HostNames.dnsNames(certificate);
         return names.contains(name)
                 && (names.contains("broker-" + brokerId + "." + name)

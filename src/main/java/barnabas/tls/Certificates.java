@@ -100,7 +100,7 @@ final class Certificates {
     static Certificates read(CertificateFiles files) {
         try {
             Certificates read = new Certificates(KeyStores.own(files), files.password(), KeyStores.trusted(files));
-            Rehearsal.run(read.server(ClientCertificates.NONE));
+            TestHandshake.run(read.serverEngine(ClientCertificates.NONE));
             return read;
         } catch (GeneralSecurityException | SSLException unusable) {
             throw new UnusableFile(
@@ -144,7 +144,7 @@ final class Certificates {
         }
     }
 
-    SSLEngine server(ClientCertificates ofClients) {
+    SSLEngine serverEngine(ClientCertificates ofClients) {
         SSLEngine engine = restricted((ofClients == ClientCertificates.REQUESTED_UNVERIFIED ? unverified : verifying)
                 .createSSLEngine("", -1));
         engine.setUseClientMode(false);
@@ -169,7 +169,7 @@ final class Certificates {
         trusted.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
     }
 
-    SSLEngine client(String host, int port, boolean verifyName) {
+    SSLEngine clientEngine(String host, int port, boolean verifyName) {
         SSLEngine engine = restricted(verifying.createSSLEngine(host, port));
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();

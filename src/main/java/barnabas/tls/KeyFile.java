@@ -48,12 +48,12 @@ record KeyFile(Path path, Part part, ByteBuffer content) {
         }
     }
 
-    UnusableFile unusable(String why) {
-        return unusable(part, why);
+    UnusableFile unusable(String reason) {
+        return unusable(part, reason);
     }
 
-    UnusableFile unusable(Part toChange, String why) {
-        return new UnusableFile(toChange, "'" + path + "' " + why);
+    UnusableFile unusable(Part toChange, String reason) {
+        return new UnusableFile(toChange, "'" + path + "' " + reason);
     }
 
     private String beginning() {

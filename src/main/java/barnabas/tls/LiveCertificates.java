@@ -61,8 +61,8 @@ public final class LiveCertificates {
     }
 
     /** A new engine for a connection that was accepted. */
-    public SSLEngine server(ClientCertificates ofClients) {
-        return current.server(ofClients);
+    public SSLEngine serverEngine(ClientCertificates ofClients) {
+        return current.serverEngine(ofClients);
     }
 
     /**
@@ -70,8 +70,8 @@ public final class LiveCertificates {
      *
      * @param verifyName whether its certificate must contain the host
      */
-    public SSLEngine client(String host, int port, boolean verifyName) {
-        return current.client(host, port, verifyName);
+    public SSLEngine clientEngine(String host, int port, boolean verifyName) {
+        return current.clientEngine(host, port, verifyName);
     }
 
     /**
@@ -116,7 +116,7 @@ public final class LiveCertificates {
     }
 
     /** A sentence if the file of the CA is of no use. It says what to do. */
-    public Optional<String> lackOfCa() {
+    public Optional<String> caProblem() {
         return files.ca() != null && current.authorities().isEmpty()
                 ? Optional.of("'" + files.ca() + "' contains no trusted certificate: use the CA's PEM file, or add it"
                         + " with `keytool -importcert`")
@@ -138,10 +138,10 @@ public final class LiveCertificates {
                         .ifPresent(date -> warnings.add(outdated("the CA " + Dates.name(each) + " in", ca, date)));
             }
         }
-        lackOfCa().ifPresent(warnings::add);
-        String why = refusal;
-        if (why != null) {
-            warnings.add("the former certificate and CA stay in use, because " + why
+        caProblem().ifPresent(warnings::add);
+        String reason = refusal;
+        if (reason != null) {
+            warnings.add("the former certificate and CA stay in use, because " + reason
                     + ": correct the files, or restart the broker if the change is intended");
         }
         return warnings;
@@ -178,11 +178,11 @@ public final class LiveCertificates {
     private Certificates checked(Certificates next) {
         List<Certificates> known =
                 ofAllPorts.get().stream().map(port -> port.current).toList();
-        Optional<String> objection = new Replacement(hosts, broker, known, Instant.now()).objection(current, next);
-        if (objection.isPresent()) {
+        Optional<String> rejection = new Replacement(hosts, broker, known, Instant.now()).reasonToReject(current, next);
+        if (rejection.isPresent()) {
             throw new IllegalArgumentException("the certificate '" + files.certificate() + "'"
                     + (files.ca() == null ? "" : " with the CA '" + files.ca() + "'") + " cannot be used: "
-                    + objection.get());
+                    + rejection.get());
         }
         return next;
     }

@@ -5,8 +5,8 @@ import javax.net.ssl.SSLEngine;
 /** How a port identifies itself, and whether its clients have to. */
 public record PortCertificates(LiveCertificates files, ClientCertificates ofClients) {
     /** A new engine for a connection that was accepted. */
-    public SSLEngine server() {
-        return files.server(ofClients);
+    public SSLEngine serverEngine() {
+        return files.serverEngine(ofClients);
     }
 
     /** Whether a client without a certificate is refused. */

@@ -32,7 +32,7 @@ record Replacement(Collection<String> hosts, @Nullable Broker broker, List<Certi
     private record Check(Predicate<Certificates> passes, String fault) {}
 
     /** Why {@code next} must not replace {@code current}; empty if it may. */
-    Optional<String> objection(Certificates current, Certificates next) {
+    Optional<String> reasonToReject(Certificates current, Certificates next) {
         return checks(next).stream()
                 .filter(check -> !check.passes().test(next) && check.passes().test(current))
                 .map(Check::fault)
@@ -70,7 +70,7 @@ record Replacement(Collection<String> hosts, @Nullable Broker broker, List<Certi
                 this::isTrusted, "no trusted CA has signed it, or a certificate between it and the CA is missing"));
         if (broker != null) {
             checks.add(ofLeaf(
-                    leaf -> BrokerCertificates.areOf(broker.id(), broker.name(), leaf),
+                    leaf -> BrokerCertificates.isCertificateOf(broker.id(), broker.name(), leaf),
                     "it lacks the DNS name " + broker.name() + ", or belongs to a broker other than " + broker.id()));
         }
         hosts.forEach(host -> checks.add(

@@ -94,7 +94,7 @@ class LoginPropertiesTest {
         String input = "seed=" + SEED + " message=" + message.substring(0, Math.min(200, message.length()));
         try {
             login.prepare(bytes).toCompletableFuture().get(1, TimeUnit.MINUTES);
-            login.answer(bytes);
+            login.evaluateToken(bytes);
             assertThat(login.expectsToken()).as(input).isTrue();
         } catch (SaslAuthenticationException failed) {
             assertThat(login.expectsToken()).as(input).isFalse();
@@ -107,7 +107,7 @@ class LoginPropertiesTest {
 
     /** Sends the first message, and returns a last one with a wrong proof. */
     private static String lastMessage(Login login, int proofBytes) {
-        String challenge = new String(login.answer(FIRST.getBytes(ISO_8859_1)), ISO_8859_1);
+        String challenge = new String(login.evaluateToken(FIRST.getBytes(ISO_8859_1)), ISO_8859_1);
         return "c=biws," + challenge.substring(0, challenge.indexOf(',')) + ",p="
                 + Base64.getEncoder().encodeToString(new byte[proofBytes]);
     }
@@ -115,7 +115,7 @@ class LoginPropertiesTest {
     @Test
     void aVeryLongScramNameIsAFailedLogin() {
         byte[] first = ("n,,n=" + "a".repeat(20_000) + ",r=abc").getBytes(ISO_8859_1);
-        assertThatThrownBy(() -> begin(SCRAM).answer(first))
+        assertThatThrownBy(() -> begin(SCRAM).evaluateToken(first))
                 .isInstanceOf(SaslAuthenticationException.class)
                 .hasMessageContaining("more than 1024 bytes");
     }
@@ -123,7 +123,7 @@ class LoginPropertiesTest {
     @Test
     void theLongestAcceptedScramNameFitsTheStack() {
         byte[] first = ("n,,n=" + "a".repeat(1013) + ",r=abc").getBytes(ISO_8859_1);
-        assertThat(begin(SCRAM).answer(first)).asString().startsWith("r=abc");
+        assertThat(begin(SCRAM).evaluateToken(first)).asString().startsWith("r=abc");
     }
 
     @Test

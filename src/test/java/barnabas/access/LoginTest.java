@@ -60,7 +60,7 @@ class LoginTest {
         });
         byte[] token = client.evaluateChallenge(new byte[0]);
         while (!client.isComplete()) {
-            token = client.evaluateChallenge(login.answer(token));
+            token = client.evaluateChallenge(login.evaluateToken(token));
         }
     }
 
@@ -85,7 +85,7 @@ class LoginTest {
     private String challenge(KnownUsers users, String user) {
         Login stranger = login(users, "SCRAM-SHA-256");
         stranger.begin("SCRAM-SHA-256", false);
-        return new String(stranger.answer(bytes("n,,n=" + user + ",r=abc")), StandardCharsets.UTF_8);
+        return new String(stranger.evaluateToken(bytes("n,,n=" + user + ",r=abc")), StandardCharsets.UTF_8);
     }
 
     @Test
@@ -121,14 +121,15 @@ class LoginTest {
         for (String wrong : List.of("\0anna\0plums", "\0nobody\0pears", "bert\0anna\0pears")) {
             Login stranger = login(USERS, "PLAIN");
             stranger.begin("PLAIN", false);
-            assertThatThrownBy(() -> stranger.answer(bytes(wrong))).isInstanceOf(SaslAuthenticationException.class);
+            assertThatThrownBy(() -> stranger.evaluateToken(bytes(wrong)))
+                    .isInstanceOf(SaslAuthenticationException.class);
             assertThat(stranger.isOpen()).isFalse();
-            assertThatThrownBy(() -> stranger.answer(bytes("\0anna\0pears")))
+            assertThatThrownBy(() -> stranger.evaluateToken(bytes("\0anna\0pears")))
                     .as("one attempt for each connection")
                     .isInstanceOf(SaslAuthenticationException.class);
         }
         login.begin("PLAIN", false);
-        login.answer(bytes("\0bert\0plums"));
+        login.evaluateToken(bytes("\0bert\0plums"));
         assertThat(login.isOpen()).isTrue();
     }
 
@@ -137,7 +138,7 @@ class LoginTest {
         assertThat(login.begin("GSSAPI", false)).isEqualTo(Errors.UNSUPPORTED_SASL_MECHANISM);
         assertThat(login.expectsToken()).isFalse();
         assertThat(login.begin("PLAIN", true)).isEqualTo(Errors.NONE);
-        assertThat(login.isBare()).isTrue();
+        assertThat(login.isHeaderless()).isTrue();
         assertThat(login.begin("PLAIN", false)).isEqualTo(Errors.ILLEGAL_SASL_STATE);
         assertThat(new Login(null).isOpen()).isTrue();
         assertThat(new Login(null).begin("PLAIN", false)).isEqualTo(Errors.ILLEGAL_SASL_STATE);
@@ -146,17 +147,18 @@ class LoginTest {
     @Test
     void aSessionEndsAndCanBeRenewedByTheSameUserOnly() {
         login.begin("PLAIN", false);
-        login.answer(bytes("\0anna\0pears"));
+        login.evaluateToken(bytes("\0anna\0pears"));
         assertThat(login.begin("PLAIN", false)).as("so soon").isEqualTo(Errors.ILLEGAL_SASL_STATE);
         nowNanos += TimeUnit.SECONDS.toNanos(60);
         assertThat(login.isOpen()).isFalse();
         assertThat(login.isOver()).isTrue();
         assertThat(login.begin("PLAIN", false)).isEqualTo(Errors.NONE);
-        login.answer(bytes("\0anna\0pears"));
+        login.evaluateToken(bytes("\0anna\0pears"));
         assertThat(login.isOpen()).isTrue();
         nowNanos += TimeUnit.SECONDS.toNanos(2);
         login.begin("PLAIN", false);
-        assertThatThrownBy(() -> login.answer(bytes("\0bert\0plums"))).isInstanceOf(SaslAuthenticationException.class);
+        assertThatThrownBy(() -> login.evaluateToken(bytes("\0bert\0plums")))
+                .isInstanceOf(SaslAuthenticationException.class);
         assertThat(login.isOpen()).isFalse();
     }
 
@@ -166,7 +168,7 @@ class LoginTest {
                 "carl", ScramMechanism.SCRAM_SHA_256, credential(ScramMechanism.SCRAM_SHA_256, "figs")));
         Login ofCarl = login(new KnownUsers(Users.NONE, stored::get), "PLAIN");
         ofCarl.begin("PLAIN", false);
-        ofCarl.answer(bytes("\0carl\0figs"));
+        ofCarl.evaluateToken(bytes("\0carl\0figs"));
         stored.set(stored.get()
                 .with("dora", ScramMechanism.SCRAM_SHA_256, credential(ScramMechanism.SCRAM_SHA_256, "figs")));
         assertThat(ofCarl.isOpen()).as("another user was added").isTrue();

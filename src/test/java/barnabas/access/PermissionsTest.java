@@ -91,7 +91,7 @@ class PermissionsTest {
     @Test
     void whatIsNotNamedIsNotReported() {
         Permissions anna = of("anna", Authorizer.Mode.ON, false);
-        assertThat(anna.show(AclOperation.DESCRIBE, ResourceType.TOPIC, "payments"))
+        assertThat(anna.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, "payments"))
                 .isFalse();
         assertThat(audited).isEmpty();
     }
@@ -101,7 +101,7 @@ class PermissionsTest {
         Permissions bert = of("bert", Authorizer.Mode.OBSERVE, false);
         assertThat(bert.allow("Produce", AclOperation.WRITE, ResourceType.TOPIC, "orders"))
                 .isTrue();
-        assertThat(bert.show(AclOperation.DESCRIBE, ResourceType.TOPIC, "orders"))
+        assertThat(bert.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, "orders"))
                 .isTrue();
         assertThat(audited).containsExactly("Produce WRITE orders false");
     }
@@ -136,9 +136,9 @@ class PermissionsTest {
     void decisionsAreForgottenBeforeTheyTakeTooMuchMemory() {
         Permissions anna = of("anna", Authorizer.Mode.ON, false);
         for (int i = 0; i < 5000; i++) {
-            assertThat(anna.show(AclOperation.READ, ResourceType.TOPIC, "t" + i))
+            assertThat(anna.mayKnowOf(AclOperation.READ, ResourceType.TOPIC, "t" + i))
                     .isFalse();
-            assertThat(anna.show(AclOperation.READ, ResourceType.TOPIC, "orders"))
+            assertThat(anna.mayKnowOf(AclOperation.READ, ResourceType.TOPIC, "orders"))
                     .isTrue();
         }
     }
@@ -148,7 +148,7 @@ class PermissionsTest {
         acls.set(Acls.NOT_LOADED);
         Permissions bert = of("bert", Authorizer.Mode.ON, true);
         assertThat(bert.allowOnCluster("any", AclOperation.ALTER)).isFalse();
-        assertThat(bert.show(AclOperation.DESCRIBE, ResourceType.TOPIC, "payments"))
+        assertThat(bert.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, "payments"))
                 .isFalse();
         assertThat(of("admin", Authorizer.Mode.ON, true).allowOnCluster("any", AclOperation.ALTER))
                 .isTrue();

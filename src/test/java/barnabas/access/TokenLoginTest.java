@@ -49,7 +49,7 @@ class TokenLoginTest {
     private String answer(Login to, String message) throws Exception {
         byte[] bytes = message.getBytes(StandardCharsets.UTF_8);
         to.prepare(bytes).toCompletableFuture().get(1, TimeUnit.MINUTES);
-        return new String(to.answer(bytes), StandardCharsets.UTF_8);
+        return new String(to.evaluateToken(bytes), StandardCharsets.UTF_8);
     }
 
     private void open(Login wanted, String token) throws Exception {

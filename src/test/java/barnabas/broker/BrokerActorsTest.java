@@ -190,7 +190,7 @@ class BrokerActorsTest {
 
         List<CreatedTopic> created = get(controller.createTopics(topics, true, SOON));
 
-        assertThat(created).hasSize(9_000).allMatch(topic -> topic.outcome().done());
+        assertThat(created).hasSize(9_000).allMatch(topic -> topic.outcome().succeeded());
         assertThat(created.get(8_999).name()).isEqualTo(longName + 8_999);
     }
 

@@ -213,7 +213,7 @@ class BrokerEntityTest {
                 .extracting(ReplicaId::broker)
                 .containsExactly(TWO);
         replica.expectMessageClass(ReplicaCommand.Leave.class);
-        moved.expectMessage(FIRST.group());
+        moved.expectMessage(FIRST.topicIdPartition());
     }
 
     /** Rule M4: a replay from the beginning of the metadata log passes assignments that are outdated. */
@@ -235,7 +235,7 @@ class BrokerEntityTest {
     @Test
     void aReplicaThatWasMovedWhileItsBrokerWasOfflineIsStartedToLeave() {
         starts(METADATA);
-        onDisk.add(FIRST.group());
+        onDisk.add(FIRST.topicIdPartition());
         commit(CREATED);
         started.expectMessage(FIRST.entityId(ONE));
         place(TWO);

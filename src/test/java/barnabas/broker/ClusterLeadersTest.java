@@ -36,7 +36,7 @@ class ClusterLeadersTest {
     void theLeaderIsTheBrokerThatAnnouncesItOnItsLink() {
         links.contacts.put(TWO, contact(true));
         links.contacts.put(THREE, contact(true));
-        links.led.put(ORDERS.group(), new ReplicationLinks.Led(TWO, 4, Set.of(ONE, TWO)));
+        links.led.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(TWO, 4, Set.of(ONE, TWO)));
 
         PartitionStatus standing = standing();
 
@@ -56,7 +56,7 @@ class ClusterLeadersTest {
     @Test
     void withoutALeaderTheLastInSyncReplicasAreKnown() {
         links.contacts.put(TWO, contact(false));
-        links.last.put(ORDERS.group(), new ReplicationLinks.Led(TWO, 4, Set.of(ONE, TWO)));
+        links.last.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(TWO, 4, Set.of(ONE, TWO)));
 
         PartitionStatus standing = standing();
 
@@ -68,7 +68,7 @@ class ClusterLeadersTest {
     @Test
     void aReplicaOnAnOfflineBrokerIsNotInSyncEvenBeforeTheLeaderReportsIt() {
         links.contacts.put(TWO, contact(false));
-        links.led.put(ORDERS.group(), new ReplicationLinks.Led(ONE, 4, Set.of(ONE, TWO, THREE)));
+        links.led.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(ONE, 4, Set.of(ONE, TWO, THREE)));
 
         PartitionStatus standing = standing();
 
@@ -79,7 +79,7 @@ class ClusterLeadersTest {
     @Test
     void aLeaderOnAnUnregisteredBrokerIsIgnored() {
         links.contacts.put(TWO, contact(true));
-        links.led.put(ORDERS.group(), new ReplicationLinks.Led(new BrokerId(9), 4, Set.of()));
+        links.led.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(new BrokerId(9), 4, Set.of()));
 
         assertThat(standing().leader()).isNull();
     }
@@ -111,8 +111,8 @@ class ClusterLeadersTest {
 
     /** Links with the leaders and contacts that the test sets. */
     private static final class SaidLinks extends NoReplicationLinks {
-        private final Map<TopicIdPartition, Led> led = new HashMap<>();
-        private final Map<TopicIdPartition, Led> last = new HashMap<>();
+        private final Map<TopicIdPartition, AnnouncedLeader> led = new HashMap<>();
+        private final Map<TopicIdPartition, AnnouncedLeader> last = new HashMap<>();
         private final Map<BrokerId, Contact> contacts = new HashMap<>();
         private long nowMs;
 
@@ -122,12 +122,12 @@ class ClusterLeadersTest {
         }
 
         @Override
-        public Optional<Led> leader(TopicIdPartition group) {
+        public Optional<AnnouncedLeader> leader(TopicIdPartition group) {
             return Optional.ofNullable(led.get(group));
         }
 
         @Override
-        public Optional<Led> lastLeader(TopicIdPartition group) {
+        public Optional<AnnouncedLeader> lastLeader(TopicIdPartition group) {
             return Optional.ofNullable(last.get(group));
         }
 
@@ -137,7 +137,7 @@ class ClusterLeadersTest {
         }
 
         @Override
-        public boolean isWithinReach(BrokerId broker) {
+        public boolean isReachable(BrokerId broker) {
             return broker.equals(ONE)
                     || (contacts.containsKey(broker) && contacts.get(broker).connected());
         }

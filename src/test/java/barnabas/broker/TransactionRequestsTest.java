@@ -149,12 +149,12 @@ class TransactionRequestsTest {
         }
 
         @Override
-        public void answer(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by) {
+        public void registerHandler(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by) {
             answers.put(kind, by);
         }
 
         @Override
-        public void onLeader(Consumer<TopicIdPartition> each) {
+        public void addLeaderListener(Consumer<TopicIdPartition> each) {
             listener = each;
         }
     }
@@ -218,21 +218,21 @@ class TransactionRequestsTest {
 
     @Test
     void theNextLeaderIsReportedOnceAndOnlyIfTheLastOneWasNotReached() throws Exception {
-        one.links.listener.accept(ORDERS.group());
+        one.links.listener.accept(ORDERS.topicIdPartition());
         assertThat(one.end()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(one.found).isEmpty();
         leaders.leads(ORDERS, 2, 9, 1, 2);
         one.links.listener.accept(new TopicIdPartition(STATE, 0));
         assertThat(one.found).isEmpty();
-        one.links.listener.accept(ORDERS.group());
+        one.links.listener.accept(ORDERS.topicIdPartition());
         assertThat(one.found).containsExactly(ORDERS_0);
         assertThat(one.end()).isEqualTo(Errors.NONE);
-        one.links.listener.accept(ORDERS.group());
+        one.links.listener.accept(ORDERS.topicIdPartition());
         assertThat(one.found).hasSize(1);
 
         two.ended = CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(one.end()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
-        one.links.listener.accept(ORDERS.group());
+        one.links.listener.accept(ORDERS.topicIdPartition());
         assertThat(one.found).hasSize(2);
     }
 
@@ -244,7 +244,7 @@ class TransactionRequestsTest {
         List<String> order = new ArrayList<>();
         one.requests.end(ORDERS_0, COMMIT).thenAccept(error -> order.add(error + " found=" + one.found.size()));
         leaders.leads(ORDERS, 1, 10, 1, 2);
-        one.links.listener.accept(ORDERS.group());
+        one.links.listener.accept(ORDERS.topicIdPartition());
 
         ending.complete(Errors.NOT_LEADER_OR_FOLLOWER);
 
@@ -257,7 +257,7 @@ class TransactionRequestsTest {
         assertThat(one.end()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         metadata.publish(MetadataImage.EMPTY);
         assertThat(one.end()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-        one.links.listener.accept(ORDERS.group());
+        one.links.listener.accept(ORDERS.topicIdPartition());
         assertThat(one.found).isEmpty();
     }
 

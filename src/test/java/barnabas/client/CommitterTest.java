@@ -70,7 +70,7 @@ class CommitterTest {
         }
 
         @Override
-        public boolean isHurrying() {
+        public boolean wantsCommitNow() {
             return hurrying;
         }
 

@@ -148,12 +148,12 @@ class MetadataClientTest {
     @Test
     void aQueryFailsAfterItsTimeoutEvenIfNoBrokerHasEverResponded() throws Exception {
         server.script(ApiKeys.METADATA, request -> null);
-        MetadataClient hurried = client(Duration.ofMillis(100));
-        for (CompletionStage<?> query : List.of(hurried.listTopics(), hurried.getEndOffsetForPartition(OTHER))) {
+        MetadataClient commitNow = client(Duration.ofMillis(100));
+        for (CompletionStage<?> query : List.of(commitNow.listTopics(), commitNow.getEndOffsetForPartition(OTHER))) {
             ClientException refusal = refusal(query);
             assertThat(refusal).hasMessageContaining("no response within ms=100");
             assertThat(refusal.advice()).isEqualTo(Advice.RETRY);
         }
-        hurried.close();
+        commitNow.close();
     }
 }

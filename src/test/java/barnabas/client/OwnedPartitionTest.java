@@ -24,8 +24,8 @@ class OwnedPartitionTest {
     /** The offsets 4 to 9 are fetched, and 4 to 7 are emitted. */
     private OwnedPartition halfRead(boolean committable) {
         OwnedPartition partition = new OwnedPartition(feed, committable);
-        partition.located(4);
-        partition.fetched(chunk(4, 60_000), 10);
+        partition.onLocated(4);
+        partition.onFetched(chunk(4, 60_000), 10);
         feed.claim(7);
         return partition;
     }
@@ -34,7 +34,7 @@ class OwnedPartitionTest {
     void aCommittablePartitionResumesAfterItsLastCommitOrWhereItBegan() {
         OwnedPartition partition = halfRead(true);
         assertThat(partition.resumesAt()).isEqualTo(4);
-        partition.committed(6);
+        partition.onCommitted(6);
         assertThat(partition.resumesAt()).isEqualTo(6);
     }
 
@@ -48,9 +48,9 @@ class OwnedPartitionTest {
     @Test
     void aPartitionIsSettledWhenAllEmittedRecordsAreCommitted() {
         OwnedPartition partition = halfRead(true);
-        partition.committed(7);
+        partition.onCommitted(7);
         assertThat(partition.isSettled()).isFalse();
-        partition.committed(8);
+        partition.onCommitted(8);
         assertThat(partition.isSettled()).isTrue();
     }
 
@@ -60,7 +60,7 @@ class OwnedPartitionTest {
         feed.lease().accept(6);
         partition.closeLease();
         assertThat(partition.isSettled()).isFalse();
-        partition.committed(6);
+        partition.onCommitted(6);
         assertThat(partition.isSettled()).isTrue();
     }
 
@@ -69,7 +69,7 @@ class OwnedPartitionTest {
         OwnedPartition partition = halfRead(false);
         partition.read();
         assertThat(partition.isReadToItsEnd()).isFalse();
-        partition.fetched(chunk(10, 0), 25);
+        partition.onFetched(chunk(10, 0), 25);
         assertThat(partition.isReadToItsEnd()).isFalse();
         partition.read();
         assertThat(partition.isReadToItsEnd()).isTrue();

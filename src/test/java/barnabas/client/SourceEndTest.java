@@ -125,7 +125,7 @@ class SourceEndTest {
                 .add(new PartitionData()
                         .setPartitionIndex(0)
                         .setHighWatermark(5)
-                        .setRecords(RecordBatches.wire(RecordBatches.build(BatchFields.at(0, 5), records))));
+                        .setRecords(RecordBatches.asRecords(RecordBatches.build(BatchFields.at(0, 5), records))));
         response.responses().add(topic);
         return response;
     }

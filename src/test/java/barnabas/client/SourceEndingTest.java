@@ -15,15 +15,15 @@ class SourceEndingTest {
     private final SourceEnding ending = new SourceEnding();
 
     private void staysQuiet() {
-        ending.stayedQuietSince(ending.sign());
+        ending.stayedQuietSince(ending.recordActivity());
     }
 
     @Test
     void aSourceStaysUntilItIsAskedToLeaveAndThenLeavesOnce() {
-        assertThat(ending.leaves(SETTLED)).isFalse();
+        assertThat(ending.shouldLeave(SETTLED)).isFalse();
         ending.limitTo(Wait.FOR_RECORDS);
-        assertThat(ending.leaves(SETTLED)).isTrue();
-        assertThat(ending.leaves(SETTLED)).isFalse();
+        assertThat(ending.shouldLeave(SETTLED)).isTrue();
+        assertThat(ending.shouldLeave(SETTLED)).isFalse();
     }
 
     @Test
@@ -32,7 +32,7 @@ class SourceEndingTest {
         ending.stageEnded();
         staysQuiet();
 
-        assertThat(ending.leaves(UNCOMMITTED)).isFalse();
+        assertThat(ending.shouldLeave(UNCOMMITTED)).isFalse();
     }
 
     @Test
@@ -41,8 +41,8 @@ class SourceEndingTest {
         ending.stageEnded();
         staysQuiet();
 
-        assertThat(ending.leaves(WITH_COMMITTER)).isFalse();
-        assertThat(ending.leaves(UNCOMMITTED)).isTrue();
+        assertThat(ending.shouldLeave(WITH_COMMITTER)).isFalse();
+        assertThat(ending.shouldLeave(UNCOMMITTED)).isTrue();
     }
 
     @Test
@@ -50,20 +50,20 @@ class SourceEndingTest {
         ending.limitTo(Wait.FOR_COMMITTERS);
         staysQuiet();
 
-        assertThat(ending.leaves(UNCOMMITTED)).isFalse();
+        assertThat(ending.shouldLeave(UNCOMMITTED)).isFalse();
     }
 
     @Test
     void eachCommitProlongsTheWait() {
         ending.limitTo(Wait.FOR_COMMITTERS);
         ending.stageEnded();
-        long first = ending.sign();
-        long second = ending.sign();
+        long first = ending.recordActivity();
+        long second = ending.recordActivity();
 
         ending.stayedQuietSince(first);
-        assertThat(ending.leaves(UNCOMMITTED)).isFalse();
+        assertThat(ending.shouldLeave(UNCOMMITTED)).isFalse();
         ending.stayedQuietSince(second);
-        assertThat(ending.leaves(UNCOMMITTED)).isTrue();
+        assertThat(ending.shouldLeave(UNCOMMITTED)).isTrue();
     }
 
     @Test
@@ -71,7 +71,7 @@ class SourceEndingTest {
         ending.limitTo(Wait.FOR_NOTHING);
         ending.limitTo(Wait.FOR_RECORDS);
 
-        assertThat(ending.leaves(COMMITTING)).isFalse();
-        assertThat(ending.leaves(WITH_COMMITTER)).isTrue();
+        assertThat(ending.shouldLeave(COMMITTING)).isFalse();
+        assertThat(ending.shouldLeave(WITH_COMMITTER)).isTrue();
     }
 }

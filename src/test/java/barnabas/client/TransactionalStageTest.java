@@ -115,7 +115,7 @@ class TransactionalStageTest {
         }
 
         @Override
-        public boolean isHurrying() {
+        public boolean wantsCommitNow() {
             return hurrying;
         }
 

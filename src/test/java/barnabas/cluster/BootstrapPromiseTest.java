@@ -32,7 +32,7 @@ class BootstrapPromiseTest {
     }
 
     private BootstrapPromise.Step look(long nowMs) {
-        return a.look(answers, NO_CLUSTER, nowMs);
+        return a.nextStep(answers, NO_CLUSTER, nowMs);
     }
 
     private static Reply promised(Ask ask, String... present) {
@@ -50,16 +50,16 @@ class BootstrapPromiseTest {
     void theBrokerWithTheLowestAddressAsksAtOnceAndBeginsWhenAllPromise() {
         Ask ask = asksAll();
         assertThat(ask.nodes()).containsExactly("b", "c");
-        assertThat(a.concluded(ask, Map.of("b", promised(ask), "c", promised(ask)), 10))
+        assertThat(a.onReplies(ask, Map.of("b", promised(ask), "c", promised(ask)), 10))
                 .isEqualTo(new BootstrapPromise.Begin());
-        assertThat(a.asked(new Request(9, "b"), NO_CLUSTER, 11))
+        assertThat(a.onRequest(new Request(9, "b"), NO_CLUSTER, 11))
                 .isEqualTo(new Reply(false, 1, Set.of("a", "b", "c"), Set.of("a")));
     }
 
     @Test
     void everyPresentSeedMustPromise() {
         Ask ask = asksAll();
-        assertThat(a.concluded(ask, Map.of("b", promised(ask)), 500))
+        assertThat(a.onReplies(ask, Map.of("b", promised(ask)), 500))
                 .isEqualTo(
                         new BootstrapPromise.Wait("waits for the promise of [c] that this broker may begin a cluster"));
     }
@@ -69,10 +69,10 @@ class BootstrapPromiseTest {
         answers("a");
         answers("b");
         look(0);
-        a.refused("log-c:8558");
+        a.onSeedRefused("log-c:8558");
         Ask ask = (Ask) look(1);
         assertThat(ask.nodes()).containsExactly("b");
-        assertThat(a.concluded(ask, Map.of("b", promised(ask, "a", "b", "c")), 2))
+        assertThat(a.onReplies(ask, Map.of("b", promised(ask, "a", "b", "c")), 2))
                 .isEqualTo(
                         new BootstrapPromise.Wait(
                                 "waits for the promise of [c] that this broker may begin a cluster: log-c:8558 refuses connections"));
@@ -81,10 +81,10 @@ class BootstrapPromiseTest {
     @Test
     void aBrokerThatGivesItsPromiseEndsItsOwnAttempt() {
         Ask ask = asksAll();
-        assertThat(a.asked(new Request(1, "b"), NO_CLUSTER, 1).promised()).isFalse();
-        assertThat(a.asked(new Request(2, "b"), NO_CLUSTER, 2).promised()).isTrue();
-        assertThat(a.asked(new Request(2, "c"), NO_CLUSTER, 3).promised()).isFalse();
-        assertThat(a.concluded(ask, Map.of("b", promised(ask), "c", promised(ask)), 4))
+        assertThat(a.onRequest(new Request(1, "b"), NO_CLUSTER, 1).promised()).isFalse();
+        assertThat(a.onRequest(new Request(2, "b"), NO_CLUSTER, 2).promised()).isTrue();
+        assertThat(a.onRequest(new Request(2, "c"), NO_CLUSTER, 3).promised()).isFalse();
+        assertThat(a.onReplies(ask, Map.of("b", promised(ask), "c", promised(ask)), 4))
                 .isEqualTo(new BootstrapPromise.Wait("waits for b to begin a cluster, as this broker has promised it"));
     }
 
@@ -94,8 +94,8 @@ class BootstrapPromiseTest {
         answers("b");
         assertThat(look(0))
                 .isEqualTo(new BootstrapPromise.Wait("waits for a first response from the seeds [log-c:8558]"));
-        assertThat(a.doubtful(0)).containsExactly("log-c:8558");
-        a.refused("log-c:8558");
+        assertThat(a.seedsToProbe(0)).containsExactly("log-c:8558");
+        a.onSeedRefused("log-c:8558");
         assertThat(look(1)).isInstanceOf(Ask.class);
     }
 
@@ -104,19 +104,19 @@ class BootstrapPromiseTest {
     void aStartingBrokerPromisesNothingUntilItKnowsAllSeeds() {
         answers("a");
         answers("b");
-        assertThat(a.asked(new Request(1, "b"), NO_CLUSTER, 0).promised()).isFalse();
+        assertThat(a.onRequest(new Request(1, "b"), NO_CLUSTER, 0).promised()).isFalse();
         look(0);
-        assertThat(a.asked(new Request(1, "b"), NO_CLUSTER, 1).promised()).isFalse();
+        assertThat(a.onRequest(new Request(1, "b"), NO_CLUSTER, 1).promised()).isFalse();
         answers("c");
         look(2);
-        assertThat(a.asked(new Request(2, "b"), NO_CLUSTER, 3).promised()).isTrue();
+        assertThat(a.onRequest(new Request(2, "b"), NO_CLUSTER, 3).promised()).isTrue();
     }
 
     @Test
     void aMinorityWaitsAndReportsTheMissingSeeds() {
         answers("a");
         look(0);
-        a.refused("log-b:8558");
+        a.onSeedRefused("log-b:8558");
         assertThat(((BootstrapPromise.Wait) look(100_000)).why())
                 .startsWith("waits for a majority of the 3 seeds: ")
                 .contains("log-b:8558 refuses connections", "log-c:8558 does not answer");
@@ -126,7 +126,7 @@ class BootstrapPromiseTest {
     void aBrokerJoinsTheClusterOfASeed() {
         answers("b", "b", "d");
         assertThat(look(0)).isEqualTo(new BootstrapPromise.Join(Set.of("b", "d")));
-        assertThat(a.asked(new Request(1, "c"), NO_CLUSTER, 1).promised()).isFalse();
+        assertThat(a.onRequest(new Request(1, "c"), NO_CLUSTER, 1).promised()).isFalse();
     }
 
     @Test
@@ -135,22 +135,22 @@ class BootstrapPromiseTest {
         answers("a");
         answers("b");
         answers("c");
-        b.look(answers, NO_CLUSTER, 0);
-        assertThat(b.askedByFirstRelease("c", NO_CLUSTER, 1)).isFalse();
-        assertThat(b.askedByFirstRelease("a", NO_CLUSTER, 1)).isTrue();
-        assertThat(b.askedByFirstRelease("a", Set.of("b", "c"), 2)).isFalse();
+        b.nextStep(answers, NO_CLUSTER, 0);
+        assertThat(b.onFirstReleaseRequest("c", NO_CLUSTER, 1)).isFalse();
+        assertThat(b.onFirstReleaseRequest("a", NO_CLUSTER, 1)).isTrue();
+        assertThat(b.onFirstReleaseRequest("a", Set.of("b", "c"), 2)).isFalse();
     }
 
     @Test
     void ofTwoClustersTheSmallerOneEnds() {
         asksAll();
         List<Reply> larger = List.of(new Reply(false, 3, Set.of(), Set.of("b", "c")));
-        assertThat(a.outside(Set.of("a"))).containsExactly("b", "c");
-        assertThat(a.leaves(larger, Set.of("a"))).isEmpty();
-        assertThat(a.leaves(larger, Set.of("a")))
+        assertThat(a.nodesOutside(Set.of("a"))).containsExactly("b", "c");
+        assertThat(a.reasonToLeave(larger, Set.of("a"))).isEmpty();
+        assertThat(a.reasonToLeave(larger, Set.of("a")))
                 .contains("the same seeds have formed another cluster, which this broker joins: [b, c]");
-        assertThat(a.leaves(larger, Set.of("a", "d", "e"))).isEmpty();
-        assertThat(a.leaves(larger, Set.of("a", "d", "e"))).isEmpty();
+        assertThat(a.reasonToLeave(larger, Set.of("a", "d", "e"))).isEmpty();
+        assertThat(a.reasonToLeave(larger, Set.of("a", "d", "e"))).isEmpty();
     }
 
     @Test
@@ -158,9 +158,9 @@ class BootstrapPromiseTest {
         BootstrapPromise b = new BootstrapPromise("b", 2, (low, high) -> low);
         List<Reply> ofA = List.of(new Reply(false, 3, Set.of(), Set.of("a")));
         List<Reply> ofB = List.of(new Reply(false, 3, Set.of(), Set.of("b")));
-        a.leaves(ofB, Set.of("a"));
-        b.leaves(ofA, Set.of("b"));
-        assertThat(a.leaves(ofB, Set.of("a"))).isEmpty();
-        assertThat(b.leaves(ofA, Set.of("b"))).isPresent();
+        a.reasonToLeave(ofB, Set.of("a"));
+        b.reasonToLeave(ofA, Set.of("b"));
+        assertThat(a.reasonToLeave(ofB, Set.of("a"))).isEmpty();
+        assertThat(b.reasonToLeave(ofA, Set.of("b"))).isPresent();
     }
 }

@@ -30,104 +30,104 @@ class ClusterFormationTest {
         return new Introduced(voter, VOTERS, cluster, FOUNDERS);
     }
 
-    private static void assertWaits(ClusterFormation founding, long nowMs, String why) {
-        assertThat(founding.step(nowMs))
+    private static void assertWaits(ClusterFormation founding, long nowMs, String reason) {
+        assertThat(founding.nextStep(nowMs))
                 .isInstanceOfSatisfying(ClusterFormation.Wait.class, wait -> assertThat(wait.why())
-                        .contains(why));
+                        .contains(reason));
     }
 
     @Test
     void theFirstVoterCreatesTheClusterWhenAllVotersArePresent() {
         ClusterFormation first = of(ONE);
-        first.heard("three", unformed(THREE), 0);
+        first.onIntroduction("three", unformed(THREE), 0);
         assertWaits(first, 0, "voters [2] of [1, 2, 3] are missing");
-        first.heard("two", unformed(TWO), 0);
-        assertThat(first.step(0)).isEqualTo(new ClusterFormation.Found(FOUNDERS));
+        first.onIntroduction("two", unformed(TWO), 0);
+        assertThat(first.nextStep(0)).isEqualTo(new ClusterFormation.Found(FOUNDERS));
     }
 
     @Test
     void theOtherVotersWaitForTheFirst() {
         ClusterFormation second = of(TWO);
-        second.heard("one", unformed(ONE), 0);
-        second.heard("three", unformed(THREE), 0);
+        second.onIntroduction("one", unformed(ONE), 0);
+        second.onIntroduction("three", unformed(THREE), 0);
         assertWaits(second, 0, "broker 1, the first");
-        second.heard("one", of(ONE, "castle"), 1);
-        assertThat(second.step(1)).isEqualTo(new ClusterFormation.Adopt("castle", FOUNDERS));
+        second.onIntroduction("one", of(ONE, "castle"), 1);
+        assertThat(second.nextStep(1)).isEqualTo(new ClusterFormation.Adopt("castle", FOUNDERS));
     }
 
     @Test
     void aFirstVoterWithAnEmptyDiskJoinsTheExistingCluster() {
         ClusterFormation first = of(new Voter(ONE.broker(), Uuid.randomUuid()));
-        first.heard("two", of(TWO, "castle"), 0);
-        first.heard("three", unformed(THREE), 0);
-        assertThat(first.step(0)).isEqualTo(new ClusterFormation.Adopt("castle", FOUNDERS));
+        first.onIntroduction("two", of(TWO, "castle"), 0);
+        first.onIntroduction("three", unformed(THREE), 0);
+        assertThat(first.nextStep(0)).isEqualTo(new ClusterFormation.Adopt("castle", FOUNDERS));
     }
 
     @Test
     void voterListsThatDifferPreventANewCluster() {
         ClusterFormation first = of(ONE);
-        first.heard("two", unformed(TWO), 0);
-        first.heard("three", new Introduced(THREE, List.of(THREE.broker(), ONE.broker()), null, List.of()), 0);
+        first.onIntroduction("two", unformed(TWO), 0);
+        first.onIntroduction("three", new Introduced(THREE, List.of(THREE.broker(), ONE.broker()), null, List.of()), 0);
         assertWaits(first, 0, "barnabas.cluster.voters is [3, 1] on broker 3, but [1, 2, 3] on this broker");
     }
 
     @Test
     void twoBrokersWithOneIdPreventANewCluster() {
         ClusterFormation first = of(ONE);
-        first.heard("two", unformed(TWO), 0);
-        first.heard("another", unformed(new Voter(TWO.broker(), Uuid.randomUuid())), 0);
-        first.heard("three", unformed(THREE), 0);
+        first.onIntroduction("two", unformed(TWO), 0);
+        first.onIntroduction("another", unformed(new Voter(TWO.broker(), Uuid.randomUuid())), 0);
+        first.onIntroduction("three", unformed(THREE), 0);
         assertWaits(first, 0, "2 brokers have broker-id 2");
     }
 
     @Test
     void aSilentVoterCountsAsMissing() {
         ClusterFormation first = of(ONE);
-        first.heard("two", unformed(TWO), 0);
-        first.heard("three", unformed(THREE), 900);
+        first.onIntroduction("two", unformed(TWO), 0);
+        first.onIntroduction("three", unformed(THREE), 900);
         assertWaits(first, 1001, "voters [2]");
     }
 
     @Test
     void aBrokerThatIsNotAVoterJoinsTheExistingCluster() {
         ClusterFormation fourth = of(FOUR);
-        fourth.heard("one", unformed(ONE), 0);
+        fourth.onIntroduction("one", unformed(ONE), 0);
         assertWaits(fourth, 0, "is not a voter");
-        fourth.heard("one", of(ONE, "castle"), 0);
-        assertThat(fourth.step(0)).isEqualTo(new ClusterFormation.Adopt("castle", FOUNDERS));
+        fourth.onIntroduction("one", of(ONE, "castle"), 0);
+        assertThat(fourth.nextStep(0)).isEqualTo(new ClusterFormation.Adopt("castle", FOUNDERS));
     }
 
     @Test
     void aBrokerDoesNotChooseBetweenTwoClusters() {
         ClusterFormation fourth = of(FOUR);
-        fourth.heard("one", of(ONE, "castle"), 0);
-        fourth.heard("two", of(TWO, "village"), 0);
+        fourth.onIntroduction("one", of(ONE, "castle"), 0);
+        fourth.onIntroduction("two", of(TWO, "village"), 0);
         assertWaits(fourth, 0, "brokers of 2 clusters");
     }
 
     @Test
     void aBrokerIsRefusedIfMoreOthersBelongToAnotherCluster() {
         ClusterFormation third = of(THREE);
-        third.heard("one", of(ONE, "castle"), 0);
-        third.heard("two", of(TWO, "castle"), 0);
-        assertThat(third.stranger("village", false, 0))
-                .hasValueSatisfying(why -> assertThat(why).contains("village", "castle", "broker"));
-        assertThat(third.stranger("castle", true, 0)).isEmpty();
+        third.onIntroduction("one", of(ONE, "castle"), 0);
+        third.onIntroduction("two", of(TWO, "castle"), 0);
+        assertThat(third.reasonForWrongCluster("village", false, 0))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("village", "castle", "broker"));
+        assertThat(third.reasonForWrongCluster("castle", true, 0)).isEmpty();
     }
 
     @Test
     void betweenEqualClustersTheNewcomerIsRefused() {
         ClusterFormation third = of(THREE);
-        third.heard("one", of(ONE, "castle"), 0);
-        assertThat(third.stranger("village", true, 0)).isPresent();
-        assertThat(third.stranger("village", false, 0)).isEmpty();
+        third.onIntroduction("one", of(ONE, "castle"), 0);
+        assertThat(third.reasonForWrongCluster("village", true, 0)).isPresent();
+        assertThat(third.reasonForWrongCluster("village", false, 0)).isEmpty();
     }
 
     @Test
     void oneBrokerOfAnotherClusterDoesNotDisplaceTheOthers() {
         ClusterFormation first = of(ONE);
-        first.heard("two", of(TWO, "castle"), 0);
-        first.heard("three", of(THREE, "village"), 0);
-        assertThat(first.stranger("castle", true, 0)).isEmpty();
+        first.onIntroduction("two", of(TWO, "castle"), 0);
+        first.onIntroduction("three", of(THREE, "village"), 0);
+        assertThat(first.reasonForWrongCluster("castle", true, 0)).isEmpty();
     }
 }

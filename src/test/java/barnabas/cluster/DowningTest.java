@@ -2,8 +2,8 @@ package barnabas.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.cluster.Downing.ClusterView;
 import barnabas.cluster.Downing.Peer;
-import barnabas.cluster.Downing.Sight;
 import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks.Contact;
 import java.util.List;
@@ -26,7 +26,7 @@ class DowningTest {
     private final Downing downing = new Downing(ONE);
 
     private Set<String> after(long nowMs, Contact two, Contact three, Peer... peers) {
-        return downing.toDown(new Sight(VOTERS, Map.of(TWO, two, THREE, three), List.of(peers), nowMs));
+        return downing.toDown(new ClusterView(VOTERS, Map.of(TWO, two, THREE, three), List.of(peers), nowMs));
     }
 
     @Test
@@ -103,7 +103,7 @@ class DowningTest {
     @Test
     void aSingleVoterDecidesAlone() {
         Downing alone = new Downing(ONE);
-        assertThat(alone.toDown(new Sight(Set.of(ONE), Map.of(TWO, DEAD), List.of(TWO_AWAY), 3000)))
+        assertThat(alone.toDown(new ClusterView(Set.of(ONE), Map.of(TWO, DEAD), List.of(TWO_AWAY), 3000)))
                 .containsExactly("two");
     }
 }

@@ -113,12 +113,12 @@ final class FormingSimulation {
             if (decided) {
                 return;
             }
-            List<String> doubtful = promise.doubtful(nowMs());
+            List<String> doubtful = promise.seedsToProbe(nowMs());
             for (int seed = 0; seed < size; seed++) {
                 probe(seed, doubtful.contains(name(seed)));
             }
             if (!asks) {
-                carryOut(promise.look(answers, trusted(), nowMs()));
+                carryOut(promise.nextStep(answers, trusted(), nowMs()));
             }
             world.after(LOOK_MS, () -> run(this::look));
         }
@@ -127,11 +127,11 @@ final class FormingSimulation {
             if (!trusted().isEmpty()) {
                 promise.seedsOutside(trusted()).forEach(this::identify);
             }
-            Set<String> outside = trusted().isEmpty() ? Set.of() : promise.outside(trusted());
-            ask(BootstrapPromise.question(name(id)), outside, OUTSIDE_MAX_MS, replies -> promise.leaves(
+            Set<String> outside = trusted().isEmpty() ? Set.of() : promise.nodesOutside(trusted());
+            ask(BootstrapPromise.membershipQuery(name(id)), outside, OUTSIDE_MAX_MS, replies -> promise.reasonToLeave(
                             replies.values(), trusted())
-                    .ifPresent(why -> {
-                        tell("leaves: " + why);
+                    .ifPresent(reason -> {
+                        tell("leaves: " + reason);
                         end(this, world.between(500, 900));
                     }));
             world.after(LOOK_OUTSIDE_EVERY_MS, () -> run(this::lookOutside));
@@ -142,7 +142,7 @@ final class FormingSimulation {
             send(id, seed, () -> {
                 Broker there = processes[seed];
                 if (there != null && there.answersHttp) {
-                    there.run(() -> send(seed, id, () -> run(() -> promise.found(name))));
+                    there.run(() -> send(seed, id, () -> run(() -> promise.addNode(name))));
                 }
             });
         }
@@ -152,7 +152,7 @@ final class FormingSimulation {
                 Broker there = processes[seed];
                 if (there == null || there.ended || !there.listens) {
                     if (doubted) {
-                        send(seed, id, () -> run(() -> promise.refused(name(seed))));
+                        send(seed, id, () -> run(() -> promise.onSeedRefused(name(seed))));
                     }
                 } else if (there.answersHttp) {
                     there.run(() -> {
@@ -168,7 +168,7 @@ final class FormingSimulation {
                 asks = true;
                 ask(ask.request(), ask.nodes(), ask.waitMs(), replies -> {
                     asks = false;
-                    carryOut(promise.concluded(ask, replies, nowMs()));
+                    carryOut(promise.onReplies(ask, replies, nowMs()));
                 });
             } else if (step instanceof BootstrapPromise.Begin) {
                 begin();
@@ -212,7 +212,7 @@ final class FormingSimulation {
         }
 
         private void reply(Request request, Broker asker, Consumer<Reply> replyTo) {
-            Reply reply = promise.asked(request, trusted(), nowMs());
+            Reply reply = promise.onRequest(request, trusted(), nowMs());
             if (reply.promised()) {
                 tell("promises round " + request.round() + " to " + request.candidate());
             }

@@ -49,8 +49,8 @@ class FormingSimulationTest {
         }),
         DOES_NOT_TELL_WHO_ELSE_IS_THERE((self, required, pauses) -> new BootstrapPromise(self, required, pauses) {
             @Override
-            synchronized Reply asked(Request request, Set<String> cluster, long nowMs) {
-                Reply reply = super.asked(request, cluster, nowMs);
+            synchronized Reply onRequest(Request request, Set<String> cluster, long nowMs) {
+                Reply reply = super.onRequest(request, cluster, nowMs);
                 return new Reply(reply.promised(), reply.round(), Set.of(), reply.members());
             }
         }),

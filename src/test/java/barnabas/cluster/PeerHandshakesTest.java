@@ -21,17 +21,17 @@ class PeerHandshakesTest {
         }
 
         private void introduceTo(Side other) {
-            other.inbox.add(introductions.asks(other.name));
+            other.inbox.add(introductions.needsReplyFrom(other.name));
         }
 
         private void tick(Side other) {
-            if (introductions.asks(other.name)) {
+            if (introductions.needsReplyFrom(other.name)) {
                 introduceTo(other);
             }
         }
 
         private void hear(Side other) {
-            if (!inbox.isEmpty() && introductions.heard(other.name, inbox.remove())) {
+            if (!inbox.isEmpty() && introductions.onIntroduction(other.name, inbox.remove())) {
                 introduceTo(other);
             }
         }
@@ -73,7 +73,7 @@ class PeerHandshakesTest {
                 one.hear(two);
                 two.hear(one);
             }
-            assertThat(one.introductions.asks("two") || two.introductions.asks("one"))
+            assertThat(one.introductions.needsReplyFrom("two") || two.introductions.needsReplyFrom("one"))
                     .as("a broker still asks after the steps of order %s", order)
                     .isFalse();
             assertThat(one.inbox.size() + two.inbox.size())
@@ -85,9 +85,10 @@ class PeerHandshakesTest {
     @Test
     void aRestartedBrokerGetsAResponseAlthoughItIsKnown() {
         PeerHandshakes ours = new PeerHandshakes(true);
-        ours.heard("other", false);
+        ours.onIntroduction("other", false);
         PeerHandshakes theirsAfterARestart = new PeerHandshakes(true);
 
-        assertThat(ours.heard("other", theirsAfterARestart.asks("us"))).isTrue();
+        assertThat(ours.onIntroduction("other", theirsAfterARestart.needsReplyFrom("us")))
+                .isTrue();
     }
 }

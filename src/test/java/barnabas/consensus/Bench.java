@@ -15,13 +15,13 @@ final class Bench {
     static final Membership ALL = new Membership(List.of(ONE, TWO, THREE));
 
     final FakeLinks links = new FakeLinks();
-    final Replica replica;
+    final RaftNode replica;
     long nowMs = 10_000;
     Output last;
 
     private Bench(RestoredState opened) {
         links.watchedSinceMs = nowMs;
-        replica = new Replica(opened, Settings.DEFAULT);
+        replica = new RaftNode(opened, Settings.DEFAULT);
     }
 
     static ReplicaId replica(int broker) {
@@ -29,7 +29,7 @@ final class Bench {
     }
 
     /** Opens replica 1. Its log has one batch of ten records for each given epoch, and is committed up to an offset. */
-    static Bench open(Membership membership, LogIntegrity standing, long committed, int... epochs) {
+    static Bench open(Membership membership, LogIntegrity integrity, long committed, int... epochs) {
         TreeMap<Long, Integer> starts = new TreeMap<>();
         for (int i = 0; i < epochs.length; i++) {
             if (i == 0 || epochs[i] != epochs[i - 1]) {
@@ -46,7 +46,7 @@ final class Bench {
                 committed,
                 membership,
                 new TreeMap<>(),
-                standing));
+                integrity));
     }
 
     /** One of three voters. It may vote, because its first second has passed, and it is connected to the others. */
@@ -107,7 +107,7 @@ final class Bench {
         return new Batch(epoch, base, next, Control.DATA);
     }
 
-    Replica.Status status() {
+    RaftNode.Status status() {
         return replica.status(moment());
     }
 

@@ -10,13 +10,13 @@ import java.util.List;
 public enum BrokenRules {
     L1_THE_LONGER_LOG_WINS(new Rules() {
         @Override
-        boolean upToDate(Position candidate, Position own) {
+        boolean isUpToDate(Position candidate, Position own) {
             return candidate.endOffset() >= own.endOffset();
         }
     }),
     L1_ANY_LOG_WINS(new Rules() {
         @Override
-        boolean upToDate(Position candidate, Position own) {
+        boolean isUpToDate(Position candidate, Position own) {
             return true;
         }
     }),
@@ -28,7 +28,7 @@ public enum BrokenRules {
     }),
     T6_ANSWERS_BEFORE_THE_VOTE_IS_FLUSHED(new Rules() {
         @Override
-        boolean maySpeak(boolean promisesStored) {
+        boolean maySend(boolean promisesStored) {
             return true;
         }
     }),
@@ -46,13 +46,13 @@ public enum BrokenRules {
     }),
     L8_A_DAMAGED_REPLICA_VOTES(new Rules() {
         @Override
-        boolean mayVote(LogIntegrity standing) {
+        boolean mayVote(LogIntegrity integrity) {
             return true;
         }
 
         @Override
-        boolean sound(LogIntegrity standing) {
-            return standing != LogIntegrity.MAY_HAVE_LOST;
+        boolean isSound(LogIntegrity integrity) {
+            return integrity != LogIntegrity.MAY_HAVE_LOST;
         }
     }),
     A1_TRUNCATES_WITHOUT_A_CONFLICT(new Rules() {
@@ -92,7 +92,7 @@ public enum BrokenRules {
     }),
     A3_COUNTS_ITS_OWN_UNFLUSHED_TAIL(new Rules() {
         @Override
-        long ownCount(long written, long flushed) {
+        long leaderMatch(long written, long flushed) {
             return written;
         }
     }),
@@ -127,7 +127,7 @@ public enum BrokenRules {
     }),
     T3_VOTES_WHILE_IN_TOUCH(new Rules() {
         @Override
-        boolean refusesInTouch(boolean inTouch, boolean handedOver, boolean leaderItself) {
+        boolean refusesWithLiveLeader(boolean inTouch, boolean handedOver, boolean leaderItself) {
             return false;
         }
     }),
@@ -145,7 +145,7 @@ public enum BrokenRules {
     }),
     T1_KEEPS_LEADING_ON_A_HUNG_DISK(new Rules() {
         @Override
-        boolean givesWay(boolean diskHangs, int othersInTouch, int voters) {
+        boolean stepsDownForHungDisk(boolean diskHangs, int othersInTouch, int voters) {
             return false;
         }
     }),
@@ -163,13 +163,13 @@ public enum BrokenRules {
     }),
     T5_TRIES_ONCE(new Rules() {
         @Override
-        boolean triesAgain() {
+        boolean retriesElection() {
             return false;
         }
     }),
     T6_COUNTS_THE_COMMITTED_MEMBERSHIP(new Rules() {
         @Override
-        Membership counted(Membership newest, Membership committed) {
+        Membership effectiveMembership(Membership newest, Membership committed) {
             return committed;
         }
     }),
@@ -181,8 +181,8 @@ public enum BrokenRules {
     }),
     M5_A_REPLICA_THAT_MAY_HAVE_LOST_RECORDS_VOTES(new Rules() {
         @Override
-        boolean sound(LogIntegrity standing) {
-            return standing != LogIntegrity.DAMAGED;
+        boolean isSound(LogIntegrity integrity) {
+            return integrity != LogIntegrity.DAMAGED;
         }
     }),
     M6_ANSWERS_A_DELETE_BEFORE_A_MAJORITY_HAS_IT(new Rules() {

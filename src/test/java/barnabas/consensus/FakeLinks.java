@@ -11,13 +11,13 @@ final class FakeLinks implements Links {
     final Set<BrokerId> alive = new HashSet<>();
     final Map<BrokerId, Integer> leads = new HashMap<>();
     final Map<BrokerId, Long> echoedMs = new HashMap<>();
-    int announced = LEADS_NOT;
+    int announced = NO_EPOCH;
     long watchedSinceMs = NEVER;
     long patienceMs = Settings.DEFAULT.electionTimeoutMs();
     boolean diskHangs;
 
     @Override
-    public boolean alive(BrokerId broker) {
+    public boolean isAlive(BrokerId broker) {
         return alive.contains(broker);
     }
 
@@ -32,12 +32,12 @@ final class FakeLinks implements Links {
     }
 
     @Override
-    public int leads(BrokerId broker) {
-        return leads.getOrDefault(broker, LEADS_NOT);
+    public int announcedEpoch(BrokerId broker) {
+        return leads.getOrDefault(broker, NO_EPOCH);
     }
 
     @Override
-    public int announced() {
+    public int ownAnnouncedEpoch() {
         return announced;
     }
 
@@ -47,12 +47,12 @@ final class FakeLinks implements Links {
     }
 
     @Override
-    public long patienceMs() {
+    public long silenceTimeoutMs() {
         return patienceMs;
     }
 
     @Override
-    public long watchedSinceMs() {
+    public long observedSinceMs() {
         return watchedSinceMs;
     }
 }

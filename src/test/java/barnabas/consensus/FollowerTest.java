@@ -84,7 +84,7 @@ class FollowerTest {
         Bench bench = Bench.follower(10, 1);
         Output output = bench.receive(Bench.append(2, new Position(0, 5), 0, Bench.batch(2, 5, 6)));
         assertThat(output.notices()).containsExactly(Output.Notice.CONTRADICTION);
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.RESIGNED);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.RESIGNED);
     }
 
     @Test

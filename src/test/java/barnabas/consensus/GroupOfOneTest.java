@@ -17,7 +17,7 @@ class GroupOfOneTest {
         assertThat(first.leadership()).isNull();
 
         assertThat(bench.stored().leadership()).isEqualTo(new Output.Leadership(2, true));
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.LEADER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
     }
 
     @Test
@@ -37,7 +37,7 @@ class GroupOfOneTest {
         bench.on(new Input.Tick());
         bench.links.announced = 1;
         bench.stored();
-        assertThat(bench.replica.admission(bench.moment())).isEqualTo(Replica.Admission.OPEN);
+        assertThat(bench.replica.admission(bench.moment())).isEqualTo(RaftNode.Admission.OPEN);
 
         Output.Persist persist =
                 bench.on(new Input.Propose(List.of(3, 2))).persists().get(0);
@@ -63,6 +63,6 @@ class GroupOfOneTest {
         Output failed = bench.on(new Input.StorageFailed());
         assertThat(failed.leadership()).isEqualTo(new Output.Leadership(1, false));
         assertThat(bench.on(new Input.Flushed(0, 1)).ackThrough()).isZero();
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.RESIGNED);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.RESIGNED);
     }
 }

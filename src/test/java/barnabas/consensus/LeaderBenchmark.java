@@ -63,8 +63,9 @@ public class LeaderBenchmark {
 
     /** Reports that the requested batches were read from the log. */
     private void feed(Output output, long end) {
-        for (Output.Feed feed : output.feeds()) {
-            bench.on(new Input.Fed(feed.head().to(), feed.head().previous().endOffset(), end, BATCH_BYTES));
+        for (Output.SendBatches feed : output.batchSends()) {
+            bench.on(new Input.BatchesSent(
+                    feed.head().to(), feed.head().previous().endOffset(), end, BATCH_BYTES));
         }
     }
 }

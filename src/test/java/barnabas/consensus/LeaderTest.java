@@ -13,7 +13,7 @@ class LeaderTest {
     @Test
     void appendsNothingWhenItsLogEndsAtTheHighWatermark() {
         Bench bench = Bench.leader(10, 1);
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.LEADER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
         assertThat(bench.last.leadership()).isEqualTo(new Output.Leadership(2, true));
         assertThat(bench.last.persists()).isEmpty();
     }
@@ -62,7 +62,7 @@ class LeaderTest {
         Bench bench = Bench.leader(10, 1);
         bench.receive(bench.ack(TWO, 2, 10));
         bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
-        assertThat(bench.replica.admission(bench.moment())).isEqualTo(Replica.Admission.OPEN);
+        assertThat(bench.replica.admission(bench.moment())).isEqualTo(RaftNode.Admission.OPEN);
         bench.nowMs += 800;
         assertThat(bench.on(new Input.Propose(List.of(1))).persists()).isEmpty();
 
@@ -81,7 +81,7 @@ class LeaderTest {
             bench.receive(bench.ack(THREE, 2, 10));
         }
         for (int waitedMs = 0; waitedMs < Settings.DEFAULT.hungDiskMs(); waitedMs += 500) {
-            assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.LEADER);
+            assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
             bench.nowMs += 500;
             bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
             bench.on(new Input.Tick());
@@ -92,19 +92,19 @@ class LeaderTest {
     @Test
     void stepsDownWhenItsDiskHangsAndBecomesACandidateWhenItAnswers() {
         Bench bench = onAHungDisk(true);
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.FOLLOWER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.FOLLOWER);
         assertThat(bench.last.leadership()).isEqualTo(new Output.Leadership(2, false));
         assertThat(bench.last.notices()).containsExactly(Output.Notice.DISK_HANGS);
         bench.nowMs += 5000;
         bench.on(new Input.Tick());
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.FOLLOWER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.FOLLOWER);
 
         bench.on(new Input.Written(0, 11));
         assertThat(bench.last.notices()).containsExactly(Output.Notice.DISK_ANSWERS);
         bench.on(new Input.Flushed(0, 11));
         bench.nowMs += 1000;
         bench.on(new Input.Tick());
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.CANDIDATE);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.CANDIDATE);
     }
 
     @Test
@@ -116,16 +116,16 @@ class LeaderTest {
         bench.links.diskHangs = true;
         bench.on(new Input.Propose(List.of(1)));
         assertThat(bench.last.persists()).hasSize(1);
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.LEADER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
         assertThat(bench.last.wakeAtMs()).isEqualTo(bench.nowMs + 1);
         bench.on(new Input.Tick());
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.FOLLOWER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.FOLLOWER);
     }
 
     @Test
     void keepsLeadingOnAHungDiskWhenTheOthersAreNotAMajority() {
         Bench bench = onAHungDisk(false);
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.LEADER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
     }
 
     @Test
@@ -143,7 +143,7 @@ class LeaderTest {
         Bench bench = Bench.leader(10, 1);
         bench.nowMs += 1999;
         bench.on(new Input.Tick());
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.LEADER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
         bench.nowMs += 1;
         assertThat(bench.on(new Input.Tick()).leadership()).isEqualTo(new Output.Leadership(2, false));
     }
@@ -154,7 +154,7 @@ class LeaderTest {
         bench.links.patienceMs = 5000;
         bench.nowMs += 9999;
         bench.on(new Input.Tick());
-        assertThat(bench.replica.kind()).isEqualTo(Replica.Kind.LEADER);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
         bench.nowMs += 1;
         assertThat(bench.on(new Input.Tick()).leadership()).isEqualTo(new Output.Leadership(2, false));
     }
@@ -163,9 +163,9 @@ class LeaderTest {
     void stepsDownWhenItsBrokerWithdrawsTheAnnouncement() {
         Bench bench = Bench.leader(10, 1);
         bench.on(new Input.Tick());
-        bench.links.announced = Links.LEADS_NOT;
+        bench.links.announced = Links.NO_EPOCH;
         bench.on(new Input.Tick());
-        assertThat(bench.replica.kind()).isNotEqualTo(Replica.Kind.LEADER);
+        assertThat(bench.replica.kind()).isNotEqualTo(RaftNode.Kind.LEADER);
     }
 
     /**
@@ -176,7 +176,7 @@ class LeaderTest {
     void doesNotServeAfterItsBrokerHasWithdrawnTheAnnouncement() {
         Bench bench = serving();
         assertThat(bench.status().serves()).isTrue();
-        bench.links.announced = Links.LEADS_NOT;
+        bench.links.announced = Links.NO_EPOCH;
         assertThat(bench.status().serves()).isFalse();
     }
 
@@ -186,7 +186,7 @@ class LeaderTest {
         bench.on(new Input.Propose(List.of(1)));
         bench.flushed(0, 11);
         bench.on(new Input.Transfer(TWO));
-        assertThat(bench.replica.admission(bench.moment())).isEqualTo(Replica.Admission.PARKED);
+        assertThat(bench.replica.admission(bench.moment())).isEqualTo(RaftNode.Admission.PARKED);
         assertThat(bench.sent(Message.TakeOver.class)).isEmpty();
 
         bench.receive(bench.ack(TWO, 2, 11));
@@ -230,8 +230,8 @@ class LeaderTest {
         Bench bench = serving();
         bench.on(new Input.Propose(List.of(1)));
         bench.flushed(0, 11);
-        bench.on(new Input.Fed(TWO, 10, 11, 100));
-        bench.on(new Input.Fed(THREE, 10, 11, 100));
+        bench.on(new Input.BatchesSent(TWO, 10, 11, 100));
+        bench.on(new Input.BatchesSent(THREE, 10, 11, 100));
         bench.receive(bench.ack(TWO, 2, 11));
         assertThat(bench.sent(Message.Append.class)).isEmpty();
         bench.nowMs += Settings.DEFAULT.commitMs();
@@ -259,7 +259,7 @@ class LeaderTest {
         Bench bench = Bench.leader(10, 1);
         bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, end, true, 0, 0));
         bench.receive(bench.ack(THREE, 2, end.endOffset()));
-        assertThat(bench.last.feeds()).isNotEmpty();
+        assertThat(bench.last.batchSends()).isNotEmpty();
         return bench;
     }
 
@@ -274,10 +274,10 @@ class LeaderTest {
         // After the reset, the follower's log is empty, so the follower needs none of those tombstones.
         bench.receive(new Message.AppendReply(THREE, ONE, 2, 0, false, 0, new Position(-1, 0), true, 0, 0));
         bench.receive(bench.ack(THREE, 2, 0));
-        assertThat(bench.last.feeds()).singleElement().satisfies(feed -> assertThat(
+        assertThat(bench.last.batchSends()).singleElement().satisfies(feed -> assertThat(
                         feed.head().previous().endOffset())
                 .isZero());
-        bench.on(new Input.Fed(THREE, 0, 3, 10));
+        bench.on(new Input.BatchesSent(THREE, 0, 3, 10));
         bench.receive(bench.ack(THREE, 2, 3));
         assertThat(bench.sent(Message.Reset.class)).isEmpty();
     }
@@ -289,7 +289,7 @@ class LeaderTest {
         Position end = new Position(1, 5);
         bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, end, true, 0, 0));
         bench.receive(new Message.AppendReply(THREE, ONE, 2, 5, true, 0, end, true, 0, 0));
-        assertThat(bench.last.feeds()).isNotEmpty();
+        assertThat(bench.last.batchSends()).isNotEmpty();
         bench.on(new Input.TombstonesRemoved(8));
         assertThat(bench.sent(Message.Reset.class)).hasSize(1);
     }
@@ -299,7 +299,7 @@ class LeaderTest {
         Bench bench = feedingFrom(new Position(-1, 0));
         bench.on(new Input.TombstonesRemoved(8));
         assertThat(bench.sent(Message.Reset.class)).isEmpty();
-        bench.on(new Input.Fed(THREE, 0, 3, 10));
+        bench.on(new Input.BatchesSent(THREE, 0, 3, 10));
         bench.receive(bench.ack(THREE, 2, 3));
         assertThat(bench.sent(Message.Reset.class)).isEmpty();
         bench.on(new Input.TombstonesRemoved(9));
@@ -321,7 +321,7 @@ class LeaderTest {
                 .as("the new replica has not caught up")
                 .isEmpty();
         bench.receive(bench.ack(fresh, 2, 10));
-        bench.on(new Input.Fed(fresh, 10, 11, 10));
+        bench.on(new Input.BatchesSent(fresh, 10, 11, 10));
         bench.receive(bench.ack(fresh, 2, 11));
         assertThat(bench.last.persists().get(0).batches().get(0).control())
                 .as("the replica of the replaced disk is removed first")

@@ -19,7 +19,7 @@ class LeaseConditionTest {
 
     private final Links links = new Links() {
         @Override
-        public boolean alive(BrokerId broker) {
+        public boolean isAlive(BrokerId broker) {
             return true;
         }
 
@@ -34,12 +34,12 @@ class LeaseConditionTest {
         }
 
         @Override
-        public int leads(BrokerId broker) {
-            return LEADS_NOT;
+        public int announcedEpoch(BrokerId broker) {
+            return NO_EPOCH;
         }
 
         @Override
-        public int announced() {
+        public int ownAnnouncedEpoch() {
             return announced;
         }
 
@@ -49,12 +49,12 @@ class LeaseConditionTest {
         }
 
         @Override
-        public long patienceMs() {
+        public long silenceTimeoutMs() {
             return Settings.DEFAULT.electionTimeoutMs();
         }
 
         @Override
-        public long watchedSinceMs() {
+        public long observedSinceMs() {
             return NEVER;
         }
     };
@@ -94,7 +94,7 @@ class LeaseConditionTest {
     void thereIsNoLeaseAfterAHandOverOrAWithdrawnAnnouncement() {
         echo(2, 1, 1_000);
         assertThat(terms(true).holds(links, 1_001)).isFalse();
-        announced = Links.LEADS_NOT;
+        announced = Links.NO_EPOCH;
         assertThat(terms(false).holds(links, 1_001)).isFalse();
     }
 

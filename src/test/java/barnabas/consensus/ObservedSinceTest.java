@@ -9,23 +9,23 @@ class ObservedSinceTest {
 
     @Test
     void aPauseShortlyAfterTheStartRestartsTheWaitBeforeVoting() {
-        uptime.wokeLate(50_900, 53_000);
+        uptime.onLocalPause(50_900, 53_000);
         assertThat(uptime.sinceMs()).isEqualTo(53_000);
-        uptime.wokeLate(53_900, 54_300);
+        uptime.onLocalPause(53_900, 54_300);
         assertThat(uptime.sinceMs()).isEqualTo(54_300);
     }
 
     @Test
     void aBrokerWhoseTimerIsAlwaysLateVotesEventually() {
         for (long nowMs = 50_300; nowMs < 60_000; nowMs += 300) {
-            uptime.wokeLate(nowMs - 300, nowMs);
+            uptime.onLocalPause(nowMs - 300, nowMs);
         }
         assertThat(uptime.sinceMs()).isEqualTo(50_900);
     }
 
     @Test
     void aLaterPauseDoesNotRestartTheWaitBeforeVoting() {
-        uptime.wokeLate(51_000, 3_651_000);
+        uptime.onLocalPause(51_000, 3_651_000);
         assertThat(uptime.sinceMs()).isEqualTo(50_000);
     }
 }

@@ -12,7 +12,7 @@ public final class RuleBook {
         return new RuleBook(new Rules());
     }
 
-    public Replica open(RestoredState opened) {
-        return new Replica(opened, Settings.DEFAULT, rules);
+    public RaftNode open(RestoredState opened) {
+        return new RaftNode(opened, Settings.DEFAULT, rules);
     }
 }

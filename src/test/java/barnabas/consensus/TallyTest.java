@@ -36,7 +36,7 @@ class TallyTest {
         Tally all =
                 Tally.of(ALL, ONE, true, true, Map.of(TWO, vote(TWO, true, false), THREE, vote(THREE, true, false)));
         assertThat(all.won()).isTrue();
-        assertThat(all.onlyTogether()).isTrue();
+        assertThat(all.wonWithoutSoundMajority()).isTrue();
     }
 
     @Test

@@ -454,7 +454,7 @@ class ControllerTest {
                 .toList();
 
         assertThat(get(controller.createTopics(topics, false, SOON)))
-                .allMatch(created -> created.outcome().done());
+                .allMatch(created -> created.outcome().succeeded());
 
         assertThat(cache.get().topics()).hasSize(3_000);
         assertThat(replica.get().appends()).isGreaterThan(2);

@@ -23,12 +23,14 @@ class RepetitionsTest {
         repetitions.isFirst(refused(0, "twice"));
         repetitions.isFirst(refused(0, "twice"));
 
-        assertThat(repetitions.due(Repetitions.WINDOW_MS - 1)).isEmpty();
-        assertThat(repetitions.due(Repetitions.WINDOW_MS)).singleElement().satisfies(event -> {
-            assertThat(event.cause()).isEqualTo("twice");
-            assertThat(event.details()).containsEntry("times", "1");
-            assertThat(event.tookMs()).isEqualTo(Repetitions.WINDOW_MS);
-        });
+        assertThat(repetitions.dueSummaries(Repetitions.WINDOW_MS - 1)).isEmpty();
+        assertThat(repetitions.dueSummaries(Repetitions.WINDOW_MS))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.cause()).isEqualTo("twice");
+                    assertThat(event.details()).containsEntry("times", "1");
+                    assertThat(event.tookMs()).isEqualTo(Repetitions.WINDOW_MS);
+                });
         assertThat(repetitions.isFirst(refused(Repetitions.WINDOW_MS, "twice"))).isTrue();
     }
 

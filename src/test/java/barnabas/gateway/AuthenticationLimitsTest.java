@@ -57,11 +57,12 @@ class AuthenticationLimitsTest {
     private static int protectedPort(TestBroker broker) throws Exception {
         Authentication needed = new Authentication(List.of("PLAIN"), USERS, Duration.ZERO);
         return broker.gateway()
-                .also(
+                .bindAdditional(
                         "protected",
                         "127.0.0.1",
                         0,
-                        new Entrance(Channels.PLAIN, needed, CertificateNames.DEFAULT, Authorizer.OFF, Usage.UNLIMITED))
+                        new ListenerSecurity(
+                                Channels.PLAIN, needed, CertificateNames.DEFAULT, Authorizer.OFF, Usage.UNLIMITED))
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS)
                 .address()

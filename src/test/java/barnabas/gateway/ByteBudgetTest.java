@@ -33,24 +33,24 @@ class ByteBudgetTest {
 
     @Test
     void bytesAreTakenAheadOnlyWhileThatLeavesHalfOfTheBudget() {
-        assertThat(budget.tryTakeAhead(30)).isTrue();
-        assertThat(budget.tryTakeAhead(21)).isFalse();
-        assertThat(budget.tryTakeAhead(20)).isTrue();
+        assertThat(budget.tryAcquireAhead(30)).isTrue();
+        assertThat(budget.tryAcquireAhead(21)).isFalse();
+        assertThat(budget.tryAcquireAhead(20)).isTrue();
         assertThat(budget.used()).isEqualTo(50);
     }
 
     @Test
     void aConnectionThatHasToWaitIsWokenWhenBytesAreReleased() {
-        budget.take(75);
+        budget.acquire(75);
         assertThat(budget.mayRead(one, false)).isFalse();
-        budget.give(1);
+        budget.release(1);
         assertThat(one.wakes).isEqualTo(1);
         assertThat(budget.mayRead(one, false)).isTrue();
     }
 
     @Test
     void oneIncompleteRequestAtATimeIsReadToItsEnd() {
-        budget.take(75);
+        budget.acquire(75);
         assertThat(budget.mayRead(one, true)).isTrue();
         assertThat(budget.mayRead(two, true)).isFalse();
         assertThat(budget.mayRead(one, true)).isTrue();
@@ -61,7 +61,7 @@ class ByteBudgetTest {
 
     @Test
     void theNextOneHasToWaitWhileCompleteRequestsUseAQuarterOfTheBudget() {
-        budget.take(120);
+        budget.acquire(120);
         budget.requestBegan(one, 25, 0);
         assertThat(budget.mayRead(two, true)).isFalse();
         budget.requestEnded(25);
@@ -78,40 +78,42 @@ class ByteBudgetTest {
             for (Counting client : clients) {
                 int bytes = received.getOrDefault(client, 0);
                 while (bytes < requestBytes - 1 && budget.mayRead(client, bytes > 0)) {
-                    budget.take(1);
+                    budget.acquire(1);
                     bytes++;
                 }
                 received.put(client, bytes);
             }
-            budget.overdue(now, PATIENCE);
+            budget.overdueWaiter(now, PATIENCE);
         }
         assertThat(budget.used()).isBetween(75L, 100L + requestBytes);
     }
 
     @Test
     void aConnectionIsOverdueWhenItsRequestKeepsOthersWaiting() {
-        budget.take(75);
+        budget.acquire(75);
         assertThat(budget.mayRead(one, true)).isTrue();
-        assertThat(budget.overdue(0, PATIENCE)).isNull();
-        assertThat(budget.overdue(100, PATIENCE)).as("nobody waits").isNull();
+        assertThat(budget.overdueWaiter(0, PATIENCE)).isNull();
+        assertThat(budget.overdueWaiter(100, PATIENCE)).as("nobody waits").isNull();
         assertThat(budget.mayRead(two, true)).isFalse();
-        assertThat(budget.overdue(100, PATIENCE)).isNull();
-        assertThat(budget.overdue(109, PATIENCE)).isNull();
-        assertThat(budget.overdue(110, PATIENCE)).isSameAs(one);
+        assertThat(budget.overdueWaiter(100, PATIENCE)).isNull();
+        assertThat(budget.overdueWaiter(109, PATIENCE)).isNull();
+        assertThat(budget.overdueWaiter(110, PATIENCE)).isSameAs(one);
 
-        budget.done(one);
+        budget.onRequestComplete(one);
         assertThat(two.wakes).isEqualTo(1);
         assertThat(budget.mayRead(one, true)).isFalse();
-        assertThat(budget.overdue(111, PATIENCE)).as("each has the same time").isNull();
-        assertThat(budget.overdue(121, PATIENCE)).isSameAs(two);
+        assertThat(budget.overdueWaiter(111, PATIENCE))
+                .as("each has the same time")
+                .isNull();
+        assertThat(budget.overdueWaiter(121, PATIENCE)).isSameAs(two);
     }
 
     @Test
     void theObjectsOfAParsedRequestCountToo() {
-        budget.take(10);
+        budget.acquire(10);
         budget.requestBegan(one, 10, 32);
-        assertThat(budget.left()).isEqualTo(58);
+        assertThat(budget.available()).isEqualTo(58);
         budget.requestEnded(42);
-        assertThat(budget.left()).isEqualTo(100);
+        assertThat(budget.available()).isEqualTo(100);
     }
 }

@@ -33,7 +33,7 @@ class FrameDecoderTest {
             }
         }
         assertThat(frames).isEqualTo(bodies.stream().map(ByteBuffer::wrap).toList());
-        assertThat(decoder.midFrame()).isFalse();
+        assertThat(decoder.isMidFrame()).isFalse();
         assertThat(decoder.buffered()).isZero();
     }
 
@@ -68,7 +68,7 @@ class FrameDecoderTest {
 
         assertThat(read).isEqualTo(body.length - begun);
         assertThat(decoder.next()).isEqualTo(ByteBuffer.wrap(body));
-        assertThat(decoder.midFrame()).isFalse();
+        assertThat(decoder.isMidFrame()).isFalse();
     }
 
     @Test
@@ -76,7 +76,7 @@ class FrameDecoderTest {
         FrameDecoder decoder = new FrameDecoder(() -> 1000);
         decoder.add(ByteBuffer.allocate(4 + 10).putInt(0, 1000));
         assertThat(decoder.next()).isNull();
-        assertThat(decoder.missing()).isEqualTo(990);
+        assertThat(decoder.missingBytes()).isEqualTo(990);
         decoder.reserveMissing();
         assertThat(decoder.readFrom(Channels.newChannel(new ByteArrayInputStream(new byte[2000]))))
                 .isEqualTo(990);
@@ -91,7 +91,7 @@ class FrameDecoderTest {
 
         assertThat(decoder.readFrom(Channels.newChannel(InputStream.nullInputStream())))
                 .isZero();
-        assertThat(decoder.midFrame()).isTrue();
+        assertThat(decoder.isMidFrame()).isTrue();
     }
 
     @Test
@@ -99,7 +99,7 @@ class FrameDecoderTest {
         FrameDecoder decoder = new FrameDecoder(() -> Integer.MAX_VALUE - 8);
         decoder.add(ByteBuffer.wrap(new byte[] {0x7f, -1, -1, 0, 1, 2, 3}));
         assertThat(decoder.next()).isNull(); // an array of 2 GB would not fit into this test's heap
-        assertThat(decoder.midFrame()).isTrue();
+        assertThat(decoder.isMidFrame()).isTrue();
         assertThat(decoder.buffered()).isEqualTo(7);
     }
 
@@ -107,6 +107,8 @@ class FrameDecoderTest {
     void aLengthBeyondTheLimitIsRefused() {
         FrameDecoder decoder = new FrameDecoder(() -> 100);
         decoder.add(ByteBuffer.wrap(new byte[] {0, 0, 0, 101}));
-        assertThatThrownBy(decoder::next).isInstanceOf(BadRequest.class).hasMessage("request-bytes=101 limit=100");
+        assertThatThrownBy(decoder::next)
+                .isInstanceOf(BadRequestException.class)
+                .hasMessage("request-bytes=101 limit=100");
     }
 }

@@ -23,7 +23,7 @@ class ListenersTest {
     void clientsGetTheAddressesOfTheListenerThatTheyUse() throws Exception {
         try (TestBroker broker = new TestBroker()) {
             Gateway outside = broker.gateway()
-                    .also("outside", "127.0.0.1", 0, Entrance.OPEN)
+                    .bindAdditional("outside", "127.0.0.1", 0, ListenerSecurity.OPEN)
                     .toCompletableFuture()
                     .get(10, TimeUnit.SECONDS);
             broker.register(8, "eight.inside", 9092, Map.of("outside", new Place("eight.outside", 19_092)));
@@ -48,7 +48,7 @@ class ListenersTest {
     void aNewLeaderIsReportedWithItsAddressForThisListener() throws Exception {
         try (TestBroker broker = new TestBroker()) {
             Gateway outside = broker.gateway()
-                    .also("outside", "127.0.0.1", 0, Entrance.OPEN)
+                    .bindAdditional("outside", "127.0.0.1", 0, ListenerSecurity.OPEN)
                     .toCompletableFuture()
                     .get(10, TimeUnit.SECONDS);
             broker.register(8, "eight.inside", 9092, Map.of("outside", new Place("eight.outside", 19_092)));

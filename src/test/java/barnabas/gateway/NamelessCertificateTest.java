@@ -57,14 +57,14 @@ class NamelessCertificateTest {
     }
 
     private static RawClient connect(TestBroker broker, @Nullable Authentication sasl) throws Exception {
-        Entrance entrance = new Entrance(
-                Channels.tls(certificates::server),
+        ListenerSecurity security = new ListenerSecurity(
+                Channels.tls(certificates::serverEngine),
                 sasl,
                 new CertificateNames("RULE:^CN=(alice)$/$1/"),
                 Authorizer.OFF,
                 Usage.UNLIMITED);
         Gateway listener = broker.gateway()
-                .also("tls", "127.0.0.1", 0, entrance)
+                .bindAdditional("tls", "127.0.0.1", 0, security)
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
         SSLSocket socket = (SSLSocket) mallory.getSocketFactory()

@@ -50,7 +50,7 @@ class RequestParserTest {
                 .flip();
         try {
             assertThat(parser().parse(frame).api()).isEqualTo(APIS.get(api));
-        } catch (BadRequest e) {
+        } catch (BadRequestException e) {
             assertThat(e).hasMessageContaining("api=");
         }
     }
@@ -64,7 +64,7 @@ class RequestParserTest {
         frame.putShort((short) -1).putShort((short) 1).putInt(0);
         frame.putInt((1 << 20) - 100).putShort((short) 0).putInt((1 << 20) - 100);
         frame.position(0);
-        assertThatThrownBy(() -> parser().parse(frame)).isInstanceOf(BadRequest.class);
+        assertThatThrownBy(() -> parser().parse(frame)).isInstanceOf(BadRequestException.class);
     }
 
     @Test
@@ -77,7 +77,7 @@ class RequestParserTest {
                 .putInt(2_000_000);
         frame.position(0);
         assertThatThrownBy(() -> parser().parse(frame))
-                .isInstanceOf(BadRequest.class)
+                .isInstanceOf(BadRequestException.class)
                 .hasMessageContaining("2000000");
     }
 }

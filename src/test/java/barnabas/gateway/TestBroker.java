@@ -125,7 +125,7 @@ public final class TestBroker implements AutoCloseable {
             }
             gateway = Gateway.start(
                             system,
-                            new GatewayConfig("127.0.0.1", 0, Entrance.OPEN, "pool", limits),
+                            new GatewayConfig("127.0.0.1", 0, ListenerSecurity.OPEN, "pool", limits),
                             meters,
                             happened::add,
                             () -> Features.of(FeatureLevel.FIRST),

@@ -36,8 +36,8 @@ class ThrottleTest {
 
     private double secondsToWaitAfter(FetchResponseData response) {
         var call = new RequestParser.Call(ApiKeys.FETCH, null, VERSION, VERSION, 1, CLIENT, new FetchRequestData(), 0);
-        throttle.answered(call, 100, response);
-        throttle.responded(call, 10_000);
+        throttle.onAnswered(call, 100, response);
+        throttle.onResponseEncoded(call, 10_000);
         return usage.add(CONSUMER_BYTE_RATE, "ANONYMOUS", CLIENT, 0, System.nanoTime());
     }
 

@@ -29,13 +29,14 @@ class ClusterChangesTest {
         MetadataImage image =
                 Clusters.after(MetadataImage.EMPTY, ClusterChanges.registerBroker(MetadataImage.EMPTY, "castle", SELF));
 
-        assertThat(ClusterChanges.registerBroker(image, "castle", SELF)).isEqualTo(Decision.nothing(Outcome.DONE));
+        assertThat(ClusterChanges.registerBroker(image, "castle", SELF))
+                .isEqualTo(Decision.withoutRecords(Outcome.DONE));
     }
 
     @Test
     void aBrokerOfAnotherClusterIsRefused() {
         assertThat(ClusterChanges.registerBroker(Clusters.of(1), "castle", SELF))
-                .isEqualTo(Decision.nothing(Outcome.refused(
+                .isEqualTo(Decision.withoutRecords(Outcome.refused(
                         Errors.INCONSISTENT_CLUSTER_ID,
                         "The broker belongs to the cluster castle, and this is cluster.")));
     }
@@ -54,7 +55,7 @@ class ClusterChangesTest {
     @Test
     void anUnknownBrokerGetsNoProducerIds() {
         assertThat(ClusterChanges.allocateProducerIds(Clusters.of(1), new BrokerId(2)))
-                .isEqualTo(Decision.nothing(ProducerIdBlock.refused(Errors.BROKER_ID_NOT_REGISTERED)));
+                .isEqualTo(Decision.withoutRecords(ProducerIdBlock.refused(Errors.BROKER_ID_NOT_REGISTERED)));
     }
 
     @Test

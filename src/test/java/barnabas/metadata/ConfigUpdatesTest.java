@@ -65,7 +65,7 @@ class ConfigUpdatesTest {
     @Test
     void anUpdateWithoutChangesWritesNoRecord() {
         assertThat(decide(incremental(new Change("retention.ms", SET, "7"))))
-                .isEqualTo(Decision.nothing(List.of(Outcome.DONE)));
+                .isEqualTo(Decision.withoutRecords(List.of(Outcome.DONE)));
     }
 
     @Test
@@ -83,7 +83,7 @@ class ConfigUpdatesTest {
     void validateOnlyWritesNoRecord() {
         assertThat(new ConfigUpdates(IMAGE, Map.of(), ALL_NEW)
                         .decide(List.of(incremental(new Change("retention.ms", SET, "8"))), true))
-                .isEqualTo(Decision.nothing(List.of(Outcome.DONE)));
+                .isEqualTo(Decision.withoutRecords(List.of(Outcome.DONE)));
     }
 
     @Test
@@ -101,7 +101,7 @@ class ConfigUpdatesTest {
         ConfigChanges once = incremental(new Change("retention.ms", SET, "8"));
 
         assertThat(new ConfigUpdates(IMAGE, Map.of(), ALL_NEW).decide(List.of(once, once), false))
-                .isEqualTo(Decision.nothing(List.of(
+                .isEqualTo(Decision.withoutRecords(List.of(
                         Outcome.refused(Errors.INVALID_REQUEST, "The request names this resource more than once."),
                         Outcome.refused(Errors.INVALID_REQUEST, "The request names this resource more than once."))));
     }
@@ -178,7 +178,7 @@ class ConfigUpdatesTest {
                 new ConfigUpdates(IMAGE, Map.of(), oneIsOld).decide(List.of(threads, retention), false);
 
         assertThat(decision.answer().get(0).message()).contains("Upgrade broker 1 before you set log.cleaner.threads");
-        assertThat(decision.answer().get(1).done()).isTrue();
+        assertThat(decision.answer().get(1).succeeded()).isTrue();
         MetadataImage set = Clusters.after(IMAGE, decide(threads));
         assertThat(new ConfigUpdates(set, Map.of(), oneIsOld)
                         .decide(List.of(broker("", new Change("log.cleaner.threads", DELETE, null))), false)

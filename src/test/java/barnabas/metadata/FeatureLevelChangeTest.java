@@ -44,7 +44,7 @@ class FeatureLevelChangeTest {
 
     @Test
     void anOfflineBrokerPreventsTheRaiseOnlyIfItHasData() {
-        assertThat(raise(THREE, 2, Map.of(1, 2, 2, 2)).answer().done()).isTrue();
+        assertThat(raise(THREE, 2, Map.of(1, 2, 2, 2)).answer().succeeded()).isTrue();
         MetadataImage replicaOnOne = Clusters.withTopic(THREE, "orders", 1, Map.of());
         assertThat(FeatureLevelChange.raise(
                                 replicaOnOne,
@@ -65,17 +65,17 @@ class FeatureLevelChangeTest {
         Map<Integer, Integer> all = Map.of(1, 9, 2, 9, 3, 9);
         assertThat(raise(raised, 1, all).answer().message()).contains("cannot be lowered from 2 to 1");
         assertThat(raise(raised, 4, all).answer().message()).contains("Feature level 4 is not known");
-        assertThat(raise(raised, 2, all)).isEqualTo(Decision.nothing(Outcome.DONE));
+        assertThat(raise(raised, 2, all)).isEqualTo(Decision.withoutRecords(Outcome.DONE));
     }
 
     @Test
     void aBrokerRegistersOnlyIfItSupportsTheLevelInForce() {
         BrokerId four = new BrokerId(4);
-        assertThat(FeatureLevelChange.admit(THREE, four, 0)).isEqualTo(Outcome.DONE);
+        assertThat(FeatureLevelChange.validateBroker(THREE, four, 0)).isEqualTo(Outcome.DONE);
         MetadataImage raised = THREE.replay(new FeatureLevelRaised(2));
-        assertThat(FeatureLevelChange.admit(raised, four, 2)).isEqualTo(Outcome.DONE);
-        assertThat(FeatureLevelChange.admit(raised, four, 1).error()).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(FeatureLevelChange.admit(raised, four, 0).error())
+        assertThat(FeatureLevelChange.validateBroker(raised, four, 2)).isEqualTo(Outcome.DONE);
+        assertThat(FeatureLevelChange.validateBroker(raised, four, 1).error()).isEqualTo(Errors.UNSUPPORTED_VERSION);
+        assertThat(FeatureLevelChange.validateBroker(raised, four, 0).error())
                 .as("the first release stops only on this error")
                 .isEqualTo(Errors.INCONSISTENT_CLUSTER_ID);
     }

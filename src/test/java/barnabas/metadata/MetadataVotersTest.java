@@ -19,19 +19,19 @@ class MetadataVotersTest {
 
     @Test
     void aClusterWithOneVoterGetsThreeOnceAThirdBrokerHasRegistered() {
-        assertThat(MetadataVoters.grown(Clusters.of(1, 2), ONE)).isEmpty();
-        assertThat(MetadataVoters.grown(Clusters.of(1, 4, 2), ONE))
+        assertThat(MetadataVoters.changesAtThreeBrokers(Clusters.of(1, 2), ONE)).isEmpty();
+        assertThat(MetadataVoters.changesAtThreeBrokers(Clusters.of(1, 4, 2), ONE))
                 .containsExactly(new MetadataVotersChosen(brokers(1, 2, 4)));
         MetadataImage grown = Clusters.of(1, 2, 4).replay(new MetadataVotersChosen(brokers(1, 2, 4)));
         MetadataImage lowerNumber = grown.replay(
                 new MetadataRecord.BrokerRegistered(new BrokerId(0), 1, new Uuid(5, 5), "host", 9092, null));
-        assertThat(MetadataVoters.grown(lowerNumber, ONE)).isEmpty();
+        assertThat(MetadataVoters.changesAtThreeBrokers(lowerNumber, ONE)).isEmpty();
         assertThat(MetadataVoters.of(lowerNumber, ONE)).isEqualTo(brokers(1, 2, 4));
     }
 
     @Test
     void aClusterWithThreeFoundersKeepsThemAsVoters() {
-        assertThat(MetadataVoters.grown(Clusters.of(1, 2, 3, 4), brokers(1, 2, 3)))
+        assertThat(MetadataVoters.changesAtThreeBrokers(Clusters.of(1, 2, 3, 4), brokers(1, 2, 3)))
                 .isEmpty();
         assertThat(MetadataVoters.of(Clusters.of(1, 2, 3, 4), brokers(1, 2, 3))).isEqualTo(brokers(1, 2, 3));
     }
@@ -41,7 +41,7 @@ class MetadataVotersTest {
         MetadataImage image = Clusters.withTopic(Clusters.of(1, 2, 3), "orders", 1, Map.of());
         MetadataImage both = Clusters.withTopic(image, "__consumer_offsets", 2, Map.of());
         Uuid offsets = Clusters.idOf("__consumer_offsets");
-        assertThat(MetadataVoters.grown(both, ONE))
+        assertThat(MetadataVoters.changesAtThreeBrokers(both, ONE))
                 .containsExactly(
                         new MetadataVotersChosen(brokers(1, 2, 3)),
                         new PartitionReassigned(offsets, 0, brokers(1, 2, 3), brokers(2, 3), List.of()),

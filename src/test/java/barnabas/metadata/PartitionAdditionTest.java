@@ -33,7 +33,7 @@ class PartitionAdditionTest {
     void validateOnlyWritesNoRecord() {
         Decision<List<Outcome>> decision = decide(new MorePartitions("orders", 4, List.of()), true);
 
-        assertThat(decision).isEqualTo(Decision.nothing(List.of(Outcome.DONE)));
+        assertThat(decision).isEqualTo(Decision.withoutRecords(List.of(Outcome.DONE)));
     }
 
     @ParameterizedTest

@@ -77,7 +77,7 @@ class ReassignmentsTest {
     @Test
     void aReassignmentToTheCurrentReplicasWritesNoRecord() {
         assertThat(new Reassignments(image).alter(List.of(new Reassignment("orders", 0, brokers(1, 2, 3))), true))
-                .isEqualTo(Decision.nothing(List.of(Outcome.DONE)));
+                .isEqualTo(Decision.withoutRecords(List.of(Outcome.DONE)));
     }
 
     @Test
@@ -145,9 +145,9 @@ class ReassignmentsTest {
     @Test
     void outdatedReportsDoNotEndAReassignment() {
         alter(0, brokers(4, 2, 3));
-        assertThat(complete(1, 1, 2, 3).done()).isFalse();
-        assertThat(complete(0, 2, 3, 4).done()).isFalse();
-        assertThat(complete(1, 2, 3, 4, 1).done()).isFalse();
+        assertThat(complete(1, 1, 2, 3).succeeded()).isFalse();
+        assertThat(complete(0, 2, 3, 4).succeeded()).isFalse();
+        assertThat(complete(1, 2, 3, 4, 1).succeeded()).isFalse();
         assertThat(places().isMoving()).isTrue();
     }
 

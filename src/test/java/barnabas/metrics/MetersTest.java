@@ -40,7 +40,7 @@ class MetersTest {
         assertThat(orders.failedProduces()).isEqualTo(1);
         assertThat(meters.topic("other").bytesOut()).isEqualTo(50);
 
-        meters.keepOnly(Set.of("other"));
+        meters.retainTopics(Set.of("other"));
         assertThat(meters.topics()).containsOnlyKeys("other");
     }
 

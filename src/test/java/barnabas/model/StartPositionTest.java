@@ -54,9 +54,9 @@ class StartPositionTest {
     @Test
     void anOffsetIsLimitedToTheRangeOfThePartition() {
         var at = new StartPosition.AtOffset(10);
-        assertThat(at.within(0, 100, null)).isEqualTo(10);
-        assertThat(at.within(20, 100, null)).isEqualTo(20);
-        assertThat(at.within(0, 5, null)).isEqualTo(5);
+        assertThat(at.resolve(0, 100, null)).isEqualTo(10);
+        assertThat(at.resolve(20, 100, null)).isEqualTo(20);
+        assertThat(at.resolve(0, 5, null)).isEqualTo(5);
     }
 
     @Test
@@ -69,14 +69,14 @@ class StartPositionTest {
 
     @Test
     void beginningAndEndAreThoseOfThePartition() {
-        assertThat(new StartPosition.Beginning().within(7, 100, null)).isEqualTo(7);
-        assertThat(new StartPosition.End().within(7, 100, null)).isEqualTo(100);
+        assertThat(new StartPosition.Beginning().resolve(7, 100, null)).isEqualTo(7);
+        assertThat(new StartPosition.End().resolve(7, 100, null)).isEqualTo(100);
     }
 
     @Test
     void aTimestampAfterTheLastRecordStartsAtTheEnd() {
         var at = new StartPosition.AtTimestamp(5);
-        assertThat(at.within(0, 100, 33L)).isEqualTo(33);
-        assertThat(at.within(0, 100, null)).isEqualTo(100);
+        assertThat(at.resolve(0, 100, 33L)).isEqualTo(33);
+        assertThat(at.resolve(0, 100, null)).isEqualTo(100);
     }
 }

@@ -34,7 +34,7 @@ class ContradictedReplicaTest extends GroupOfThree {
             host.storage.remove().toCompletableFuture().join();
             host.shared
                     .stateLog()
-                    .update(ReplicaHost.ORDERS.group(), state -> state.withTerm(10))
+                    .update(ReplicaHost.ORDERS.topicIdPartition(), state -> state.withTerm(10))
                     .toCompletableFuture()
                     .join();
         }

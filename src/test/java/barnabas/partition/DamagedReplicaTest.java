@@ -52,7 +52,7 @@ class DamagedReplicaTest extends GroupOfThree {
 
     private ReplicaRecord state(ReplicaHost host) {
         StateLog log = host.shared.stateLog();
-        return log.state(ReplicaHost.ORDERS.group());
+        return log.state(ReplicaHost.ORDERS.topicIdPartition());
     }
 
     private void awaitRepaired(ReplicaHost host) {

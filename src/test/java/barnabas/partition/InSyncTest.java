@@ -2,7 +2,7 @@ package barnabas.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.consensus.Replica.FollowerStatus;
+import barnabas.consensus.RaftNode.FollowerStatus;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
 import java.util.List;

@@ -57,8 +57,9 @@ class LocalReplicaTest {
         for (int i = 0; i < 4; i++) {
             produce(written, 1, Batches.at(1000L * (i + 1), "value " + i));
         }
-        RaftLink link = new MemoryLinks().of(host.shared.brokerId()).join(ORDERS.group(), new LinkMember(actor));
-        link.lead(EPOCH);
+        RaftLink link =
+                new MemoryLinks().of(host.shared.brokerId()).join(ORDERS.topicIdPartition(), new LinkMember(actor));
+        link.announceLeader(EPOCH);
         lease = leading(EPOCH);
         replica = new LocalReplica(ORDERS, actor, host.shared, at(2));
         replica.show(link);
@@ -67,7 +68,7 @@ class LocalReplicaTest {
     /** The lease of a single voter that has elected itself. */
     private LeaseCondition leading(int epoch) {
         ReplicaId self = host.shared.self();
-        var group = new barnabas.consensus.Replica(
+        var group = new barnabas.consensus.RaftNode(
                 new RestoredState(
                         self,
                         new HardState(epoch - 1, null, 0),
@@ -79,12 +80,12 @@ class LocalReplicaTest {
                         new TreeMap<>(),
                         LogIntegrity.SOUND),
                 Settings.DEFAULT);
-        StepContext moment =
-                new StepContext(0, 0, new MemoryLinks().of(self.broker()).join(ORDERS.group(), new LinkMember(actor)));
+        StepContext moment = new StepContext(
+                0, 0, new MemoryLinks().of(self.broker()).join(ORDERS.topicIdPartition(), new LinkMember(actor)));
         Output.Store vote =
                 Objects.requireNonNull(group.on(new Input.Tick(), moment).store());
         group.on(new Input.StateStored(vote.sequence()), moment);
-        return group.leaseTerms().orElseThrow();
+        return group.leaseCondition().orElseThrow();
     }
 
     private Published at(long highWatermark) {
@@ -208,7 +209,8 @@ class LocalReplicaTest {
     /** Rule C3: a consumer takes an unknown epoch for a truncation. */
     @Test
     void aLeaderWithoutALeaseDoesNotDenyALaterEpoch() {
-        replica.show(new MemoryLinks().of(host.shared.brokerId()).join(ORDERS.group(), new LinkMember(actor)));
+        replica.show(
+                new MemoryLinks().of(host.shared.brokerId()).join(ORDERS.topicIdPartition(), new LinkMember(actor)));
         assertThat(replica.snapshot().leading()).isFalse();
         assertThat(replica.endOfEpoch(-1, EPOCH + 1).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }

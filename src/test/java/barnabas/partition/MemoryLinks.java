@@ -48,7 +48,7 @@ final class MemoryLinks {
         sessions++;
         tellAll();
         for (End end : ends.values()) {
-            if (end.leads != Links.LEADS_NOT) {
+            if (end.leads != Links.NO_EPOCH) {
                 end.say(end.leads);
             }
         }
@@ -76,7 +76,7 @@ final class MemoryLinks {
     /** The brokers that announce that they lead. */
     synchronized List<BrokerId> leaders() {
         return ends.values().stream()
-                .filter(end -> end.leads != Links.LEADS_NOT)
+                .filter(end -> end.leads != Links.NO_EPOCH)
                 .map(end -> end.self)
                 .toList();
     }
@@ -112,13 +112,13 @@ final class MemoryLinks {
         }
 
         @Override
-        public Optional<Led> leader(TopicIdPartition group) {
+        public Optional<AnnouncedLeader> leader(TopicIdPartition group) {
             synchronized (MemoryLinks.this) {
                 return ends.values().stream()
                         .filter(end ->
-                                end.leads != Links.LEADS_NOT && !cutOff.contains(self) && !cutOff.contains(end.self))
+                                end.leads != Links.NO_EPOCH && !cutOff.contains(self) && !cutOff.contains(end.self))
                         .max(Comparator.comparingInt(end -> end.leads))
-                        .map(end -> new Led(end.self, end.leads, inSync));
+                        .map(end -> new AnnouncedLeader(end.self, end.leads, inSync));
             }
         }
     }
@@ -126,7 +126,7 @@ final class MemoryLinks {
     private final class End implements RaftLink {
         private final BrokerId self;
         private final RaftMember member;
-        private volatile int leads = Links.LEADS_NOT;
+        private volatile int leads = Links.NO_EPOCH;
         private volatile boolean hangs;
 
         End(BrokerId self, RaftMember member) {
@@ -140,10 +140,10 @@ final class MemoryLinks {
         }
 
         @Override
-        public void concerns(Set<BrokerId> brokers) {}
+        public void watchBrokers(Set<BrokerId> brokers) {}
 
         @Override
-        public void lead(int epoch) {
+        public void announceLeader(int epoch) {
             synchronized (MemoryLinks.this) {
                 leads = epoch;
                 say(epoch);
@@ -159,15 +159,15 @@ final class MemoryLinks {
         }
 
         @Override
-        public void inSync(int epoch, Set<BrokerId> brokers) {
+        public void announceInSync(int epoch, Set<BrokerId> brokers) {
             inSync = Set.copyOf(brokers);
         }
 
         @Override
-        public void takeBack(int epoch) {
+        public void withdraw(int epoch) {
             synchronized (MemoryLinks.this) {
                 if (leads <= epoch) {
-                    leads = Links.LEADS_NOT;
+                    leads = Links.NO_EPOCH;
                     tellAll();
                 }
             }
@@ -190,13 +190,13 @@ final class MemoryLinks {
         public void leave() {
             synchronized (MemoryLinks.this) {
                 ends.remove(self, this);
-                leads = Links.LEADS_NOT;
+                leads = Links.NO_EPOCH;
                 tellAll();
             }
         }
 
         @Override
-        public boolean alive(BrokerId broker) {
+        public boolean isAlive(BrokerId broker) {
             return reaches(self, broker);
         }
 
@@ -213,15 +213,15 @@ final class MemoryLinks {
         }
 
         @Override
-        public int leads(BrokerId broker) {
+        public int announcedEpoch(BrokerId broker) {
             synchronized (MemoryLinks.this) {
                 End other = ends.get(broker);
-                return other == null || !reaches(self, broker) ? Links.LEADS_NOT : other.leads;
+                return other == null || !reaches(self, broker) ? Links.NO_EPOCH : other.leads;
             }
         }
 
         @Override
-        public int announced() {
+        public int ownAnnouncedEpoch() {
             return leads;
         }
 
@@ -236,12 +236,12 @@ final class MemoryLinks {
         }
 
         @Override
-        public long patienceMs() {
+        public long silenceTimeoutMs() {
             return Settings.DEFAULT.electionTimeoutMs();
         }
 
         @Override
-        public long watchedSinceMs() {
+        public long observedSinceMs() {
             return Links.NEVER;
         }
     }

@@ -250,7 +250,10 @@ class MovingReplicasTest {
         awaitVoters(2, 3, 4);
         leave(host(1));
         assertThat(host(1).folder()).doesNotExist();
-        assertThat(host(1).shared.stateLog().state(ReplicaHost.ORDERS.group()).term())
+        assertThat(host(1).shared
+                        .stateLog()
+                        .state(ReplicaHost.ORDERS.topicIdPartition())
+                        .term())
                 .isPositive();
         assertThat(ReplicaHost.next(host(1).closed)).isSameAs(replicas.get(host(1)));
     }
@@ -278,7 +281,7 @@ class MovingReplicasTest {
         awaitVoters(1, 2, 3);
         await("it is sound again").atMost(PATIENCE).until(() -> !host(1).shared
                 .stateLog()
-                .state(ReplicaHost.ORDERS.group())
+                .state(ReplicaHost.ORDERS.topicIdPartition())
                 .damaged());
         write(5);
         assertEqual(1, 2, 3);

@@ -23,7 +23,7 @@ class PageCacheAcksTest extends GroupOfThree {
     }
 
     private static ReplicaRecord state(ReplicaHost host) {
-        return host.shared.stateLog().state(ReplicaHost.ORDERS.group());
+        return host.shared.stateLog().state(ReplicaHost.ORDERS.topicIdPartition());
     }
 
     @Test
@@ -34,7 +34,9 @@ class PageCacheAcksTest extends GroupOfThree {
             host.stop(actors.get(host));
             host.shared
                     .stateLog()
-                    .update(ReplicaHost.ORDERS.group(), state -> state.opened(Uuid.randomUuid(), AckedFrom.PAGE_CACHE))
+                    .update(
+                            ReplicaHost.ORDERS.topicIdPartition(),
+                            state -> state.opened(Uuid.randomUuid(), AckedFrom.PAGE_CACHE))
                     .toCompletableFuture()
                     .join();
         }

@@ -224,11 +224,13 @@ class PartitionReplicaTest {
         int epoch = replica.snapshot().leaderEpoch();
         produce(replica, 1, Batches.idempotent(5, 0, 0, "a", "b"));
         host.stop(actor);
-        assertThat(host.shared.stateLog().state(ORDERS.group()).clean()).isTrue();
+        assertThat(host.shared.stateLog().state(ORDERS.topicIdPartition()).clean())
+                .isTrue();
         assertThat(produce(replica, 1, Batches.of("late")).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         Replica next = host.open(Flush.ACKED);
         assertThat(next.snapshot().leaderEpoch()).isGreaterThan(epoch);
-        assertThat(host.shared.stateLog().state(ORDERS.group()).clean()).isFalse();
+        assertThat(host.shared.stateLog().state(ORDERS.topicIdPartition()).clean())
+                .isFalse();
         assertThat(produce(next, 1, Batches.idempotent(5, 0, 0, "a", "b")).baseOffset())
                 .isZero();
         assertThat(produce(next, 1, Batches.idempotent(5, 0, 2, "c")).baseOffset())
@@ -260,9 +262,11 @@ class PartitionReplicaTest {
     void anEmptyLogIsMarkedAsCleanToo() {
         ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         host.nextOpened();
-        assertThat(host.shared.stateLog().state(ORDERS.group()).clean()).isFalse();
+        assertThat(host.shared.stateLog().state(ORDERS.topicIdPartition()).clean())
+                .isFalse();
         host.stop(actor);
-        assertThat(host.shared.stateLog().state(ORDERS.group()).clean()).isTrue();
+        assertThat(host.shared.stateLog().state(ORDERS.topicIdPartition()).clean())
+                .isTrue();
     }
 
     @Test
@@ -354,13 +358,13 @@ class PartitionReplicaTest {
             assertThat(result(replica.listOffset(-1, -1).toCompletableFuture()).offset())
                     .isEqualTo(1);
         }
-        assertThat(host.shared.links().leader(ORDERS.group())).isPresent();
+        assertThat(host.shared.links().leader(ORDERS.topicIdPartition())).isPresent();
         assertThat(host.opened).isEmpty();
         Files.delete(noOpening);
         assertThat(host.nextOpened()).isSameAs(replica);
         assertThat(produce(replica, 1, Batches.of("d")).baseOffset()).isEqualTo(1);
         host.stop(actor);
-        assertThat(host.shared.links().leader(ORDERS.group())).isEmpty();
+        assertThat(host.shared.links().leader(ORDERS.topicIdPartition())).isEmpty();
     }
 
     /**
@@ -378,7 +382,7 @@ class PartitionReplicaTest {
         assertThat(segments()).hasSize(5);
         host.shared
                 .stateLog()
-                .update(ORDERS.group(), state -> state.withLogStart(3))
+                .update(ORDERS.topicIdPartition(), state -> state.withLogStart(3))
                 .toCompletableFuture()
                 .join();
         host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
@@ -410,7 +414,7 @@ class PartitionReplicaTest {
             host.awaitEnd(damaged);
         }
         assertThat(host.folder()).doesNotExist();
-        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.group());
+        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.topicIdPartition());
     }
 
     @Test
@@ -440,7 +444,7 @@ class PartitionReplicaTest {
         resume.countDown();
         host.awaitEnd(actor);
         assertThat(host.folder()).doesNotExist();
-        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.group());
+        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.topicIdPartition());
         assertThat(replica.fetch(0, -1, 1000, true).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
@@ -449,7 +453,7 @@ class PartitionReplicaTest {
         ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         actor.tell(new ReplicaCommand.Delete());
         host.awaitEnd(actor);
-        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.group());
+        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.topicIdPartition());
     }
 
     @Test

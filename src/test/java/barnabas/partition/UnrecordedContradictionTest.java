@@ -27,7 +27,7 @@ class UnrecordedContradictionTest extends GroupOfThree {
             host.storage.remove().toCompletableFuture().join();
             host.shared
                     .stateLog()
-                    .update(ORDERS.group(), state -> state.withTerm(10))
+                    .update(ORDERS.topicIdPartition(), state -> state.withTerm(10))
                     .toCompletableFuture()
                     .join();
             start(host);
@@ -52,6 +52,6 @@ class UnrecordedContradictionTest extends GroupOfThree {
     }
 
     private static ReplicaRecord state(ReplicaHost host) {
-        return host.shared.stateLog().state(ORDERS.group());
+        return host.shared.stateLog().state(ORDERS.topicIdPartition());
     }
 }

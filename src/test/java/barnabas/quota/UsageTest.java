@@ -86,10 +86,10 @@ class UsageTest {
     void addressesMayOpenSoManyConnections() {
         quotas = quotas.with(new QuotaEntity(null, null, "10.0.0.7"), Map.of("connection_creation_rate", 2.0));
         for (int i = 0; i < 20; i++) {
-            assertThat(usage.connected("10.0.0.7", 0)).isZero();
+            assertThat(usage.tryAdmitConnection("10.0.0.7", 0)).isZero();
         }
-        assertThat(usage.connected("10.0.0.7", 0)).isEqualTo(0.5, within(0.001));
-        assertThat(usage.connected("10.0.0.8", 0)).isZero();
+        assertThat(usage.tryAdmitConnection("10.0.0.7", 0)).isEqualTo(0.5, within(0.001));
+        assertThat(usage.tryAdmitConnection("10.0.0.8", 0)).isZero();
     }
 
     @Test
@@ -97,7 +97,7 @@ class UsageTest {
         quotas = quotas.with(new QuotaEntity(null, null, DEFAULT), Map.of("connection_creation_rate", 2.0));
         int accepted = 0;
         for (long now = 0; now <= 60 * SECOND; now += SECOND / 10) {
-            accepted += usage.connected("10.0.0.7", now) == 0 ? 1 : 0;
+            accepted += usage.tryAdmitConnection("10.0.0.7", now) == 0 ? 1 : 0;
         }
         assertThat(accepted).isCloseTo(2 * (TokenBucket.SAVED_SECONDS + 60), within(1));
     }

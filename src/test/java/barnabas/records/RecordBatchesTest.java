@@ -256,7 +256,7 @@ class RecordBatchesTest {
     @Test
     void conversionForTheWireAndBackCopiesNothing() {
         ByteBuffer batch = RecordBatches.build(BatchFields.at(40, 3), RECORDS);
-        ByteBuffer back = RecordBatches.buffer(RecordBatches.wire(batch));
+        ByteBuffer back = RecordBatches.buffer(RecordBatches.asRecords(batch));
         assertThat(back).isEqualTo(batch);
         batch.put(70, (byte) 99);
         assertThat(back.get(70)).isEqualTo((byte) 99);

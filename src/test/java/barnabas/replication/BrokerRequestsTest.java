@@ -51,8 +51,9 @@ class BrokerRequestsTest {
     }
 
     private LinkedBroker answering(LinkedBroker broker) {
-        broker.links.answer(ECHO, body -> CompletableFuture.completedFuture(bytes(broker.id + " got " + text(body))));
-        broker.links.answer(SLOW, body -> {
+        broker.links.registerHandler(
+                ECHO, body -> CompletableFuture.completedFuture(bytes(broker.id + " got " + text(body))));
+        broker.links.registerHandler(SLOW, body -> {
             CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
             slow.add(response);
             return response;
@@ -157,7 +158,7 @@ class BrokerRequestsTest {
     @Test
     void aResponseNeverReachesTheNextSession() throws Exception {
         try (Proxy proxy = new Proxy(two.address())) {
-            one.links.peer(TWO, proxy.address());
+            one.links.setPeerAddress(TWO, proxy.address());
             await().until(() -> one.connectedTo(two));
             CompletableFuture<ByteBuffer> first = ask(SLOW, "a", LONG);
             await().until(() -> slow.size() == 1);
@@ -184,20 +185,21 @@ class BrokerRequestsTest {
         CompletableFuture<ByteBuffer> response = ask(SLOW, "a", LONG);
         await().until(() -> slow.size() == 1);
         try (LinkedBroker next = answering(new LinkedBroker(TWO))) {
-            next.links.peer(ONE, one.address());
+            next.links.setPeerAddress(ONE, one.address());
             requireFailure(response, "the link's session has ended");
-            next.links.answer(ECHO, body -> CompletableFuture.completedFuture(bytes("the new process")));
+            next.links.registerHandler(ECHO, body -> CompletableFuture.completedFuture(bytes("the new process")));
             assertThat(response(ask(ECHO, "a", LONG))).isEqualTo("the new process");
         }
     }
 
     @Test
     void aRequestThatCannotBeAnsweredIsRefusedWithAReasonAndTheLinkContinues() throws Exception {
-        two.links.answer((byte) 4, body -> {
+        two.links.registerHandler((byte) 4, body -> {
             throw new IllegalArgumentException("thrown on purpose");
         });
-        two.links.answer((byte) 5, body -> CompletableFuture.failedFuture(new IllegalStateException("on purpose")));
-        two.links.answer(
+        two.links.registerHandler(
+                (byte) 5, body -> CompletableFuture.failedFuture(new IllegalStateException("on purpose")));
+        two.links.registerHandler(
                 (byte) 6,
                 body -> CompletableFuture.completedFuture(ByteBuffer.allocate(ReplicationLinks.REQUEST_MAX + 1)));
         connect();
@@ -269,21 +271,21 @@ class BrokerRequestsTest {
     void listenersLearnOfEachLeaderThatAnnouncesItself() {
         List<TopicIdPartition> atOne = new CopyOnWriteArrayList<>();
         List<TopicIdPartition> atTwo = new CopyOnWriteArrayList<>();
-        one.links.onLeader(atOne::add);
-        two.links.onLeader(partition -> {
+        one.links.addLeaderListener(atOne::add);
+        two.links.addLeaderListener(partition -> {
             throw new IllegalStateException("thrown on purpose");
         });
-        two.links.onLeader(atTwo::add);
-        one.member(0, TWO).link.lead(1);
+        two.links.addLeaderListener(atTwo::add);
+        one.member(0, TWO).link.announceLeader(1);
         assertThat(atOne).containsExactly(group(0));
         connect();
         await().until(() -> atTwo.equals(List.of(group(0))));
         TestMember second = one.member(1, TWO);
-        second.link.lead(1);
+        second.link.announceLeader(1);
         await().until(() -> atTwo.equals(List.of(group(0), group(1))));
-        second.link.lead(2);
+        second.link.announceLeader(2);
         await().until(() -> atTwo.equals(List.of(group(0), group(1), group(1))));
-        second.link.takeBack(2);
+        second.link.withdraw(2);
         await().until(() -> two.links.leader(group(1)).isEmpty());
         assertThat(atTwo).hasSize(3);
     }

@@ -114,21 +114,21 @@ class FrameCodecTest {
                     uuid(random),
                     random.nextLong(),
                     random.nextLong());
-            case 1 -> new Frame.Listed(
+            case 1 -> new Frame.LeaderList(
                     random.ints(random.nextInt(5)).mapToObj(i -> inSync(random)).toList(), random.nextBoolean());
             case 2 -> new Frame.Lead(group(random), random.nextInt());
-            case 3 -> new Frame.TakeBack(group(random), random.nextInt());
+            case 3 -> new Frame.Withdraw(group(random), random.nextInt());
             case 4 -> inSync(random);
             case 5 -> new Frame.Ping(random.nextLong());
             case 6 -> new Frame.Echo(random.nextLong());
             case 7 -> new Frame.Credit(random.nextLong());
-            case 15 -> new Frame.Missing(
+            case 15 -> new Frame.Unreachable(
                     random.ints(random.nextInt(4)).mapToObj(i -> broker(random)).collect(Collectors.toSet()));
             case 16 -> new Frame.Relayed(broker(random), frame(1 + random.nextInt(4), random));
-            case 17 -> new Frame.Silent(broker(random));
+            case 17 -> new Frame.RelayEnded(broker(random));
             case 18 -> new Frame.Request(random.nextLong(), (byte) random.nextInt(), body(random));
             case 19 -> new Frame.Response(random.nextLong(), (byte) random.nextInt(), body(random));
-            default -> new Frame.Said(group(random), message(kind, random), random.nextInt());
+            default -> new Frame.RaftMessage(group(random), message(kind, random), random.nextInt());
         };
     }
 

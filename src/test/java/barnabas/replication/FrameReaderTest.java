@@ -30,9 +30,9 @@ class FrameReaderTest {
     void framesAreReadHoweverTheBytesAreSplit(@ForAll Random random) throws BadFrameException {
         FrameReader cut = new FrameReader(RECORDS_MAX);
         Outbox outbox = new Outbox(64 << 20);
-        outbox.window(64 << 20);
-        outbox.say(hello());
-        outbox.say(new Frame.Listed(List.of(), true));
+        outbox.setWindow(64 << 20);
+        outbox.offerControl(hello());
+        outbox.offerControl(new Frame.LeaderList(List.of(), true));
         List<byte[]> records = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             byte[] bytes = new byte[random.nextBoolean() ? random.nextInt(100) : random.nextInt(1 << 20)];
@@ -51,7 +51,7 @@ class FrameReaderTest {
                 cut.add(ByteBuffer.wrap(chunk));
                 for (Frame frame = cut.next(); frame != null; frame = cut.next()) {
                     frames.add(frame);
-                    if (frame instanceof Frame.Said) {
+                    if (frame instanceof Frame.RaftMessage) {
                         got.add(cut.records());
                     }
                 }
@@ -59,7 +59,7 @@ class FrameReaderTest {
             outbox.written();
             if (pings < 5) {
                 outbox.ping();
-                outbox.exchange(FrameCodec.encode(request(pings)));
+                outbox.offerRequestOrResponse(FrameCodec.encode(request(pings)));
             }
             bytes = outbox.take(pings);
         }
@@ -67,13 +67,13 @@ class FrameReaderTest {
         assertThat(frames.stream().filter(Frame.Ping.class::isInstance)).hasSize(5);
         assertThat(frames.stream().filter(Frame.Request.class::isInstance))
                 .containsExactly(request(0), request(1), request(2), request(3), request(4));
-        assertThat(frames.stream().filter(Frame.Said.class::isInstance))
-                .map(frame -> ((Frame.Said) frame).message().term())
+        assertThat(frames.stream().filter(Frame.RaftMessage.class::isInstance))
+                .map(frame -> ((Frame.RaftMessage) frame).message().term())
                 .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
         assertThat(got)
                 .containsExactlyElementsOf(
                         records.stream().map(ByteBuffer::wrap).toList());
-        assertThat(cut.midFrame()).isFalse();
+        assertThat(cut.isMidFrame()).isFalse();
     }
 
     private static Frame request(int number) {
@@ -138,7 +138,7 @@ class FrameReaderTest {
     void aMessageBeforeAllRecordsOfThePreviousOneIsRefused() throws BadFrameException {
         greet();
         assertThat(next(FrameCodec.encode(said(1, 9)))).isNull();
-        assertThat(reader.midFrame()).isTrue();
+        assertThat(reader.isMidFrame()).isTrue();
         assertThatThrownBy(() -> next(FrameCodec.encode(said(2, 0))))
                 .isInstanceOf(BadFrameException.class)
                 .hasMessageContaining("before all records of the previous one");
@@ -160,7 +160,7 @@ class FrameReaderTest {
 
     private static ByteBuffer head(int bodyBytes, byte type) {
         ByteBuffer head = ByteBuffer.allocate(FrameCodec.HEAD_BYTES);
-        FrameCodec.head(head, 0, bodyBytes, type);
+        FrameCodec.putHead(head, 0, bodyBytes, type);
         return head;
     }
 
@@ -168,9 +168,9 @@ class FrameReaderTest {
         return new Frame.Hello(Optional.empty(), new BrokerId(1), new UUID(1, 1), 1, 1);
     }
 
-    private static Frame.Said said(int term, int recordsBytes) {
+    private static Frame.RaftMessage said(int term, int recordsBytes) {
         ReplicaId replica = new ReplicaId(new BrokerId(1), new UUID(1, 1));
-        return new Frame.Said(
+        return new Frame.RaftMessage(
                 LinkedBroker.group(0),
                 new Message.Append(replica, replica, term, Position.START, List.of(), 0, 0, 0),
                 recordsBytes);

@@ -84,8 +84,8 @@ class LinkLoadTest {
         await().atMost(Duration.ofSeconds(10)).until(() -> one.links.nowMs() > untilMs);
         assertThat(follower.got).as("as many as fit into its window").hasSize(7);
         assertThat(leader.link.session(TWO)).isEqualTo(1);
-        assertThat(leader.link.alive(TWO)).isTrue();
-        assertThat(follower.link.alive(ONE)).isTrue();
+        assertThat(leader.link.isAlive(TWO)).isTrue();
+        assertThat(follower.link.isAlive(ONE)).isTrue();
         // The next replica joins before the first one releases its bytes. Otherwise messages could arrive that belong
         // to no replica.
         TestMember next = two.member(0, ONE);
@@ -117,7 +117,7 @@ class LinkLoadTest {
         private int next;
 
         Sink(LinkedBroker at) {
-            at.links.join(group(0), this).concerns(Set.of());
+            at.links.join(group(0), this).watchBrokers(Set.of());
         }
 
         @Override

@@ -46,7 +46,7 @@ class LinkLossTest {
 
     /** Connects the two brokers through the proxy only. */
     private void connectThroughProxy() {
-        one.links.peer(TWO, proxy.address());
+        one.links.setPeerAddress(TWO, proxy.address());
         awaitSession();
     }
 
@@ -66,7 +66,7 @@ class LinkLossTest {
             TestMember member = killed.equals(two) ? atOne : atTwo;
             int changes = member.changes.get();
             killed.links.close();
-            quickly().atMost(Duration.ofMillis(500)).until(() -> !member.link.alive(killed.id));
+            quickly().atMost(Duration.ofMillis(500)).until(() -> !member.link.isAlive(killed.id));
             quickly().until(() -> member.changes.get() > changes);
             assertThat(left.links.contacts().get(killed.id).knownDead()).isTrue();
             assertThat(left.links.contacts().get(killed.id).connected()).isFalse();
@@ -81,13 +81,13 @@ class LinkLossTest {
     @Test
     void aLinkThatIsResetContinuesAtOnceWithANewSession() {
         connectThroughProxy();
-        atTwo.link.lead(3);
-        quickly().until(() -> atOne.link.leads(TWO) == 3);
+        atTwo.link.announceLeader(3);
+        quickly().until(() -> atOne.link.announcedEpoch(TWO) == 3);
         long before = atOne.link.session(TWO);
         proxy.reset();
         quickly().until(() -> {
-            assertThat(atOne.link.alive(TWO)).isTrue();
-            assertThat(atOne.link.leads(TWO))
+            assertThat(atOne.link.isAlive(TWO)).isTrue();
+            assertThat(atOne.link.announcedEpoch(TWO))
                     .as("the announcement of the old session still holds")
                     .isEqualTo(3);
             return atOne.link.session(TWO) > before && one.connectedTo(two);
@@ -114,22 +114,22 @@ class LinkLossTest {
     @Test
     void aSilentBrokerCountsAsDeadAfterTheElectionTimeoutUntilANewSessionBegins() {
         connectThroughProxy();
-        atTwo.link.lead(3);
-        quickly().until(() -> atOne.link.leads(TWO) == 3);
+        atTwo.link.announceLeader(3);
+        quickly().until(() -> atOne.link.announcedEpoch(TWO) == 3);
         long session = atOne.link.session(TWO);
         int changes = atOne.changes.get();
         long frozenMs = one.links.nowMs();
         proxy.freeze();
-        quickly().until(() -> !atOne.link.alive(TWO));
+        quickly().until(() -> !atOne.link.isAlive(TWO));
         assertThat(one.links.nowMs() - frozenMs).isBetween(700L, 1800L);
         assertThat(one.links.leader(group(0))).isEmpty();
         quickly().until(() -> atOne.changes.get() > changes);
         assertThat(one.links.contacts().get(TWO).knownDead()).isFalse();
         proxy.thaw();
         awaitSession();
-        assertThat(atOne.link.alive(TWO)).isTrue();
+        assertThat(atOne.link.isAlive(TWO)).isTrue();
         assertThat(atOne.link.session(TWO)).isGreaterThan(session);
-        assertThat(atOne.link.leads(TWO)).isEqualTo(3);
+        assertThat(atOne.link.announcedEpoch(TWO)).isEqualTo(3);
     }
 
     /** Only the silence timer can notify the replica here, because it has a thread of its own. */
@@ -140,7 +140,7 @@ class LinkLossTest {
             int changes = atOne.changes.get();
             proxy.freeze();
             quickly().until(() -> atOne.changes.get() > changes);
-            assertThat(atOne.link.alive(TWO)).isFalse();
+            assertThat(atOne.link.isAlive(TWO)).isFalse();
             assertThat(busy.isBusy()).isTrue();
         }
     }
@@ -150,25 +150,25 @@ class LinkLossTest {
         connect();
         two.links.close();
         one.links.suspect(TWO);
-        quickly().atMost(Duration.ofMillis(500)).until(() -> !atOne.link.alive(TWO));
+        quickly().atMost(Duration.ofMillis(500)).until(() -> !atOne.link.isAlive(TWO));
     }
 
     @Test
     void aRestartedBrokerIsConnectedAtOnce() {
         connect();
         two.close();
-        quickly().until(() -> !atOne.link.alive(TWO));
+        quickly().until(() -> !atOne.link.isAlive(TWO));
         two = new LinkedBroker(TWO);
         atTwo = two.member(0, ONE);
         long startedMs = two.links.nowMs();
-        two.links.peer(ONE, one.address());
+        two.links.setPeerAddress(ONE, one.address());
         awaitSession();
         assertThat(two.links.nowMs() - startedMs).isLessThan(900);
     }
 
     @Test
     void aLeaderIsNotifiedOfTheFirstEchoOfEachSession() {
-        atOne.link.lead(1);
+        atOne.link.announceLeader(1);
         connectThroughProxy();
         quickly().until(() -> atOne.link.echoedMs(TWO) != Links.NEVER);
         quickly().until(() -> atOne.changes.get() == 2);

@@ -12,7 +12,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.consensus.Links;
 import barnabas.consensus.Message;
 import barnabas.consensus.ReplicaId;
-import barnabas.replication.ReplicationLinks.Led;
+import barnabas.replication.ReplicationLinks.AnnouncedLeader;
 import java.net.BindException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -67,33 +67,33 @@ class LinkTest {
 
     @Test
     void aSessionBeginsWithTheListOfPartitionsThatTheBrokerLeads() {
-        one.member(0, TWO).link.lead(4);
+        one.member(0, TWO).link.announceLeader(4);
         TestMember leader = one.member(1, TWO);
-        leader.link.lead(7);
-        leader.link.inSync(7, Set.of(ONE, TWO));
+        leader.link.announceLeader(7);
+        leader.link.announceInSync(7, Set.of(ONE, TWO));
         TestMember follower = two.member(1, ONE);
         connect();
         await().until(() -> !follower.announced.isEmpty() && follower.changes.get() > 0);
         assertThat(follower.announced).containsExactly(new TestMember.Leads(one.replica(), 7));
-        assertThat(follower.link.leads(ONE)).isEqualTo(7);
-        assertThat(two.links.leader(group(0))).contains(new Led(ONE, 4, Set.of(ONE)));
-        assertThat(two.links.leader(group(1))).contains(new Led(ONE, 7, Set.of(ONE, TWO)));
-        assertThat(one.links.leader(group(1))).contains(new Led(ONE, 7, Set.of(ONE, TWO)));
+        assertThat(follower.link.announcedEpoch(ONE)).isEqualTo(7);
+        assertThat(two.links.leader(group(0))).contains(new AnnouncedLeader(ONE, 4, Set.of(ONE)));
+        assertThat(two.links.leader(group(1))).contains(new AnnouncedLeader(ONE, 7, Set.of(ONE, TWO)));
+        assertThat(one.links.leader(group(1))).contains(new AnnouncedLeader(ONE, 7, Set.of(ONE, TWO)));
     }
 
     @Test
     void theLastLeaderIsKnownUntilTheTopicIsDeleted() {
-        Led last = new Led(ONE, 7, Set.of(ONE, TWO));
+        AnnouncedLeader last = new AnnouncedLeader(ONE, 7, Set.of(ONE, TWO));
         TestMember steppedDown = one.member(0, TWO);
         TestMember gone = one.member(1, TWO);
         connect();
         for (TestMember leader : List.of(steppedDown, gone)) {
-            leader.link.lead(7);
-            leader.link.inSync(7, Set.of(ONE, TWO));
+            leader.link.announceLeader(7);
+            leader.link.announceInSync(7, Set.of(ONE, TWO));
         }
         await().until(() -> two.links.leader(group(1)).equals(Optional.of(last)));
 
-        steppedDown.link.takeBack(7);
+        steppedDown.link.withdraw(7);
         await().until(() -> two.links.leader(group(0)).isEmpty());
         one.kill();
         await().until(() -> two.links.leader(group(1)).isEmpty());
@@ -109,7 +109,7 @@ class LinkTest {
     void aReplicaThatEndsIsForgottenAsTheLastLeader() {
         TestMember leader = one.member(0, TWO);
         connect();
-        leader.link.lead(7);
+        leader.link.announceLeader(7);
         await().until(() -> two.links.leader(group(0)).isPresent());
 
         leader.link.leave();
@@ -124,19 +124,19 @@ class LinkTest {
         TestMember leader = one.member(0, TWO);
         TestMember follower = two.member(0, ONE);
         connect();
-        leader.link.lead(3);
+        leader.link.announceLeader(3);
         await().until(() -> follower.announced.contains(new TestMember.Leads(one.replica(), 3)));
-        assertThat(follower.link.leads(ONE)).isEqualTo(3);
-        assertThat(leader.link.announced()).isEqualTo(3);
+        assertThat(follower.link.announcedEpoch(ONE)).isEqualTo(3);
+        assertThat(leader.link.ownAnnouncedEpoch()).isEqualTo(3);
         int changes = follower.changes.get();
-        leader.link.takeBack(2);
-        assertThat(leader.link.announced())
+        leader.link.withdraw(2);
+        assertThat(leader.link.ownAnnouncedEpoch())
                 .as("an older epoch withdraws nothing")
                 .isEqualTo(3);
-        leader.link.takeBack(3);
-        await().until(() -> follower.link.leads(ONE) == Links.LEADS_NOT);
+        leader.link.withdraw(3);
+        await().until(() -> follower.link.announcedEpoch(ONE) == Links.NO_EPOCH);
         await().until(() -> follower.changes.get() > changes);
-        assertThat(leader.link.announced()).isEqualTo(Links.LEADS_NOT);
+        assertThat(leader.link.ownAnnouncedEpoch()).isEqualTo(Links.NO_EPOCH);
         assertThat(two.links.leader(group(0))).isEmpty();
         assertThat(one.links.leader(group(0))).isEmpty();
     }
@@ -146,22 +146,22 @@ class LinkTest {
         TestMember follower = two.member(0, ONE);
         TestMember first = one.member(0, TWO);
         connect();
-        first.link.lead(3);
-        await().until(() -> follower.link.leads(ONE) == 3);
+        first.link.announceLeader(3);
+        await().until(() -> follower.link.announcedEpoch(ONE) == 3);
         TestMember second = one.member(0, TWO);
-        await().until(() -> follower.link.leads(ONE) == Links.LEADS_NOT);
-        first.link.lead(9);
-        second.link.lead(4);
-        await().until(() -> follower.link.leads(ONE) == 4);
+        await().until(() -> follower.link.announcedEpoch(ONE) == Links.NO_EPOCH);
+        first.link.announceLeader(9);
+        second.link.announceLeader(4);
+        await().until(() -> follower.link.announcedEpoch(ONE) == 4);
         first.link.leave();
         second.link.leave();
-        await().until(() -> follower.link.leads(ONE) == Links.LEADS_NOT);
+        await().until(() -> follower.link.announcedEpoch(ONE) == Links.NO_EPOCH);
         assertThat(follower.announced).doesNotContain(new TestMember.Leads(one.replica(), 9));
     }
 
     @Test
     void aReplicaThatJoinsLaterLearnsTheLeader() {
-        one.member(0, TWO).link.lead(3);
+        one.member(0, TWO).link.announceLeader(3);
         connect();
         await().until(() -> two.links.leader(group(0)).isPresent());
         assertThat(two.member(0, ONE).announced).containsExactly(new TestMember.Leads(one.replica(), 3));
@@ -170,7 +170,7 @@ class LinkTest {
     @Test
     void pingsAreEchoedWithoutWakingReplicas() {
         TestMember leader = one.member(0, TWO);
-        leader.link.lead(1);
+        leader.link.announceLeader(1);
         connect();
         await().until(() -> leader.link.echoedMs(TWO) != Links.NEVER);
         int changes = leader.changes.get();
@@ -185,9 +185,9 @@ class LinkTest {
         one.links.join(group(0), new FailingMember());
         TestMember follower = one.member(1, TWO);
         TestMember leader = two.member(1, ONE);
-        two.member(0, ONE).link.lead(1);
+        two.member(0, ONE).link.announceLeader(1);
         connect();
-        leader.link.lead(1);
+        leader.link.announceLeader(1);
         leader.link.send(two.newerEpoch(one, 1), NOTHING);
         await().until(() -> follower.got.size() == 1);
         assertThat(follower.got.get(0).session()).isEqualTo(1);
@@ -216,10 +216,12 @@ class LinkTest {
         try (LinkedBroker three = new LinkedBroker(THREE)) {
             connect();
             three.knows(one, two);
-            one.member(0, TWO, THREE).link.lead(5);
-            three.member(0, ONE, TWO).link.lead(6);
-            await().until(() -> two.links.leader(group(0)).map(Led::epoch).equals(Optional.of(6)));
-            await().until(() -> one.links.leader(group(0)).map(Led::broker).equals(Optional.of(THREE)));
+            one.member(0, TWO, THREE).link.announceLeader(5);
+            three.member(0, ONE, TWO).link.announceLeader(6);
+            await().until(() ->
+                    two.links.leader(group(0)).map(AnnouncedLeader::epoch).equals(Optional.of(6)));
+            await().until(() ->
+                    one.links.leader(group(0)).map(AnnouncedLeader::broker).equals(Optional.of(THREE)));
             assertThat(two.links.leader(group(0)).orElseThrow().broker()).isEqualTo(THREE);
             await().until(() -> two.links.directories().size() == 2);
             assertThat(two.links.directories()).isEqualTo(Map.of(ONE, one.directory, THREE, three.directory));
@@ -228,7 +230,7 @@ class LinkTest {
 
     @Test
     void oneKnownAddressIsEnoughToConnectTwoBrokers() {
-        two.links.peer(ONE, one.address());
+        two.links.setPeerAddress(ONE, one.address());
         await().until(() -> one.connectedTo(two) && two.connectedTo(one));
     }
 
@@ -246,12 +248,12 @@ class LinkTest {
         TestMember leader = one.member(0, TWO);
         TestMember follower = two.member(0, ONE);
         connect();
-        leader.link.lead(1);
+        leader.link.announceLeader(1);
         leader.link.send(one.append(two, 1), ByteBuffer.allocate(1 << 20));
-        leader.link.takeBack(1);
+        leader.link.withdraw(1);
         one.links.close().toCompletableFuture().get();
         await().until(() -> follower.got.size() == 1);
-        await().until(() -> follower.link.leads(ONE) == Links.LEADS_NOT);
+        await().until(() -> follower.link.announcedEpoch(ONE) == Links.NO_EPOCH);
     }
 
     private static ByteBuffer bytes(String text) {

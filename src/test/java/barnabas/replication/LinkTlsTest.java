@@ -78,8 +78,8 @@ class LinkTlsTest {
         TestMember leader = one.member(1, TWO);
         TestMember follower = two.member(1, ONE);
         one.knows(two);
-        leader.link.lead(1);
-        await().until(() -> follower.link.leads(ONE) == 1);
+        leader.link.announceLeader(1);
+        await().until(() -> follower.link.announcedEpoch(ONE) == 1);
         for (int i = 0; i < 50; i++) {
             leader.link.send(one.append(two, i), ByteBuffer.allocate(300_000));
         }
@@ -92,7 +92,7 @@ class LinkTlsTest {
     void requestsAreAnsweredOverTls() throws Exception {
         LinkedBroker one = broker(ONE, first);
         LinkedBroker two = broker(TWO, second);
-        two.links.answer((byte) 1, CompletableFuture::completedFuture);
+        two.links.registerHandler((byte) 1, CompletableFuture::completedFuture);
         one.knows(two);
         await().until(() -> one.connectedTo(two));
         ByteBuffer body = ByteBuffer.allocate(ReplicationLinks.REQUEST_MAX).putInt(0, 42);
@@ -104,7 +104,7 @@ class LinkTlsTest {
     }
 
     private void requireRefusal(LinkedBroker one, LinkedBroker two, String reason) {
-        one.member(0, TWO).link.lead(1);
+        one.member(0, TWO).link.announceLeader(1);
         one.knows(two);
         await().untilAsserted(() -> assertThat(log.lines()).anyMatch(line -> line.contains(reason)));
         assertThat(two.links.leader(LinkedBroker.group(0))).isEmpty();

@@ -135,8 +135,8 @@ public final class LinkedBroker implements AutoCloseable {
     /** Exchanges addresses with other brokers. */
     public LinkedBroker knows(LinkedBroker... others) {
         for (LinkedBroker other : others) {
-            links.peer(other.id, other.address());
-            other.links.peer(id, address());
+            links.setPeerAddress(other.id, other.address());
+            other.links.setPeerAddress(id, address());
         }
         return this;
     }
@@ -172,7 +172,7 @@ public final class LinkedBroker implements AutoCloseable {
 
     /** Announces that a replica on this broker leads a partition. */
     public void leads(TopicIdPartition partition, int epoch) {
-        new TestMember(member -> links.join(partition, member), Set.of()).link.lead(epoch);
+        new TestMember(member -> links.join(partition, member), Set.of()).link.announceLeader(epoch);
     }
 
     /** Ends the broker as if its process were killed. It sends nothing any more. */

@@ -22,12 +22,12 @@ public class NoReplicationLinks implements ReplicationLinks {
     }
 
     @Override
-    public RaftLink join(TopicIdPartition group, RaftMember member) {
+    public RaftLink join(TopicIdPartition partition, RaftMember member) {
         throw new UnsupportedOperationException("join");
     }
 
     @Override
-    public void peer(BrokerId broker, InetSocketAddress address) {
+    public void setPeerAddress(BrokerId broker, InetSocketAddress address) {
         throw new UnsupportedOperationException("peer");
     }
 
@@ -37,20 +37,20 @@ public class NoReplicationLinks implements ReplicationLinks {
     }
 
     @Override
-    public Optional<Led> leader(TopicIdPartition group) {
+    public Optional<AnnouncedLeader> leader(TopicIdPartition partition) {
         return Optional.empty();
     }
 
     @Override
-    public Optional<Led> lastLeader(TopicIdPartition group) {
-        return leader(group);
+    public Optional<AnnouncedLeader> lastLeader(TopicIdPartition partition) {
+        return leader(partition);
     }
 
     @Override
     public void topicDeleted(Uuid topic) {}
 
     @Override
-    public boolean isWithinReach(BrokerId broker) {
+    public boolean isReachable(BrokerId broker) {
         return false;
     }
 
@@ -70,8 +70,8 @@ public class NoReplicationLinks implements ReplicationLinks {
     }
 
     @Override
-    public void answer(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by) {}
+    public void registerHandler(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> by) {}
 
     @Override
-    public void onLeader(Consumer<TopicIdPartition> listener) {}
+    public void addLeaderListener(Consumer<TopicIdPartition> listener) {}
 }

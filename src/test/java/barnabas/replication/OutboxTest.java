@@ -16,17 +16,17 @@ class OutboxTest {
     /** The length of {@code request(10)}. */
     private static final int REQUEST_BYTES = FrameCodec.HEAD_BYTES + 13 + 10;
 
-    private static final Frame LIST = new Frame.Listed(List.of(), true);
+    private static final Frame LIST = new Frame.LeaderList(List.of(), true);
 
     private final Outbox outbox = new Outbox(4 * MIB);
 
     @BeforeEach
     void window() {
-        outbox.window(2 * MIB);
+        outbox.setWindow(2 * MIB);
     }
 
     private void begin() {
-        outbox.say(LIST);
+        outbox.offerControl(LIST);
         outbox.take(0);
         outbox.written();
     }
@@ -34,7 +34,7 @@ class OutboxTest {
     @Test
     void aSessionBeginsWithTheListOfLeaders() {
         outbox.ping();
-        outbox.say(LIST);
+        outbox.offerControl(LIST);
         assertThat(type(outbox.take(1))).isEqualTo((byte) 2);
         outbox.written();
         assertThat(type(outbox.take(1))).as("ping").isEqualTo((byte) 6);
@@ -67,7 +67,7 @@ class OutboxTest {
         outbox.take(1);
         outbox.written();
         assertThat(outbox.take(1).hasRemaining()).isFalse();
-        assertThat(outbox.idle()).isTrue();
+        assertThat(outbox.isIdle()).isTrue();
     }
 
     @Test
@@ -95,7 +95,7 @@ class OutboxTest {
         }
         assertThat(small).isPositive();
         assertThat(outbox.queuedBytes()).isBetween(4L * MIB, 5L * MIB);
-        assertThat(outbox.say(LIST))
+        assertThat(outbox.offerControl(LIST))
                 .as("it is never refused, and the writer is already awake")
                 .isFalse();
     }
@@ -116,24 +116,24 @@ class OutboxTest {
         assertThat(drained()).as("two of three appends").isBetween(1800 << 10, 1900 << 10);
         assertThat(outbox.ping()).as("pings need no credit").isTrue();
         assertThat(drained()).isEqualTo(FrameCodec.HEAD_BYTES + Long.BYTES);
-        assertThat(outbox.credited(Frame.Said.heldBytes(900 << 10)))
+        assertThat(outbox.onCredit(Frame.RaftMessage.heldBytes(900 << 10)))
                 .as("it wakes the writer")
                 .isTrue();
         assertThat(drained()).isBetween(900 << 10, 910 << 10);
-        assertThat(outbox.idle()).isTrue();
+        assertThat(outbox.isIdle()).isTrue();
     }
 
     @Test
     void requestsOvertakeMessagesAndLeaveTogether() {
-        outbox.exchange(request(10));
-        outbox.say(LIST);
+        outbox.offerRequestOrResponse(request(10));
+        outbox.offerControl(LIST);
         assertThat(type(outbox.take(1))).as("nothing overtakes the list").isEqualTo((byte) 2);
         outbox.written();
         for (int i = 0; i < 3; i++) {
             outbox.offer(message(), ByteBuffer.allocate(MIB));
         }
         for (int i = 0; i < 9; i++) {
-            outbox.exchange(request(10));
+            outbox.offerRequestOrResponse(request(10));
         }
         ByteBuffer write = outbox.take(1);
         for (int i = 0; i < 10; i++) {
@@ -147,15 +147,15 @@ class OutboxTest {
         begin();
         outbox.offer(message(), ByteBuffer.allocate(9 * MIB));
         long taken = 0;
-        while (outbox.exchange(request(60_000)) == Offer.QUEUED) {
+        while (outbox.offerRequestOrResponse(request(60_000)) == Offer.QUEUED) {
             taken += 60_000;
         }
-        assertThat(outbox.exchange(request(60_000))).isEqualTo(Offer.FULL);
+        assertThat(outbox.offerRequestOrResponse(request(60_000))).isEqualTo(Offer.FULL);
         assertThat(taken).isBetween(Outbox.REQUESTS_MAX - 100_000L, (long) Outbox.REQUESTS_MAX);
         assertThat(outbox.take(1).remaining()).isLessThanOrEqualTo(Outbox.WRITE_MAX);
         outbox.written();
         assertThat(drained()).isGreaterThan(9 * MIB);
-        assertThat(outbox.idle()).isTrue();
+        assertThat(outbox.isIdle()).isTrue();
     }
 
     @Test
@@ -163,7 +163,7 @@ class OutboxTest {
         begin();
         outbox.offer(message(), ByteBuffer.allocate(MIB));
         for (int write = 0; write < 12; write++) {
-            while (outbox.exchange(request(1000)) == Offer.QUEUED) {
+            while (outbox.offerRequestOrResponse(request(1000)) == Offer.QUEUED) {
                 // Repeat until it is full.
             }
             outbox.take(1);
@@ -178,8 +178,8 @@ class OutboxTest {
         outbox.offer(message(), ByteBuffer.allocate(MIB));
         outbox.close();
         assertThat(outbox.offer(message(), NOTHING)).isEqualTo(Offer.CLOSED);
-        assertThat(outbox.exchange(request(1))).isEqualTo(Offer.CLOSED);
-        assertThat(outbox.say(LIST)).isFalse();
+        assertThat(outbox.offerRequestOrResponse(request(1))).isEqualTo(Offer.CLOSED);
+        assertThat(outbox.offerControl(LIST)).isFalse();
         assertThat(outbox.queuedBytes()).isZero();
     }
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.replication.ReplicationLinks.Led;
+import barnabas.replication.ReplicationLinks.AnnouncedLeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class RelayTest {
     }
 
     private void connect() {
-        one.links.peer(TWO, between.address());
+        one.links.setPeerAddress(TWO, between.address());
         await().until(() -> one.connectedTo(two) && one.connectedTo(three) && two.connectedTo(three));
     }
 
@@ -60,14 +60,14 @@ class RelayTest {
     void aThirdBrokerRelaysTheLeadersOfABrokerThatAnotherOneCannotReach() {
         TestMember leader = two.member(0, ONE, THREE);
         connect();
-        leader.link.lead(3);
-        leader.link.inSync(3, Set.of(TWO, THREE));
-        two.member(1, ONE).link.lead(8);
+        leader.link.announceLeader(3);
+        leader.link.announceInSync(3, Set.of(TWO, THREE));
+        two.member(1, ONE).link.announceLeader(8);
         cut();
 
-        await().until(() -> leader(one, 0).equals(Optional.of(new Led(TWO, 3, Set.of(TWO, THREE)))));
-        await().until(() -> leader(one, 1).equals(Optional.of(new Led(TWO, 8, Set.of(TWO)))));
-        assertThat(one.links.isWithinReach(TWO)).isTrue();
+        await().until(() -> leader(one, 0).equals(Optional.of(new AnnouncedLeader(TWO, 3, Set.of(TWO, THREE)))));
+        await().until(() -> leader(one, 1).equals(Optional.of(new AnnouncedLeader(TWO, 8, Set.of(TWO)))));
+        assertThat(one.links.isReachable(TWO)).isTrue();
         assertThat(one.connectedTo(two)).isFalse();
     }
 
@@ -75,14 +75,14 @@ class RelayTest {
     void changesOfRelayedLeadersAreRelayedToo() {
         TestMember leader = two.member(0, ONE, THREE);
         connect();
-        leader.link.lead(3);
+        leader.link.announceLeader(3);
         cut();
         await().until(() -> leader(one, 0).isPresent());
 
-        leader.link.lead(4);
-        leader.link.inSync(4, Set.of(TWO, THREE));
-        await().until(() -> leader(one, 0).equals(Optional.of(new Led(TWO, 4, Set.of(TWO, THREE)))));
-        leader.link.takeBack(4);
+        leader.link.announceLeader(4);
+        leader.link.announceInSync(4, Set.of(TWO, THREE));
+        await().until(() -> leader(one, 0).equals(Optional.of(new AnnouncedLeader(TWO, 4, Set.of(TWO, THREE)))));
+        leader.link.withdraw(4);
         await().until(() -> leader(one, 0).isEmpty());
     }
 
@@ -93,55 +93,56 @@ class RelayTest {
         connect();
         cut();
         int announced = follower.announced.size();
-        leader.link.lead(3);
+        leader.link.announceLeader(3);
 
         await().until(() -> leader(one, 0).isPresent());
-        assertThat(follower.link.alive(TWO)).isFalse();
+        assertThat(follower.link.isAlive(TWO)).isFalse();
         assertThat(follower.announced).hasSize(announced);
     }
 
     @Test
     void aBrokerThatNoOtherOneReachesIsOutOfReach() {
-        two.member(0, ONE, THREE).link.lead(3);
+        two.member(0, ONE, THREE).link.announceLeader(3);
         connect();
         cut();
         await().until(() -> leader(one, 0).isPresent());
 
         two.kill();
-        await().until(() -> !one.links.isWithinReach(TWO));
+        await().until(() -> !one.links.isReachable(TWO));
         assertThat(leader(one, 0)).isEmpty();
     }
 
     @Test
     void aBrokerThatIsCutOffWhenItStartsLearnsTheLeadersToo() {
-        two.member(0, ONE, THREE).link.lead(3);
+        two.member(0, ONE, THREE).link.announceLeader(3);
         between.freeze();
-        one.links.peer(TWO, between.address());
+        one.links.setPeerAddress(TWO, between.address());
 
-        await().until(() -> leader(one, 0).equals(Optional.of(new Led(TWO, 3, Set.of(TWO)))));
+        await().until(() -> leader(one, 0).equals(Optional.of(new AnnouncedLeader(TWO, 3, Set.of(TWO)))));
     }
 
     @Test
     void afterAReconnectionOnlyTheBrokersOwnAnnouncementsCount() {
         TestMember leader = two.member(0, ONE, THREE);
         connect();
-        leader.link.lead(3);
+        leader.link.announceLeader(3);
         cut();
         await().until(() -> leader(one, 0).isPresent());
 
         between.thaw();
         between.reset();
         await().until(() -> one.connectedTo(two) && two.connectedTo(one));
-        leader.link.takeBack(3);
+        leader.link.withdraw(3);
         await().until(() -> leader(one, 0).isEmpty());
     }
 
     @Test
     void aRequestToABrokerThatIsCutOffTravelsOverAThirdOne() throws Exception {
-        two.links.answer(ECHO, body -> CompletableFuture.completedFuture(body.put(0, (byte) (body.get(0) + 1))));
+        two.links.registerHandler(
+                ECHO, body -> CompletableFuture.completedFuture(body.put(0, (byte) (body.get(0) + 1))));
         connect();
         cut();
-        await().until(() -> one.links.isWithinReach(TWO));
+        await().until(() -> one.links.isReachable(TWO));
 
         assertThat(ask(ECHO, new byte[] {7, 1, 2}).get(10, TimeUnit.SECONDS))
                 .isEqualTo(ByteBuffer.wrap(new byte[] {8, 1, 2}));
@@ -153,13 +154,13 @@ class RelayTest {
     @Test
     void aForwardedRequestFailsAtOnceWhenItsReceiverDies() {
         CompletableFuture<ByteBuffer> arrived = new CompletableFuture<>();
-        two.links.answer(ECHO, body -> {
+        two.links.registerHandler(ECHO, body -> {
             arrived.complete(body);
             return new CompletableFuture<>();
         });
         connect();
         cut();
-        await().until(() -> one.links.isWithinReach(TWO));
+        await().until(() -> one.links.isReachable(TWO));
         CompletableFuture<ByteBuffer> response = ask(ECHO, new byte[1]);
         await().until(arrived::isDone);
 
@@ -176,7 +177,7 @@ class RelayTest {
                 .toCompletableFuture();
     }
 
-    private static Optional<Led> leader(LinkedBroker at, int partition) {
+    private static Optional<AnnouncedLeader> leader(LinkedBroker at, int partition) {
         return at.links.leader(group(partition));
     }
 }

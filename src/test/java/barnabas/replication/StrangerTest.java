@@ -92,7 +92,7 @@ class StrangerTest {
             open(socket, hello(TWO, 1));
             await().until(() -> one.links.contacts().containsKey(TWO));
             ByteBuffer head = ByteBuffer.allocate(FrameCodec.HEAD_BYTES);
-            FrameCodec.head(head, 0, Integer.MAX_VALUE, (byte) 9);
+            FrameCodec.putHead(head, 0, Integer.MAX_VALUE, (byte) 9);
             socket.getOutputStream().write(head.array());
             readUntilClosed(socket);
         }
@@ -149,7 +149,7 @@ class StrangerTest {
     @Test
     void anUnexpectedBrokerAtAKnownAddressIsRefused() {
         try (LinkedBroker three = new LinkedBroker(THREE)) {
-            one.links.peer(TWO, three.address());
+            one.links.setPeerAddress(TWO, three.address());
             await().until(() -> !log.lines().isEmpty());
             assertThat(log.lines().get(0)).contains("broker-id=2", "broker-id=3 answers at");
             assertThat(one.links.contacts()).isEmpty();
@@ -163,7 +163,7 @@ class StrangerTest {
     /** Sends both frames in one write: a broker that refuses the first one may reset the connection before a second. */
     private static void open(Socket socket, Frame.Hello hello) throws IOException {
         ByteBuffer first = FrameCodec.encode(hello);
-        ByteBuffer second = FrameCodec.encode(new Frame.Listed(List.of(), true));
+        ByteBuffer second = FrameCodec.encode(new Frame.LeaderList(List.of(), true));
         ByteBuffer both = ByteBuffer.allocate(first.remaining() + second.remaining());
         socket.getOutputStream().write(both.put(first).put(second).array());
     }

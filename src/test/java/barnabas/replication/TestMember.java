@@ -23,7 +23,7 @@ final class TestMember implements RaftMember {
 
     TestMember(Function<RaftMember, RaftLink> joins, Set<BrokerId> concerns) {
         link = joins.apply(this);
-        link.concerns(concerns);
+        link.watchBrokers(concerns);
     }
 
     @Override

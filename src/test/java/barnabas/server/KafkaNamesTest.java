@@ -98,7 +98,7 @@ class KafkaNamesTest {
 
         assertThat(times).extracting(KafkaName::kafka).contains("log.retention.hours", "log.roll.hours");
         assertThat(times).allSatisfy(name -> assertThat(
-                        ConfigFactory.parseMap(Map.of("time", name.unit().own("3")))
+                        ConfigFactory.parseMap(Map.of("time", name.unit().toConfigValue("3")))
                                 .getDuration("time")
                                 .toMillis())
                 .hasToString(inMillis.get(name.kafka())));

@@ -42,7 +42,7 @@ class MembershipBridgeTest {
         final Set<BrokerId> suspected = ConcurrentHashMap.newKeySet();
 
         @Override
-        public void peer(BrokerId broker, InetSocketAddress address) {
+        public void setPeerAddress(BrokerId broker, InetSocketAddress address) {
             peers.put(broker, address);
         }
 

@@ -40,7 +40,8 @@ class RecoveryTest {
                             new Voter(new BrokerId(2), Uuid.randomUuid()),
                             new Voter(new BrokerId(3), Uuid.randomUuid())));
             try (StateLog states = StateLog.open(directory, Runnable::run)) {
-                states.update(GROUP.group(), state -> state.withTerm(5).asContradicted());
+                states.update(
+                        GROUP.topicIdPartition(), state -> state.withTerm(5).asContradicted());
             }
         }
     }
@@ -52,7 +53,7 @@ class RecoveryTest {
         }
         try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
                 StateLog states = StateLog.open(directory, Runnable::run)) {
-            return states.state(GROUP.group());
+            return states.state(GROUP.topicIdPartition());
         }
     }
 

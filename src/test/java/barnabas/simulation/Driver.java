@@ -6,7 +6,7 @@ import barnabas.consensus.Input;
 import barnabas.consensus.LeaseCondition;
 import barnabas.consensus.Message;
 import barnabas.consensus.Output;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaLoop;
 import barnabas.consensus.StepContext;
 import barnabas.model.Position;
@@ -39,7 +39,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     private final Group group;
     private final World world;
     private final Disk disk;
-    private final Replica replica;
+    private final RaftNode replica;
     private final DriverWrites writes;
     private final ReplicaLoop<Source> loop;
     private final List<Waiting> waiting = new ArrayList<>();
@@ -49,7 +49,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     private boolean contradicted;
     private long wakeAtMs = Output.NO_WAKE;
     private long highWatermark;
-    private Replica.Kind kind = Replica.Kind.FOLLOWER;
+    private RaftNode.Kind kind = RaftNode.Kind.FOLLOWER;
     /** The lease that readers see. */
     private Optional<LeaseCondition> lease = Optional.empty();
 
@@ -110,13 +110,13 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     /** A batch of the leader. */
     private Entry received(Batch batch, Position previous, Output.Persist persist) {
-        return kind == Replica.Kind.LEADER
+        return kind == RaftNode.Kind.LEADER
                 ? own(batch, previous, persist)
                 : group.history().copied(node.id, batch, previous, persist.expectedEnd());
     }
 
     @Override
-    public StepContext moment() {
+    public StepContext context() {
         return node.moment();
     }
 
@@ -139,13 +139,13 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         }
     }
 
-    private History.Log logOf(Replica.Status status) {
+    private History.Log logOf(RaftNode.Status status) {
         return new History.Log(writes.handedOut(), status.logStart(), status.logEnd());
     }
 
     @Override
     public void publish(Output output) {
-        lease = replica.leaseTerms();
+        lease = replica.leaseCondition();
         group.history().exposed(node.id, highWatermark, output.highWatermark(), output.logStart(), disk);
         if (output.highWatermark() > highWatermark && world.chance(RECORDS_COMMIT)) {
             disk.committed(output.highWatermark());
@@ -177,7 +177,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     /** Reads batches from the log and sends them. */
     @Override
-    public Input feed(Output.Feed feed) {
+    public Input sendBatches(Output.SendBatches feed) {
         requireAnnounced();
         long from = feed.head().previous().endOffset();
         List<Batch> read = new ArrayList<>();
@@ -195,7 +195,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         }
         group.network()
                 .send(node.id, feed.head().to().broker().value(), feed.head().with(read));
-        return new Input.Fed(feed.head().to(), from, next, bytes);
+        return new Input.BatchesSent(feed.head().to(), from, next, bytes);
     }
 
     @Override
@@ -211,7 +211,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     /** Rule T1: what a leader sends comes after the announcement that it leads. */
     private void requireAnnounced() {
-        if (kind == Replica.Kind.LEADER && node.announced() != replica.term()) {
+        if (kind == RaftNode.Kind.LEADER && node.ownAnnouncedEpoch() != replica.term()) {
             throw new AssertionError("node=" + node.id + " T1: leads in epoch=" + replica.term()
                     + ", sends messages, and has not announced it");
         }
@@ -225,19 +225,19 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     public void acknowledge(Output output) {
         answer(output);
         wake(output.wakeAtMs());
-        if (kind == Replica.Kind.RESIGNED && !gone) {
+        if (kind == RaftNode.Kind.RESIGNED && !gone) {
             resigned();
         }
     }
 
     private void answer(Output output) {
-        if (kind != Replica.Kind.LEADER) {
+        if (kind != RaftNode.Kind.LEADER) {
             waiting.forEach(open -> open.request().answer().accept(Request.Answer.NOT_LEADER));
             waiting.clear();
             deletes.clear();
             return;
         }
-        Replica.Status status = status();
+        RaftNode.Status status = status();
         if (status.serves() && status.knowsLatest()) {
             group.history().served(node.id, status);
         }
@@ -347,13 +347,13 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     /** One request at a time, because the next one may be a repetition of it. */
     private void retryParked() {
-        while (!gone && !parked.isEmpty() && replica.admission(node.moment()) != Replica.Admission.PARKED) {
+        while (!gone && !parked.isEmpty() && replica.admission(node.moment()) != RaftNode.Admission.PARKED) {
             produce(parked.poll());
         }
     }
 
     void delete(long offset) {
-        if (kind == Replica.Kind.LEADER && !gone) {
+        if (kind == RaftNode.Kind.LEADER && !gone) {
             deletes.add(new Delete(offset));
             input(new Input.DeleteRecords(offset));
         }
@@ -370,11 +370,11 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         return true;
     }
 
-    Replica.Status status() {
+    RaftNode.Status status() {
         return replica.status(node.moment());
     }
 
-    Replica.Kind kind() {
+    RaftNode.Kind kind() {
         return kind;
     }
 

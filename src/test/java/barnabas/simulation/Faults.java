@@ -2,7 +2,7 @@ package barnabas.simulation;
 
 import barnabas.consensus.Input;
 import barnabas.consensus.LogIntegrity;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -310,7 +310,7 @@ final class Faults {
                 || !leader.driver().membershipCommitted()) {
             return false;
         }
-        Replica.Status status = leader.driver().status();
+        RaftNode.Status status = leader.driver().status();
         List<ReplicaId> voters = status.membership().voters();
         if (!status.serves() || voters.size() != group.target().size() || !voters.containsAll(group.target())) {
             return false;
@@ -323,7 +323,7 @@ final class Faults {
             Node node = group.node(id);
             if (!node.up()
                     || node.driver() == null
-                    || node.driver().status().standing() != LogIntegrity.SOUND
+                    || node.driver().status().integrity() != LogIntegrity.SOUND
                     || node.driver().highWatermark() < group.history().committedEnd()) {
                 return false;
             }

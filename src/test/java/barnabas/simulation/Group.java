@@ -2,7 +2,7 @@ package barnabas.simulation;
 
 import barnabas.consensus.Input;
 import barnabas.consensus.Membership;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
 import barnabas.consensus.RuleBook;
 import barnabas.model.BrokerId;
@@ -84,10 +84,10 @@ final class Group {
         for (Node node : nodes) {
             if (node.up()
                     && node.driver() != null
-                    && node.driver().kind() == Replica.Kind.LEADER
-                    && node.announced() > epoch) {
+                    && node.driver().kind() == RaftNode.Kind.LEADER
+                    && node.ownAnnouncedEpoch() > epoch) {
                 found = node;
-                epoch = node.announced();
+                epoch = node.ownAnnouncedEpoch();
             }
         }
         return found;

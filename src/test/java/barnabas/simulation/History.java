@@ -2,7 +2,7 @@ package barnabas.simulation;
 
 import barnabas.consensus.Batch;
 import barnabas.consensus.Control;
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.Position;
 import java.util.ArrayList;
@@ -211,7 +211,7 @@ final class History {
     }
 
     /** Rules T2 and C2: a leader that serves the latest offset has everything that any leader acknowledged before. */
-    void served(int node, Replica.Status status) {
+    void served(int node, RaftNode.Status status) {
         if (lossy) {
             return;
         }

@@ -5,9 +5,9 @@ import barnabas.consensus.LinkWatch;
 import barnabas.consensus.Links;
 import barnabas.consensus.Message;
 import barnabas.consensus.ObservedSince;
-import barnabas.consensus.Patience;
 import barnabas.consensus.ReplicaId;
 import barnabas.consensus.Settings;
+import barnabas.consensus.SilenceTimeout;
 import barnabas.consensus.StepContext;
 import barnabas.model.BrokerId;
 import java.util.ArrayDeque;
@@ -43,8 +43,8 @@ final class Node implements Links {
     private long clockAheadMs;
     private long lastBeatMs;
     private ObservedSince uptime;
-    private Patience patience = new Patience(Settings.DEFAULT.electionTimeoutMs());
-    private int announced = LEADS_NOT;
+    private SilenceTimeout patience = new SilenceTimeout(Settings.DEFAULT.electionTimeoutMs());
+    private int announced = NO_EPOCH;
     private long seen;
 
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -64,10 +64,10 @@ final class Node implements Links {
         paused = false;
         stuck = false;
         incarnation++;
-        announced = LEADS_NOT;
+        announced = NO_EPOCH;
         whilePaused.clear();
         whileStuck.clear();
-        patience = new Patience(Settings.DEFAULT.electionTimeoutMs());
+        patience = new SilenceTimeout(Settings.DEFAULT.electionTimeoutMs());
         for (int i = 0; i < watches.length; i++) {
             watches[i] = new LinkWatch<>(patience);
         }
@@ -92,7 +92,7 @@ final class Node implements Links {
         incarnation++;
         driver.gone();
         driver = null;
-        announced = LEADS_NOT;
+        announced = NO_EPOCH;
         if (powerCut) {
             disk.powerCut(world, group.acksWhenFlushed());
             if (flaw == Flaw.TRUSTS_UNCLEAN_DISK) {
@@ -139,7 +139,7 @@ final class Node implements Links {
             if (!group.network().current(id, peer, session)) {
                 return;
             }
-            if (watches[peer].heard(clockMs())) {
+            if (watches[peer].onReceived(clockMs())) {
                 what.run();
             } else {
                 group.network().reset(id, peer);
@@ -171,10 +171,10 @@ final class Node implements Links {
         long now = clockMs();
         if (now - lastBeatMs > BEAT_MS + LATE_MS) {
             for (LinkWatch<String> watch : watches) {
-                watch.wokeLate(lastBeatMs, now);
+                watch.onLocalPause(lastBeatMs, now);
             }
-            uptime.wokeLate(lastBeatMs, now);
-            patience.wokeLate(now);
+            uptime.onLocalPause(lastBeatMs, now);
+            patience.onLocalPause(now);
             lastBeatMs = now;
         }
     }
@@ -188,12 +188,12 @@ final class Node implements Links {
             lastBeatMs = clockMs();
             long sees = 0;
             for (int peer = 0; peer < watches.length; peer++) {
-                if (flaw == Flaw.DOUBT_MEANS_DEAD && !watches[peer].heardWithin(PROBE_MS, clockMs())) {
-                    watches[peer].gone();
+                if (flaw == Flaw.DOUBT_MEANS_DEAD && !watches[peer].receivedWithin(PROBE_MS, clockMs())) {
+                    watches[peer].markDead();
                 }
                 sees = sees * 31
-                        + (alive(new BrokerId(peer)) ? 1 : 0)
-                        + 7L * (watches[peer].leads(GROUP) + 2)
+                        + (isAlive(new BrokerId(peer)) ? 1 : 0)
+                        + 7L * (watches[peer].announcedEpoch(GROUP) + 2)
                         + 1001L * watches[peer].session();
             }
             if (sees != seen) {
@@ -223,14 +223,14 @@ final class Node implements Links {
         long session = watches[peer].session();
         group.network().say(id, peer, () -> group.network().say(peer, id, () -> {
             long counts = flaw == Flaw.LEASE_FROM_ECHO ? clockMs() : sentMs;
-            watches[peer].echoed(session, counts);
+            watches[peer].onEcho(session, counts);
         }));
     }
 
     void opened(int peer, long session) {
-        watches[peer].opened(clockMs());
+        watches[peer].onSessionOpened(clockMs());
         Map<String, Integer> led = new HashMap<>();
-        if (announced != LEADS_NOT) {
+        if (announced != NO_EPOCH) {
             led.put(GROUP, announced);
         }
         ReplicaId self = disk.self;
@@ -240,13 +240,13 @@ final class Node implements Links {
     }
 
     private void listed(int peer, ReplicaId leader, Map<String, Integer> led) {
-        watches[peer].listed(led);
+        watches[peer].onLeaderList(led);
         tellOfLeader(peer, leader);
     }
 
     private void tellOfLeader(int peer, ReplicaId leader) {
-        int epoch = watches[peer].leads(GROUP);
-        if (epoch == LEADS_NOT) {
+        int epoch = watches[peer].announcedEpoch(GROUP);
+        if (epoch == NO_EPOCH) {
             toReplica(() -> driver.input(new Input.Tick()));
         } else {
             toReplica(() -> driver.input(new Input.LeaderAnnounced(leader, epoch)));
@@ -258,7 +258,7 @@ final class Node implements Links {
         if (!leads && announced > epoch) {
             return;
         }
-        announced = leads ? epoch : LEADS_NOT;
+        announced = leads ? epoch : NO_EPOCH;
         ReplicaId self = disk.self;
         for (int i = 0; i < watches.length; i++) {
             int peer = i;
@@ -266,9 +266,9 @@ final class Node implements Links {
                 group.network().say(id, peer, () -> {
                     Node other = group.node(peer);
                     if (leads) {
-                        other.watches[id].said(GROUP, epoch);
+                        other.watches[id].onAnnounced(GROUP, epoch);
                     } else {
-                        other.watches[id].tookBack(GROUP, epoch);
+                        other.watches[id].onWithdrawn(GROUP, epoch);
                     }
                     other.tellOfLeader(id, self);
                 });
@@ -278,7 +278,7 @@ final class Node implements Links {
 
     /** Withdraws the announcement of a replica that has stopped (rule T1). */
     void disown() {
-        if (announced != LEADS_NOT) {
+        if (announced != NO_EPOCH) {
             announce(announced, false);
             toReplica(() -> driver.input(new Input.Tick()));
         }
@@ -286,7 +286,7 @@ final class Node implements Links {
 
     void refusedBy(int peer) {
         process(() -> {
-            watches[peer].gone();
+            watches[peer].markDead();
             toReplica(() -> driver.input(new Input.Tick()));
         });
     }
@@ -371,8 +371,8 @@ final class Node implements Links {
     }
 
     @Override
-    public boolean alive(BrokerId broker) {
-        return broker.value() == id || watches[broker.value()].alive(clockMs());
+    public boolean isAlive(BrokerId broker) {
+        return broker.value() == id || watches[broker.value()].isAlive(clockMs());
     }
 
     @Override
@@ -386,12 +386,12 @@ final class Node implements Links {
     }
 
     @Override
-    public int leads(BrokerId broker) {
-        return watches[broker.value()].leads(GROUP);
+    public int announcedEpoch(BrokerId broker) {
+        return watches[broker.value()].announcedEpoch(GROUP);
     }
 
     @Override
-    public int announced() {
+    public int ownAnnouncedEpoch() {
         return announced;
     }
 
@@ -401,12 +401,12 @@ final class Node implements Links {
     }
 
     @Override
-    public long patienceMs() {
+    public long silenceTimeoutMs() {
         return patience.ms(clockMs());
     }
 
     @Override
-    public long watchedSinceMs() {
+    public long observedSinceMs() {
         return uptime.sinceMs();
     }
 }

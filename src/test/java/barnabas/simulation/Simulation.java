@@ -1,6 +1,6 @@
 package barnabas.simulation;
 
-import barnabas.consensus.Replica;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
 import barnabas.consensus.RuleBook;
 import barnabas.consensus.Settings;
@@ -89,7 +89,7 @@ final class Simulation {
             if (!node.up() || node.paused() || node.driver() == null) {
                 continue;
             }
-            if (node.driver().kind() == Replica.Kind.LEADER) {
+            if (node.driver().kind() == RaftNode.Kind.LEADER) {
                 if (first != null
                         && first.driver().status().serves()
                         && node.driver().status().serves()) {
@@ -118,7 +118,7 @@ final class Simulation {
         if (leader == null || (!acknowledgedAll(before) && !group.history().lossy())) {
             return false;
         }
-        Replica.Status status = leader.driver().status();
+        RaftNode.Status status = leader.driver().status();
         if (!status.serves()
                 || !status.knowsLatest()
                 || status.highWatermark() != status.logEnd()

@@ -35,7 +35,7 @@ class UnauthenticatedTest {
 
     @Test
     void silentConnectionsDoNotDisplaceOneThatIsAuthenticating() throws Exception {
-        add(1, "client").heard();
+        add(1, "client").onReceived();
         for (int i = 0; i < 100; i++) {
             add(1, "silent");
             add(2 + i, "silent");
@@ -47,7 +47,7 @@ class UnauthenticatedTest {
     void connectionsThatSendAByteDoNotDisplaceOneThatHasJustArrived() throws Exception {
         add(1, "client");
         for (int i = 0; i < 100; i++) {
-            add(1, "talking").heard();
+            add(1, "talking").onReceived();
         }
         assertThat(closed).hasSize(101 - 4).containsOnly("talking");
     }
@@ -57,7 +57,7 @@ class UnauthenticatedTest {
         for (int i = 0; i < 100; i++) {
             Unauthenticated.Entry client = add(1, "client");
             client.remove();
-            client.heard();
+            client.onReceived();
         }
         for (int i = 0; i < 5; i++) {
             add(1, "silent-" + i);

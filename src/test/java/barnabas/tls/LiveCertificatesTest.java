@@ -53,8 +53,8 @@ class LiveCertificatesTest {
 
     /** The subject of the certificate that a new client sees. */
     private static String presented(LiveCertificates live) throws Exception {
-        SSLEngine server = live.server(ClientCertificates.NONE);
-        Rehearsal.run(server);
+        SSLEngine server = live.serverEngine(ClientCertificates.NONE);
+        TestHandshake.run(server);
         return ((X509Certificate) server.getSession().getLocalCertificates()[0])
                 .getSubjectX500Principal()
                 .getName();

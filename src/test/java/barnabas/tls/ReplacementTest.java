@@ -95,8 +95,8 @@ class ReplacementTest {
     private static String presented(LiveCertificates live) throws Exception {
         live.refresh();
         live.refresh();
-        SSLEngine server = live.server(ClientCertificates.NONE);
-        Rehearsal.run(server);
+        SSLEngine server = live.serverEngine(ClientCertificates.NONE);
+        TestHandshake.run(server);
         return ((X509Certificate) server.getSession().getLocalCertificates()[0])
                 .getSubjectX500Principal()
                 .getName();

@@ -50,7 +50,9 @@ public final class BearerTokens {
 
     /** Completes when {@link #verify} can check the token: at once, unless its key is new. */
     CompletionStage<Void> prepare(String token) {
-        return verifier.lacksKey(token, keys.current()) ? keys.newer() : CompletableFuture.completedFuture(null);
+        return verifier.lacksKey(token, keys.current())
+                ? keys.awaitNewerKeys()
+                : CompletableFuture.completedFuture(null);
     }
 
     /** Whether tokens can be checked. If not, this begins another attempt to read the keys. */

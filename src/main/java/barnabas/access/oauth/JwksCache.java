@@ -65,7 +65,7 @@ final class JwksCache {
      * For a token whose key is unknown. Completes when the keys have been read again, or cannot be read now. The caller
      * finds out by trying again.
      */
-    CompletionStage<Void> newer() {
+    CompletionStage<Void> awaitNewerKeys() {
         return readUnlessSince(PAUSE).copy().completeOnTimeout(null, AWAITED.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -85,7 +85,7 @@ final class JwksCache {
         try {
             accept(source.read());
         } catch (IOException | RuntimeException failure) {
-            if (isNews(failure.toString())) {
+            if (isNewFailure(failure.toString())) {
                 LOG.warn(
                         "cannot read the keys of the OAuth provider at {}: {}. The broker uses its last keys={}",
                         source,
@@ -96,10 +96,10 @@ final class JwksCache {
     }
 
     /** Without keys there is an attempt every second, and the log needs each reason once. */
-    private synchronized boolean isNews(String failure) {
-        boolean isNews = !failure.equals(lastFailure) || !current().isEmpty();
+    private synchronized boolean isNewFailure(String failure) {
+        boolean isNewFailure = !failure.equals(lastFailure) || !current().isEmpty();
         lastFailure = failure;
-        return isNews;
+        return isNewFailure;
     }
 
     private synchronized void accept(Jwks read) {

@@ -23,7 +23,7 @@ final class Commits {
     private Map<TopicPartition, OffsetAndMetadata> gathered = new HashMap<>();
     private List<Reply<Map<TopicPartition, OffsetAndMetadata>>> waiting = new ArrayList<>();
     private final Map<TopicPartition, OffsetAndMetadata> latest = new HashMap<>();
-    private boolean asking;
+    private boolean requestPending;
 
     /** @param committed called with the committed offsets, before the replies to those who committed them */
     Commits(GroupOffsets offsets, Duration timeout, Consumer<Map<TopicPartition, OffsetAndMetadata>> committed) {
@@ -36,8 +36,8 @@ final class Commits {
         gathered.putAll(more);
         latest.putAll(more);
         waiting.add(reply);
-        if (!asking) {
-            ask();
+        if (!requestPending) {
+            sendCommit();
         }
     }
 
@@ -45,9 +45,9 @@ final class Commits {
      * Commits the latest offset of each partition again. A failure does not matter, because the next refresh follows.
      */
     void refresh() {
-        if (!asking && !latest.isEmpty()) {
+        if (!requestPending && !latest.isEmpty()) {
             gathered.putAll(latest);
-            ask();
+            sendCommit();
         }
     }
 
@@ -56,8 +56,8 @@ final class Commits {
         latest.keySet().removeAll(partitions);
     }
 
-    private void ask() {
-        asking = true;
+    private void sendCommit() {
+        requestPending = true;
         Map<TopicPartition, OffsetAndMetadata> asked = gathered;
         List<Reply<Map<TopicPartition, OffsetAndMetadata>>> replies = waiting;
         gathered = new HashMap<>();
@@ -79,9 +79,9 @@ final class Commits {
     }
 
     private void next() {
-        asking = false;
+        requestPending = false;
         if (!waiting.isEmpty()) {
-            ask();
+            sendCommit();
         }
     }
 }

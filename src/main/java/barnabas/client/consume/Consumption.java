@@ -33,7 +33,7 @@ public final class Consumption {
         void onAssigned(Set<TopicPartition> partitions);
 
         /**
-         * These partitions are no longer read. The listener must call {@link #givenUp} when their records are
+         * These partitions are no longer read. The listener must call {@link #releaseRevoked} when their records are
          * processed.
          */
         void onRevoked(Set<TopicPartition> partitions);
@@ -134,7 +134,7 @@ public final class Consumption {
                     connection.requestTimeout().toMillis(),
                     connection::retries);
             this.session = subscribed.isShared()
-                    ? new GroupSession(loop, brokers, coordinator, wishes(options), new Shared())
+                    ? new GroupSession(loop, brokers, coordinator, memberConfig(options), new Shared())
                     : null;
             GroupSession member = session;
             Supplier<GroupOffsets.Identity> identity =
@@ -151,8 +151,8 @@ public final class Consumption {
         this.starting = new StartingOffsets(chosen, offsets, group.commitTimeout(), this::read, listener::onFailed);
     }
 
-    private GroupMember.Wishes wishes(ConsumeOptions options) {
-        return new GroupMember.Wishes(
+    private GroupMember.MemberConfig memberConfig(ConsumeOptions options) {
+        return new GroupMember.MemberConfig(
                 group.groupId(),
                 group.instanceId(),
                 options.rack().isEmpty() ? null : options.rack(),
@@ -165,9 +165,9 @@ public final class Consumption {
     public void start() {
         Set<String> topics = subscribed.topics();
         if (topics != null) {
-            brokers.want(topics);
+            brokers.addTopics(topics);
         } else if (subscribed.regex() != null) {
-            brokers.wantAll();
+            brokers.addAllTopics();
         } else {
             brokers.refresh();
         }
@@ -318,10 +318,10 @@ public final class Consumption {
     }
 
     /** Releases revoked partitions. The group can assign them to other members now. */
-    public void givenUp(Set<TopicPartition> partitions) {
+    public void releaseRevoked(Set<TopicPartition> partitions) {
         disown(partitions);
         if (session != null) {
-            session.givenUp(partitions);
+            session.releaseRevoked(partitions);
         }
     }
 

@@ -37,7 +37,7 @@ final class FetchCall {
     void add(PartitionFetch fetch, Metadata metadata, int bytes) {
         TopicPartition partition = fetch.partition();
         int epoch = metadata.leader(partition).epoch();
-        parts.put(partition, new Part(fetch, fetch.ask(), fetch.offset(), epoch, bytes));
+        parts.put(partition, new Part(fetch, fetch.beginRequest(), fetch.offset(), epoch, bytes));
         Metadata.Topic topic = metadata.topic(partition.topic());
         Uuid id = topic == null ? Uuid.ZERO_UUID : topic.id();
         ids.put(partition.topic(), id);

@@ -56,7 +56,7 @@ public final class Fetcher {
     /** How long a topic may be missing. Another broker may have created it a moment ago. */
     private static final long UNKNOWN_TOPIC_MS = 2000;
 
-    private record Place(int nodeId, Lane lane) {}
+    private record ChannelKey(int nodeId, Lane lane) {}
 
     private final Loop loop;
     private final Brokers brokers;
@@ -68,7 +68,7 @@ public final class Fetcher {
     private final Positions positions;
     private final Map<TopicPartition, PartitionFetch> fetches = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> unknownSinceMs = new HashMap<>();
-    private final Map<Place, Long> fetching = new HashMap<>();
+    private final Map<ChannelKey, Long> fetching = new HashMap<>();
     private boolean planDue;
     private boolean closed;
     private @Nullable Cancellable timer;
@@ -105,7 +105,7 @@ public final class Fetcher {
             fetches.put(partition, new PartitionFetch(partition, start));
             topics.add(partition.topic());
         });
-        brokers.want(topics);
+        brokers.addTopics(topics);
         onMetadata();
         starts.forEach((partition, start) -> {
             if (start instanceof Start.AtOffset) {
@@ -151,9 +151,9 @@ public final class Fetcher {
     public void onMetadata() {
         for (PartitionFetch fetch : fetches.values()) {
             Metadata.Leader leader = brokers.metadata().leader(fetch.partition());
-            if (leader.isThere()) {
+            if (leader.isKnown()) {
                 unknownSinceMs.remove(fetch.partition());
-                fetch.ledBy(leader.epoch());
+                fetch.onLeaderEpoch(leader.epoch());
             }
         }
         planSoon();
@@ -179,14 +179,14 @@ public final class Fetcher {
         if (closed) {
             return;
         }
-        positions.ask(List.copyOf(fetches.values()));
+        positions.sendRequests(List.copyOf(fetches.values()));
         int buffer = options.partitionBuffer(fetches.size());
         long now = loop.nowMs();
         Map<Integer, List<PartitionFetch>> ready = new HashMap<>();
         long wakeMs = Long.MAX_VALUE;
         for (PartitionFetch fetch : fetches.values()) {
             int leader = brokers.metadata().leader(fetch.partition()).nodeId();
-            if (leader >= 0 && fetch.wanted(buffer, now) > 0) {
+            if (leader >= 0 && fetch.bytesToRequest(buffer, now) > 0) {
                 ready.computeIfAbsent(fetch.fetchFrom(leader), any -> new ArrayList<>())
                         .add(fetch);
             } else if (fetch.notBeforeMs() > now) {
@@ -200,30 +200,30 @@ public final class Fetcher {
     }
 
     private void fetch(int node, List<PartitionFetch> ready, int buffer, long now) {
-        Place patient = new Place(node, Lane.DATA);
-        Place quick = new Place(node, Lane.QUICK);
-        boolean bothFree = !fetching.containsKey(patient) && !fetching.containsKey(quick);
+        ChannelKey longPoll = new ChannelKey(node, Lane.DATA);
+        ChannelKey immediate = new ChannelKey(node, Lane.QUICK);
+        boolean bothFree = !fetching.containsKey(longPoll) && !fetching.containsKey(immediate);
         if (bothFree && ready.size() > 1 && ready.stream().allMatch(PartitionFetch::isBehind)) {
             // The broker reads for one half while the other half's response is on its way.
-            send(patient, options.maxWaitMs(), ready.subList(0, ready.size() / 2), buffer, now);
-            send(quick, 0, ready.subList(ready.size() / 2, ready.size()), buffer, now);
-        } else if (!fetching.containsKey(patient)) {
-            send(patient, options.maxWaitMs(), ready, buffer, now);
-        } else if (!fetching.containsKey(quick)) {
-            send(quick, 0, ready, buffer, now);
+            send(longPoll, options.maxWaitMs(), ready.subList(0, ready.size() / 2), buffer, now);
+            send(immediate, 0, ready.subList(ready.size() / 2, ready.size()), buffer, now);
+        } else if (!fetching.containsKey(longPoll)) {
+            send(longPoll, options.maxWaitMs(), ready, buffer, now);
+        } else if (!fetching.containsKey(immediate)) {
+            send(immediate, 0, ready, buffer, now);
         }
     }
 
-    private void send(Place place, int maxWaitMs, List<PartitionFetch> ready, int buffer, long now) {
+    private void send(ChannelKey key, int maxWaitMs, List<PartitionFetch> ready, int buffer, long now) {
         FetchCall call = new FetchCall();
         for (PartitionFetch fetch : ready) {
-            int bytes = Math.min(options.partitionBytesMax(), fetch.wanted(buffer, now));
+            int bytes = Math.min(options.partitionBytesMax(), fetch.bytesToRequest(buffer, now));
             call.add(fetch, brokers.metadata(), bytes);
         }
-        fetching.put(place, now + maxWaitMs);
+        fetching.put(key, now + maxWaitMs);
         brokers.send(
-                place.nodeId(),
-                place.lane(),
+                key.nodeId(),
+                key.lane(),
                 Call.of(
                         ApiKeys.FETCH,
                         call.versionMax(),
@@ -232,47 +232,47 @@ public final class Fetcher {
                         new Call.Reply() {
                             @Override
                             public void on(ApiMessage response, short version) {
-                                fetching.remove(place);
-                                onAnswer(place, call, (FetchResponseData) response);
+                                fetching.remove(key);
+                                onAnswer(key, call, (FetchResponseData) response);
                                 planSoon();
                             }
 
                             @Override
-                            public void failed(RequestFailure failure) {
-                                fetching.remove(place);
-                                call.parts().values().forEach(part -> onFailure(part, failure));
+                            public void onFailure(RequestFailure failure) {
+                                fetching.remove(key);
+                                call.parts().values().forEach(part -> Fetcher.this.onFailure(part, failure));
                                 planSoon();
                             }
                         }));
     }
 
     private void onFailure(FetchCall.Part part, RequestFailure failure) {
-        if (part.fetch().answers(part.ticket())) {
+        if (part.fetch().acceptResponse(part.ticket())) {
             part.fetch().preferReplica(-1);
-            if (failure.isHopeless()) {
+            if (failure.isFatal()) {
                 fail(part.fetch(), String.valueOf(failure.getMessage()), null);
             }
         }
     }
 
-    private void onAnswer(Place place, FetchCall call, FetchResponseData response) {
+    private void onAnswer(ChannelKey key, FetchCall call, FetchResponseData response) {
         call.answered(response, (part, result) -> {
-            if (!part.fetch().answers(part.ticket())) {
+            if (!part.fetch().acceptResponse(part.ticket())) {
                 return; // the leader or the offset has changed since
             }
             if (response.errorCode() != Errors.NONE.code()) {
-                part.fetch().restUntil(loop.nowMs() + retryMs);
+                part.fetch().pauseUntil(loop.nowMs() + retryMs);
             } else if (result == null) {
                 onError(part, Errors.UNKNOWN_TOPIC_OR_PARTITION, response, null);
             } else if (result.errorCode() != Errors.NONE.code()) {
                 onError(part, Errors.forCode(result.errorCode()), response, result);
             } else {
-                onRecords(place, part, result);
+                onRecords(key, part, result);
             }
         });
     }
 
-    private void onRecords(Place place, FetchCall.Part part, PartitionData result) {
+    private void onRecords(ChannelKey key, FetchCall.Part part, PartitionData result) {
         PartitionFetch fetch = part.fetch();
         if (result.preferredReadReplica() >= 0 && !fetch.readsFromReplica()) {
             fetch.preferReplica(result.preferredReadReplica());
@@ -287,8 +287,8 @@ public final class Fetcher {
             return;
         }
         if (last[0] == null) {
-            if (place.lane() == Lane.QUICK) {
-                fetch.restUntil(loop.nowMs() + QUICK_PAUSE_MS);
+            if (key.lane() == Lane.QUICK) {
+                fetch.pauseUntil(loop.nowMs() + QUICK_PAUSE_MS);
             }
             return;
         }
@@ -300,7 +300,7 @@ public final class Fetcher {
         RecordCursor records = new RecordCursor(bytes, part.offset(), aborted, options.checkCrcs());
         Chunk chunk = new Chunk(
                 fetch.partition(), records, bytes.remaining(), result.highWatermark(), last[0].maxTimestamp());
-        fetch.fetched(chunk, Math.max(part.offset(), last[0].nextOffset()), last[0].leaderEpoch());
+        fetch.onFetched(chunk, Math.max(part.offset(), last[0].nextOffset()), last[0].leaderEpoch());
         // A full response contains only the first partitions of the request. So a partition that got records is
         // requested last.
         if (fetches.remove(fetch.partition(), fetch)) {
@@ -356,7 +356,7 @@ public final class Fetcher {
             return;
         }
         long now = loop.nowMs();
-        fetch.restUntil(now + retryMs);
+        fetch.pauseUntil(now + retryMs);
         if (unknown && !waitsForTopics) {
             long since = unknownSinceMs.computeIfAbsent(fetch.partition(), any -> now);
             if (now - since > UNKNOWN_TOPIC_MS) {
@@ -395,7 +395,7 @@ public final class Fetcher {
 
         @Override
         public void onLeaderless(PartitionFetch fetch) {
-            retryLater(fetch, whyLeaderless(fetch.partition()), "has no leader");
+            retryLater(fetch, leaderlessError(fetch.partition()), "has no leader");
         }
 
         @Override
@@ -409,7 +409,7 @@ public final class Fetcher {
         }
     }
 
-    private Errors whyLeaderless(TopicPartition partition) {
+    private Errors leaderlessError(TopicPartition partition) {
         Errors error = brokers.metadata().error(partition.topic());
         if (error != Errors.NONE) {
             return error;
@@ -428,8 +428,8 @@ public final class Fetcher {
             brokers.refreshSoon();
         }
         for (PartitionFetch fetch : List.copyOf(fetches.values())) {
-            if (!brokers.metadata().leader(fetch.partition()).isThere()) {
-                retryLater(fetch, whyLeaderless(fetch.partition()), "has no leader");
+            if (!brokers.metadata().leader(fetch.partition()).isKnown()) {
+                retryLater(fetch, leaderlessError(fetch.partition()), "has no leader");
             }
         }
         if (!closed) {

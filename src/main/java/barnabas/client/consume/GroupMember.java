@@ -29,7 +29,7 @@ final class GroupMember {
      * What follows from a response, in this order.
      *
      * @param lost to be released at once and without a commit, because other members may already own them
-     * @param revoke to be released; {@link #revoked} reports that this is done
+     * @param revoke to be released; {@link #onRevoked} reports that this is done
      * @param assign to be read from now on
      * @param heartbeatMs delay before the next heartbeat; 0 for none
      * @param refusal why the group rejects this member; null if it does not
@@ -41,7 +41,7 @@ final class GroupMember {
     }
 
     /** What the member wants to read, and how. Either {@code topics} or {@code regex} is set. */
-    record Wishes(
+    record MemberConfig(
             String groupId,
             @Nullable String instanceId,
             @Nullable String rackId,
@@ -54,21 +54,21 @@ final class GroupMember {
     private static final int LEAVE_EPOCH = -1;
     private static final int STATIC_LEAVE_EPOCH = -2;
 
-    private final Wishes wishes;
+    private final MemberConfig config;
     private final String memberId;
     private int epoch = JOIN_EPOCH;
     private Set<Part> owned = new HashSet<>();
     private final Set<Part> revoking = new HashSet<>();
     private Set<Part> target = Set.of();
     /** The partitions that the last heartbeat reported as owned. Null if the next one must contain everything. */
-    private @Nullable Set<Part> told;
+    private @Nullable Set<Part> reportedOwned;
 
     private int heartbeatMs = 1000;
     private boolean announced;
 
     /** @param memberId created by the member, which keeps it for its whole life */
-    GroupMember(Wishes wishes, String memberId) {
-        this.wishes = wishes;
+    GroupMember(MemberConfig config, String memberId) {
+        this.config = config;
         this.memberId = memberId;
     }
 
@@ -90,28 +90,28 @@ final class GroupMember {
      */
     ConsumerGroupHeartbeatRequestData heartbeat() {
         ConsumerGroupHeartbeatRequestData request = new ConsumerGroupHeartbeatRequestData()
-                .setGroupId(wishes.groupId())
+                .setGroupId(config.groupId())
                 .setMemberId(memberId)
                 .setMemberEpoch(epoch)
-                .setInstanceId(wishes.instanceId());
+                .setInstanceId(config.instanceId());
         if (epoch < 0) {
             return request;
         }
         announced = true;
-        boolean all = told == null || epoch == JOIN_EPOCH;
+        boolean all = reportedOwned == null || epoch == JOIN_EPOCH;
         if (all) {
-            request.setRackId(wishes.rackId())
-                    .setRebalanceTimeoutMs(wishes.rebalanceTimeoutMs())
-                    .setServerAssignor(wishes.assignor());
-            Set<String> topics = wishes.topics();
+            request.setRackId(config.rackId())
+                    .setRebalanceTimeoutMs(config.rebalanceTimeoutMs())
+                    .setServerAssignor(config.assignor());
+            Set<String> topics = config.topics();
             request.setSubscribedTopicNames(topics == null ? null : new ArrayList<>(topics));
-            request.setSubscribedTopicRegex(wishes.regex());
+            request.setSubscribedTopicRegex(config.regex());
         }
         Set<Part> holds = epoch == JOIN_EPOCH ? Set.of() : owned;
-        if (all || !holds.equals(told)) {
+        if (all || !holds.equals(reportedOwned)) {
             request.setTopicPartitions(topicPartitions(holds));
         }
-        told = Set.copyOf(holds);
+        reportedOwned = Set.copyOf(holds);
         return request;
     }
 
@@ -134,13 +134,13 @@ final class GroupMember {
         Errors error = Errors.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
-                return accepted(response);
+                return onAccepted(response);
             }
             case FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID -> {
-                return fenced();
+                return onFenced();
             }
             case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, REQUEST_TIMED_OUT -> {
-                unanswered();
+                onHeartbeatLost();
                 return Step.waiting(heartbeatMs);
             }
             case UNRELEASED_INSTANCE_ID -> {
@@ -153,7 +153,7 @@ final class GroupMember {
         }
     }
 
-    private Step accepted(ConsumerGroupHeartbeatResponseData response) {
+    private Step onAccepted(ConsumerGroupHeartbeatResponseData response) {
         epoch = response.memberEpoch();
         if (response.heartbeatIntervalMs() > 0) {
             heartbeatMs = response.heartbeatIntervalMs();
@@ -182,13 +182,13 @@ final class GroupMember {
         return assign;
     }
 
-    private Step fenced() {
+    private Step onFenced() {
         Set<Part> lost = Set.copyOf(owned);
         epoch = JOIN_EPOCH;
         owned = new HashSet<>();
         revoking.clear();
         target = Set.of();
-        told = null;
+        reportedOwned = null;
         return new Step(lost, Set.of(), Set.of(), 0, null);
     }
 
@@ -196,7 +196,7 @@ final class GroupMember {
      * The member has released revoked partitions. The next heartbeat is due at once, because other members wait for
      * them.
      */
-    Step revoked(Set<Part> parts) {
+    Step onRevoked(Set<Part> parts) {
         owned.removeAll(parts);
         revoking.removeAll(parts);
         // The coordinator may have assigned them to this member again.
@@ -206,8 +206,8 @@ final class GroupMember {
     }
 
     /** The last heartbeat may have been lost. The next one contains everything. */
-    void unanswered() {
-        told = null;
+    void onHeartbeatLost() {
+        reportedOwned = null;
     }
 
     /**
@@ -215,6 +215,6 @@ final class GroupMember {
      * (KIP-345).
      */
     void leave() {
-        epoch = wishes.instanceId() == null ? LEAVE_EPOCH : STATIC_LEAVE_EPOCH;
+        epoch = config.instanceId() == null ? LEAVE_EPOCH : STATIC_LEAVE_EPOCH;
     }
 }

@@ -79,7 +79,7 @@ final class GroupOffsets {
 
             @Override
             protected void on(ApiMessage response, short version) {
-                settle(worst((OffsetCommitResponseData) response), offsets);
+                completeOrRetry(mostSevereError((OffsetCommitResponseData) response), offsets);
             }
         }.attempt();
     }
@@ -102,18 +102,18 @@ final class GroupOffsets {
                 .setTopics(new ArrayList<>(topics.values()));
     }
 
-    private static Errors worst(OffsetCommitResponseData response) {
+    private static Errors mostSevereError(OffsetCommitResponseData response) {
         Errors worst = Errors.NONE;
         for (var topic : response.topics()) {
             for (var partition : topic.partitions()) {
-                worst = worse(worst, Errors.forCode(partition.errorCode()));
+                worst = moreSevere(worst, Errors.forCode(partition.errorCode()));
             }
         }
         return worst;
     }
 
     /** The one of two partitions' errors that decides: one that a retry cannot help, if there is any. */
-    static Errors worse(Errors one, Errors next) {
+    static Errors moreSevere(Errors one, Errors next) {
         boolean fatal = !(next.exception() instanceof RetriableException);
         return next != Errors.NONE && (one == Errors.NONE || fatal) ? next : one;
     }
@@ -129,7 +129,7 @@ final class GroupOffsets {
 
             @Override
             protected void on(ApiMessage response, short version) {
-                onOffsets((OffsetFetchResponseData) response, version, this::settle);
+                onOffsets((OffsetFetchResponseData) response, version, this::completeOrRetry);
             }
         }.attempt();
     }
@@ -165,7 +165,7 @@ final class GroupOffsets {
         if (version < FETCH_BATCHED_VERSION) {
             error[0] = Errors.forCode(response.errorCode());
             response.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> note(
+                    .forEach(each -> collectOffset(
                             new TopicPartition(topic.name(), each.partitionIndex()),
                             each.errorCode(),
                             each.committedOffset(),
@@ -177,7 +177,7 @@ final class GroupOffsets {
             OffsetFetchResponseGroup group = response.groups().get(0);
             error[0] = Errors.forCode(group.errorCode());
             group.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> note(
+                    .forEach(each -> collectOffset(
                             new TopicPartition(topic.name(), each.partitionIndex()),
                             each.errorCode(),
                             each.committedOffset(),
@@ -189,7 +189,7 @@ final class GroupOffsets {
         then.accept(error[0], offsets);
     }
 
-    private static void note(
+    private static void collectOffset(
             TopicPartition partition,
             short code,
             long offset,

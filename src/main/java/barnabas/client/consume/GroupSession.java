@@ -35,7 +35,7 @@ final class GroupSession {
         /** The owner begins to read these partitions. */
         void onAssigned(Set<TopicPartition> partitions);
 
-        /** The owner stops reading these partitions, and calls {@link #givenUp} when it has released them. */
+        /** The owner stops reading these partitions, and calls {@link #releaseRevoked} when it has released them. */
         void onRevoked(Set<TopicPartition> partitions);
 
         /** The owner stops reading these partitions. Other members may already own them. */
@@ -52,21 +52,21 @@ final class GroupSession {
     private final Owner owner;
     private final Map<TopicPartition, GroupMember.Part> parts = new HashMap<>();
     /** Assigned partitions whose topic name is not known yet. */
-    private final Set<GroupMember.Part> nameless = new HashSet<>();
+    private final Set<GroupMember.Part> unresolved = new HashSet<>();
 
     private final Backoff retries;
     private @Nullable Cancellable timer;
-    private boolean asking;
-    private boolean askAgain;
+    private boolean requestPending;
+    private boolean heartbeatDue;
     private boolean closed;
     private int leaveAttempts;
     private Runnable left = () -> {};
 
-    GroupSession(Loop loop, Brokers brokers, Coordinator coordinator, GroupMember.Wishes wishes, Owner owner) {
+    GroupSession(Loop loop, Brokers brokers, Coordinator coordinator, GroupMember.MemberConfig config, Owner owner) {
         this.loop = loop;
         this.brokers = brokers;
         this.coordinator = coordinator;
-        this.member = new GroupMember(wishes, Uuid.randomUuid().toString());
+        this.member = new GroupMember(config, Uuid.randomUuid().toString());
         this.owner = owner;
         this.retries = coordinator.retries();
     }
@@ -80,7 +80,7 @@ final class GroupSession {
     }
 
     /** The owner has released revoked partitions. */
-    void givenUp(Set<TopicPartition> partitions) {
+    void releaseRevoked(Set<TopicPartition> partitions) {
         Set<GroupMember.Part> given = new HashSet<>();
         partitions.forEach(partition -> {
             GroupMember.Part part = parts.remove(partition);
@@ -88,7 +88,7 @@ final class GroupSession {
                 given.add(part);
             }
         });
-        carryOut(member.revoked(given));
+        apply(member.onRevoked(given));
     }
 
     /** Leaves the group. {@code then} runs when the coordinator has responded or cannot be reached. */
@@ -112,14 +112,14 @@ final class GroupSession {
 
     /** Must be called whenever there is newer metadata. */
     void onMetadata() {
-        if (!nameless.isEmpty()) {
-            assign(Set.copyOf(nameless));
+        if (!unresolved.isEmpty()) {
+            assign(Set.copyOf(unresolved));
         }
     }
 
     private void heartbeatNow() {
-        if (asking) {
-            askAgain = true;
+        if (requestPending) {
+            heartbeatDue = true;
         } else {
             heartbeat();
         }
@@ -133,21 +133,21 @@ final class GroupSession {
             timer.cancel();
             timer = null;
         }
-        asking = true;
-        askAgain = false;
+        requestPending = true;
+        heartbeatDue = false;
         boolean leaving = member.epoch() < 0;
         // The heartbeat is composed when it is sent, because finding the coordinator may take a while.
         coordinator.send(
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT, VERSION_MAX, version -> member.heartbeat(), new Coordinator.Reply() {
                     @Override
                     public void on(ApiMessage response, short version) {
-                        asking = false;
+                        requestPending = false;
                         onAnswer((ConsumerGroupHeartbeatResponseData) response, leaving);
                     }
 
                     @Override
                     public void failed(RequestFailure failure, Errors error) {
-                        asking = false;
+                        requestPending = false;
                         onFailure(failure, error, leaving);
                     }
                 });
@@ -156,11 +156,11 @@ final class GroupSession {
     private void onAnswer(ConsumerGroupHeartbeatResponseData response, boolean leaving) {
         Errors error = Errors.forCode(response.errorCode());
         if (leaving) {
-            endOrLeaveAgain(coordinator.isPassing(error));
+            endOrLeaveAgain(coordinator.isTransient(error));
             return;
         }
-        if (coordinator.isPassing(error)) {
-            member.unanswered();
+        if (coordinator.isTransient(error)) {
+            member.onHeartbeatLost();
             schedule(retries.next());
             return;
         }
@@ -169,7 +169,7 @@ final class GroupSession {
         if (step.refusal() != null) {
             refuse(step.refusal(), response.errorMessage());
         } else {
-            carryOut(step);
+            apply(step);
         }
     }
 
@@ -185,19 +185,19 @@ final class GroupSession {
             endOrLeaveAgain(true);
             return;
         }
-        if (failure.isHopeless()) {
+        if (failure.isFatal()) {
             refuse(Errors.UNSUPPORTED_VERSION, failure.getMessage());
         } else if (coordinator.isFinal(error)) {
             refuse(error, failure.getMessage());
         } else {
-            member.unanswered();
+            member.onHeartbeatLost();
             schedule(retries.next());
         }
     }
 
     /** The coordinator may just have moved. A member that it still knows blocks its partitions for a whole session. */
-    private void endOrLeaveAgain(boolean unheard) {
-        if (unheard && ++leaveAttempts < LEAVE_ATTEMPTS_MAX) {
+    private void endOrLeaveAgain(boolean leaveLost) {
+        if (leaveLost && ++leaveAttempts < LEAVE_ATTEMPTS_MAX) {
             schedule(retries.next());
             return;
         }
@@ -207,11 +207,11 @@ final class GroupSession {
         then.run();
     }
 
-    private void carryOut(GroupMember.Step step) {
+    private void apply(GroupMember.Step step) {
         if (!step.lost().isEmpty()) {
             Set<TopicPartition> lost = names(step.lost());
             lost.forEach(parts::remove);
-            nameless.removeAll(step.lost());
+            unresolved.removeAll(step.lost());
             owner.onLost(lost);
         }
         if (!step.revoke().isEmpty()) {
@@ -220,23 +220,23 @@ final class GroupSession {
         if (!step.assign().isEmpty()) {
             assign(step.assign());
         }
-        if (askAgain || step.heartbeatMs() == 0) {
+        if (heartbeatDue || step.heartbeatMs() == 0) {
             heartbeatNow();
-        } else if (!asking) {
+        } else if (!requestPending) {
             schedule(Duration.ofMillis(step.heartbeatMs()));
         }
     }
 
     private void revoke(Set<GroupMember.Part> revoked) {
         Set<GroupMember.Part> never = new HashSet<>(revoked);
-        never.retainAll(nameless);
-        nameless.removeAll(revoked);
+        never.retainAll(unresolved);
+        unresolved.removeAll(revoked);
         Set<TopicPartition> named = names(revoked);
         if (!named.isEmpty()) {
             owner.onRevoked(named);
         }
         if (!never.isEmpty()) {
-            loop.execute(() -> carryOut(member.revoked(never)));
+            loop.execute(() -> apply(member.onRevoked(never)));
         }
     }
 
@@ -255,15 +255,15 @@ final class GroupSession {
         for (GroupMember.Part part : assigned) {
             String topic = brokers.metadata().name(part.topicId());
             if (topic == null) {
-                nameless.add(part);
+                unresolved.add(part);
             } else {
-                nameless.remove(part);
+                unresolved.remove(part);
                 TopicPartition partition = new TopicPartition(topic, part.partition());
                 parts.put(partition, part);
                 named.add(partition);
             }
         }
-        if (!nameless.isEmpty()) {
+        if (!unresolved.isEmpty()) {
             brokers.refreshSoon();
         }
         if (!named.isEmpty()) {

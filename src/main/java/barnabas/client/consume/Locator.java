@@ -82,7 +82,7 @@ public final class Locator {
         Map<Integer, Map<TopicPartition, T>> byLeader = new HashMap<>();
         asked.forEach((partition, what) -> {
             Metadata.Leader leader = brokers.metadata().leader(partition);
-            if (leader.isThere()) {
+            if (leader.isKnown()) {
                 byLeader.computeIfAbsent(leader.nodeId(), any -> new HashMap<>())
                         .put(partition, what);
             } else {
@@ -116,11 +116,11 @@ public final class Locator {
                                                         each.offset(),
                                                         each.timestamp(),
                                                         each.leaderEpoch()))));
-                                tell(asked, found, listener);
+                                notifyListener(asked, found, listener);
                             }
 
                             @Override
-                            public void failed(RequestFailure failure) {
+                            public void onFailure(RequestFailure failure) {
                                 asked.keySet().forEach(partition -> listener.failed(partition, failure));
                             }
                         }));
@@ -165,11 +165,11 @@ public final class Locator {
                                                                 each.endOffset(),
                                                                 -1,
                                                                 each.leaderEpoch()))));
-                                tell(asked, found, listener);
+                                notifyListener(asked, found, listener);
                             }
 
                             @Override
-                            public void failed(RequestFailure failure) {
+                            public void onFailure(RequestFailure failure) {
                                 asked.keySet().forEach(partition -> listener.failed(partition, failure));
                             }
                         }));
@@ -193,7 +193,8 @@ public final class Locator {
         return request;
     }
 
-    private static void tell(Map<TopicPartition, ?> asked, Map<TopicPartition, Found> found, Listener listener) {
+    private static void notifyListener(
+            Map<TopicPartition, ?> asked, Map<TopicPartition, Found> found, Listener listener) {
         List<TopicPartition> partitions = List.copyOf(asked.keySet());
         partitions.forEach(partition -> listener.found(
                 partition, found.getOrDefault(partition, Found.failed(Errors.UNKNOWN_TOPIC_OR_PARTITION))));

@@ -29,7 +29,7 @@ final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implem
     private final long updatesBefore;
     private final long missingUntilMs;
     private int awaited;
-    private String why = "";
+    private String reason = "";
 
     OffsetQuery(
             Loop loop,
@@ -51,12 +51,12 @@ final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implem
 
     @Override
     void attempt() {
-        brokers.want(topics());
+        brokers.addTopics(topics());
         awaited = missing.size() + 1;
         Map<TopicPartition, Long> asked = new HashMap<>(timestamps);
         asked.keySet().retainAll(missing);
         locator.offsets(asked, this);
-        answered();
+        onAnswered();
     }
 
     private Set<String> topics() {
@@ -70,41 +70,41 @@ final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implem
             found.put(partition, place);
             missing.remove(partition);
         } else if (error.exception() instanceof RetriableException) {
-            why = "partition=" + partition + " error=" + error;
+            reason = "partition=" + partition + " error=" + error;
         } else {
             refused(partition, error);
         }
-        answered();
+        onAnswered();
     }
 
     private void refused(TopicPartition partition, Errors error) {
         String message = "the offset of partition=" + partition + " cannot be determined: error=" + error;
-        refused(message, error.exception(message));
+        fail(message, error.exception(message));
     }
 
     @Override
     public void failed(TopicPartition partition, RequestFailure failure) {
-        why = String.valueOf(failure.getMessage());
-        if (failure.isHopeless()) {
-            refused(why, null);
+        reason = String.valueOf(failure.getMessage());
+        if (failure.isFatal()) {
+            fail(reason, null);
         }
-        answered();
+        onAnswered();
     }
 
-    private void answered() {
+    private void onAnswered() {
         if (--awaited > 0) {
             return;
         }
         if (missing.isEmpty()) {
-            done(found);
+            complete(found);
             return;
         }
-        missing.forEach(this::refuseIfHopeless);
-        again(why);
+        missing.forEach(this::failIfAbsent);
+        retry(reason);
     }
 
     /** Only metadata that is newer than the question decides, because the topic may be new. */
-    private void refuseIfHopeless(TopicPartition partition) {
+    private void failIfAbsent(TopicPartition partition) {
         String topic = partition.topic();
         Errors error = brokers.metadata().error(topic);
         int partitions = brokers.metadata().partitions(topic);
@@ -116,7 +116,7 @@ final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implem
         if (brokers.metadata().updates() > updatesBefore && (absent || refused)) {
             refused(partition, error);
             if (partitions == 0) {
-                brokers.unwant(topic);
+                brokers.removeTopic(topic);
             }
         }
     }

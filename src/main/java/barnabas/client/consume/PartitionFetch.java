@@ -29,7 +29,7 @@ final class PartitionFetch {
     private int validatedEpoch = -1;
     private long heldBytes;
     private int ticket;
-    private boolean asked;
+    private boolean requestPending;
     private boolean behind;
     private int replica = -1;
     private long notBeforeMs = Long.MIN_VALUE;
@@ -67,21 +67,21 @@ final class PartitionFetch {
     void locate(Start where) {
         phase = Phase.LOCATING;
         start = where;
-        forgetAsked();
+        discardPendingRequest();
     }
 
     void readFrom(long newOffset, int epoch) {
         phase = Phase.READING;
         offset = newOffset;
         lastEpoch = epoch;
-        forgetAsked();
+        discardPendingRequest();
     }
 
     /**
      * There is a leader of this epoch. Responses of earlier leaders are ignored, but the log may have been truncated,
      * which must be checked.
      */
-    void ledBy(int leaderEpoch) {
+    void onLeaderEpoch(int leaderEpoch) {
         if (leaderEpoch <= validatedEpoch) {
             return;
         }
@@ -91,7 +91,7 @@ final class PartitionFetch {
         notBeforeMs = Long.MIN_VALUE;
         if (phase == Phase.READING) {
             if (!first || lastEpoch >= 0) {
-                forgetAsked();
+                discardPendingRequest();
             }
             if (lastEpoch >= 0 && lastEpoch < leaderEpoch) {
                 phase = Phase.VALIDATING;
@@ -100,37 +100,37 @@ final class PartitionFetch {
     }
 
     /** The log was not truncated below the offset. */
-    void validated() {
+    void onValidated() {
         phase = Phase.READING;
-        asked = false;
+        requestPending = false;
     }
 
     /** The partition is no longer read. Responses to earlier requests are ignored. */
     void abandon() {
-        forgetAsked();
+        discardPendingRequest();
     }
 
-    private void forgetAsked() {
+    private void discardPendingRequest() {
         ticket++;
-        asked = false;
+        requestPending = false;
     }
 
     /** Marks a request for records or for an offset as sent, and returns the ticket that its response must match. */
-    int ask() {
-        asked = true;
+    int beginRequest() {
+        requestPending = true;
         return ++ticket;
     }
 
-    boolean isAsked() {
-        return asked;
+    boolean hasPendingRequest() {
+        return requestPending;
     }
 
     /** Whether a response with this ticket is expected. If so, it is not expected any longer. */
-    boolean answers(int to) {
-        if (!asked || ticket != to) {
+    boolean acceptResponse(int to) {
+        if (!requestPending || ticket != to) {
             return false;
         }
-        asked = false;
+        requestPending = false;
         return true;
     }
 
@@ -138,14 +138,14 @@ final class PartitionFetch {
      * How many bytes to request now. 0 if the partition is not in the phase for it, has a request in progress, pauses,
      * or has less than half of its buffer free.
      */
-    int wanted(int bufferBytes, long nowMs) {
-        long room = bufferBytes - heldBytes;
-        boolean may = phase == Phase.READING && !asked && nowMs >= notBeforeMs && room >= bufferBytes / 2;
-        return may ? (int) room : 0;
+    int bytesToRequest(int bufferBytes, long nowMs) {
+        long freeBytes = bufferBytes - heldBytes;
+        boolean may = phase == Phase.READING && !requestPending && nowMs >= notBeforeMs && freeBytes >= bufferBytes / 2;
+        return may ? (int) freeBytes : 0;
     }
 
     /** The partition pauses until then. */
-    void restUntil(long ms) {
+    void pauseUntil(long ms) {
         notBeforeMs = ms;
     }
 
@@ -154,7 +154,7 @@ final class PartitionFetch {
     }
 
     /** Adds a fetched chunk to the buffer. */
-    void fetched(Chunk chunk, long nextOffset, int epoch) {
+    void onFetched(Chunk chunk, long nextOffset, int epoch) {
         chunks.add(chunk);
         heldBytes += chunk.bytes();
         offset = nextOffset;

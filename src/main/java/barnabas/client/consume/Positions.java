@@ -51,11 +51,11 @@ final class Positions {
     }
 
     /** Sends requests for all partitions that must be located or validated and have no request in progress. */
-    void ask(Collection<PartitionFetch> fetches) {
+    void sendRequests(Collection<PartitionFetch> fetches) {
         Map<TopicPartition, Long> locate = new HashMap<>();
         Map<TopicPartition, Integer> validate = new HashMap<>();
         for (PartitionFetch fetch : fetches) {
-            if (fetch.isAsked() || fetch.notBeforeMs() > loop.nowMs()) {
+            if (fetch.hasPendingRequest() || fetch.notBeforeMs() > loop.nowMs()) {
                 continue;
             }
             if (fetch.phase() == PartitionFetch.Phase.VALIDATING) {
@@ -90,7 +90,7 @@ final class Positions {
         for (TopicPartition partition : List.copyOf(asked)) {
             PartitionFetch fetch = owner.fetch(partition);
             if (fetch != null) {
-                tickets.put(partition, fetch.ask());
+                tickets.put(partition, fetch.beginRequest());
             }
         }
         return tickets;
@@ -106,7 +106,7 @@ final class Positions {
 
         private @Nullable PartitionFetch waiting(TopicPartition partition) {
             PartitionFetch fetch = owner.fetch(partition);
-            return fetch != null && fetch.answers(tickets.getOrDefault(partition, -1)) ? fetch : null;
+            return fetch != null && fetch.acceptResponse(tickets.getOrDefault(partition, -1)) ? fetch : null;
         }
 
         @Override
@@ -159,7 +159,7 @@ final class Positions {
         void found(PartitionFetch fetch, Locator.Found found) {
             boolean known = found.offset() >= 0;
             if (known && found.leaderEpoch() >= fetch.lastEpoch() && found.offset() >= fetch.offset()) {
-                fetch.validated();
+                fetch.onValidated();
             } else if (reset == ConsumeOptions.Reset.NONE) {
                 String message = "partition=" + fetch.partition() + " was truncated below offset=" + fetch.offset()
                         + (known ? " to offset=" + found.offset() : "");

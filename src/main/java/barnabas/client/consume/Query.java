@@ -22,7 +22,7 @@ abstract class Query<T> {
     private final Duration timeout;
     private final Backoff backoff;
     private final Reply<T> reply;
-    private final Cancellable alarm;
+    private final Cancellable timeoutTimer;
     private String last = "no broker has responded";
     private boolean over;
 
@@ -32,31 +32,31 @@ abstract class Query<T> {
         this.timeout = timeout;
         this.backoff = backoff;
         this.reply = reply;
-        this.alarm = loop.after(timeout, this::onTimeout);
+        this.timeoutTimer = loop.after(timeout, this::onTimeout);
     }
 
-    /** Sends the requests. Calls {@link #done}, {@link #refused}, {@link #again} or {@link #failed} later. */
+    /** Sends the requests. Calls {@link #complete}, {@link #fail}, {@link #retry} or {@link #onFailure} later. */
     abstract void attempt();
 
-    void done(T answer) {
+    void complete(T answer) {
         end(() -> reply.done(answer));
     }
 
-    void refused(String message, @Nullable Throwable cause) {
+    void fail(String message, @Nullable Throwable cause) {
         end(() -> reply.failed(Failure.of(Remedy.GIVE_UP, message, cause)));
     }
 
-    void failed(RequestFailure failure) {
-        String why = String.valueOf(failure.getMessage());
-        if (failure.isHopeless()) {
-            refused(why, null);
+    void onFailure(RequestFailure failure) {
+        String reason = String.valueOf(failure.getMessage());
+        if (failure.isFatal()) {
+            fail(reason, null);
         } else {
-            again(why);
+            retry(reason);
         }
     }
 
-    void again(String why) {
-        last = why;
+    void retry(String reason) {
+        last = reason;
         if (!over) {
             brokers.refreshSoon();
             loop.after(backoff.next(), () -> {
@@ -75,7 +75,7 @@ abstract class Query<T> {
     private void end(Runnable then) {
         if (!over) {
             over = true;
-            alarm.cancel();
+            timeoutTimer.cancel();
             then.run();
         }
     }

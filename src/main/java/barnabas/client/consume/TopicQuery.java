@@ -67,21 +67,21 @@ final class TopicQuery extends Query<Map<String, List<PartitionInfo>>> implement
                 return;
             }
         }
-        done(topics(metadata));
+        complete(topics(metadata));
     }
 
     private void onError(String topic, Errors error) {
         String message = "topic=" + topic + " has no metadata: error=" + error;
         if (error.exception() instanceof RetriableException) {
-            again(message);
+            retry(message);
         } else {
-            refused(message, error.exception(message));
+            fail(message, error.exception(message));
         }
     }
 
     @Override
-    public void failed(RequestFailure failure) {
-        super.failed(failure);
+    public void onFailure(RequestFailure failure) {
+        super.onFailure(failure);
     }
 
     private MetadataRequestData request() {

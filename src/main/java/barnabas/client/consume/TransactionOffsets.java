@@ -55,7 +55,7 @@ final class TransactionOffsets {
             @Override
             protected void ask(Coordinator.Reply answer) {
                 if (!owned.getAsBoolean()) {
-                    refused(Remedy.RETRY, "a partition was revoked before the commit", null);
+                    fail(Remedy.RETRY, "a partition was revoked before the commit", null);
                     return;
                 }
                 // The epoch of this moment. If the consumer releases a partition before the request is sent, the
@@ -70,7 +70,10 @@ final class TransactionOffsets {
 
             @Override
             protected void on(ApiMessage response, short version) {
-                react(ApiKeys.TXN_OFFSET_COMMIT, worst((TxnOffsetCommitResponseData) response), Done.getInstance());
+                react(
+                        ApiKeys.TXN_OFFSET_COMMIT,
+                        mostSevereError((TxnOffsetCommitResponseData) response),
+                        Done.getInstance());
             }
         }.attempt();
     }
@@ -95,11 +98,11 @@ final class TransactionOffsets {
                 .setTopics(new ArrayList<>(topics.values()));
     }
 
-    private static Errors worst(TxnOffsetCommitResponseData response) {
+    private static Errors mostSevereError(TxnOffsetCommitResponseData response) {
         Errors worst = Errors.NONE;
         for (var topic : response.topics()) {
             for (var partition : topic.partitions()) {
-                worst = GroupOffsets.worse(worst, Errors.forCode(partition.errorCode()));
+                worst = GroupOffsets.moreSevere(worst, Errors.forCode(partition.errorCode()));
             }
         }
         return worst;

@@ -57,7 +57,7 @@ final class Authentication {
             SaslHandshakeResponseData response = (SaslHandshakeResponseData) answer;
             Errors error = Errors.forCode(response.errorCode());
             if (error == Errors.NONE) {
-                say(exchange.first());
+                sendToken(exchange.first());
             } else {
                 owner.refused("the broker does not support sasl.mechanism=" + exchange.mechanism() + ", only "
                         + response.mechanisms() + " (" + error + ")");
@@ -65,7 +65,7 @@ final class Authentication {
         });
     }
 
-    private void say(byte[] bytes) {
+    private void sendToken(byte[] bytes) {
         SaslAuthenticateRequestData request = new SaslAuthenticateRequestData().setAuthBytes(bytes);
         ask(ApiKeys.SASL_AUTHENTICATE, AUTHENTICATE_VERSION_MAX, request, answer -> {
             SaslAuthenticateResponseData response = (SaslAuthenticateResponseData) answer;
@@ -78,7 +78,7 @@ final class Authentication {
             if (next == null) {
                 owner.accepted(response.sessionLifetimeMs());
             } else {
-                say(next);
+                sendToken(next);
             }
         });
     }
@@ -104,7 +104,7 @@ final class Authentication {
             }
 
             @Override
-            public void failed(RequestFailure failure) {
+            public void onFailure(RequestFailure failure) {
                 owner.closed(String.valueOf(failure.getMessage()));
             }
         });

@@ -49,7 +49,7 @@ public final class Brokers {
         void onBroken(Failure failure);
     }
 
-    private record Place(int nodeId, Lane lane) {}
+    private record ChannelKey(int nodeId, Lane lane) {}
 
     private record Unsent(Call call, RequestFailure failure) {}
 
@@ -67,24 +67,24 @@ public final class Brokers {
     private final ConnectionOptions options;
     private final Listener listener;
     private final Metadata metadata = new Metadata();
-    private final Map<Place, Channel> channels = new HashMap<>();
-    private final Map<Place, Backoff> reconnects = new HashMap<>();
-    private final Map<Place, Long> notBeforeMs = new HashMap<>();
+    private final Map<ChannelKey, Channel> channels = new HashMap<>();
+    private final Map<ChannelKey, Backoff> reconnects = new HashMap<>();
+    private final Map<ChannelKey, Long> notBeforeMs = new HashMap<>();
     private final Set<String> topics = new HashSet<>();
     private final Backoff metadataRetries;
     private final List<Channel> bootstraps = new ArrayList<>();
     /** Requests for any broker, while no broker is known. */
-    private final List<Call> homeless = new ArrayList<>();
+    private final List<Call> awaitingBroker = new ArrayList<>();
     /** The failures of requests that cannot be sent. Each is reported after a back-off. */
     private final Set<Unsent> unsent = new HashSet<>();
 
     private final long openedMs;
     private boolean allTopics;
-    private boolean ever;
-    private boolean asking;
-    private boolean askAgain;
+    private boolean hasMetadata;
+    private boolean requestPending;
+    private boolean refreshDue;
     private boolean closed;
-    private int turn;
+    private int rotation;
     /** Number of Metadata requests without a response since the last one that had one. */
     private int failures;
 
@@ -106,30 +106,30 @@ public final class Brokers {
     }
 
     /** Keeps the metadata of these topics up to date, too. Requests it if a topic is new. */
-    public void want(Set<String> wanted) {
+    public void addTopics(Set<String> wanted) {
         if (topics.addAll(wanted)) {
             refresh();
         }
     }
 
     /** Keeps the metadata of all topics up to date. */
-    public void wantAll() {
+    public void addAllTopics() {
         allTopics = true;
         refresh();
     }
 
     /** Stops requesting the metadata of this topic, and forgets its last error. */
-    public void unwant(String topic) {
+    public void removeTopic(String topic) {
         topics.remove(topic);
         metadata.forgetError(topic);
     }
 
     /** Requests metadata now. If a request is in progress, another one follows it. */
     public void refresh() {
-        if (asking) {
-            askAgain = true;
+        if (requestPending) {
+            refreshDue = true;
         } else if (!closed) {
-            ask();
+            requestMetadata();
         }
     }
 
@@ -139,9 +139,9 @@ public final class Brokers {
         if (closed) {
             return;
         }
-        if (!asking && sinceMs >= options.retryBackoff().toMillis()) {
-            ask();
-        } else if (!asking) {
+        if (!requestPending && sinceMs >= options.retryBackoff().toMillis()) {
+            requestMetadata();
+        } else if (!requestPending) {
             schedule(Duration.ofMillis(options.retryBackoff().toMillis() - sinceMs));
         }
     }
@@ -151,14 +151,14 @@ public final class Brokers {
      * after the back-off. The metadata may have changed by then, so the caller can repeat the request at once.
      */
     public void send(int nodeId, Lane lane, Call call) {
-        Place place = new Place(nodeId, lane);
-        Channel channel = channels.get(place);
+        ChannelKey key = new ChannelKey(nodeId, lane);
+        Channel channel = channels.get(key);
         if (channel != null) {
             channel.send(call);
             return;
         }
         Node node = metadata.node(nodeId);
-        long pauseMs = notBeforeMs.getOrDefault(place, 0L) - loop.nowMs();
+        long pauseMs = notBeforeMs.getOrDefault(key, 0L) - loop.nowMs();
         if (closed) {
             fail(call, "to broker=" + nodeId + ": the client is closed", options.retryBackoff());
         } else if (node == null) {
@@ -167,19 +167,20 @@ public final class Brokers {
         } else if (pauseMs > 0) {
             fail(call, "to broker=" + nodeId + ": the broker cannot be reached", Duration.ofMillis(pauseMs));
         } else {
-            connect(place, node).send(call);
+            connect(key, node).send(call);
         }
     }
 
-    private void fail(Call call, String why, Duration delay) {
-        Unsent failed = new Unsent(call, new RequestFailure(RequestFailure.Kind.NOT_SENT, call.api().name + " " + why));
+    private void fail(Call call, String reason, Duration delay) {
+        Unsent failed =
+                new Unsent(call, new RequestFailure(RequestFailure.Kind.NOT_SENT, call.api().name + " " + reason));
         unsent.add(failed);
         loop.after(delay, () -> report(failed));
     }
 
     private void report(Unsent failed) {
         if (unsent.remove(failed)) {
-            failed.call().reply().failed(failed.failure());
+            failed.call().reply().onFailure(failed.failure());
         }
     }
 
@@ -188,9 +189,9 @@ public final class Brokers {
      * as {@link #send} does.
      */
     public void sendToAny(Call call) {
-        Node node = pick();
+        Node node = pickNode();
         if (node == null) {
-            homeless.add(call);
+            awaitingBroker.add(call);
         } else {
             send(node.id(), Lane.CONTROL, call);
         }
@@ -198,7 +199,7 @@ public final class Brokers {
 
     /** The connection to a broker, or null if there is none. */
     public @Nullable Channel channel(int nodeId, Lane lane) {
-        return channels.get(new Place(nodeId, lane));
+        return channels.get(new ChannelKey(nodeId, lane));
     }
 
     /** Closes all connections. Every request without a response fails. */
@@ -209,23 +210,23 @@ public final class Brokers {
         }
         new ArrayList<>(channels.values()).forEach(channel -> channel.close("the client is closed"));
         new ArrayList<>(bootstraps).forEach(channel -> channel.close("the client is closed"));
-        List.copyOf(homeless).forEach(call -> fail(call, "was not sent: the client is closed", Duration.ZERO));
-        homeless.clear();
+        List.copyOf(awaitingBroker).forEach(call -> fail(call, "was not sent: the client is closed", Duration.ZERO));
+        awaitingBroker.clear();
         List.copyOf(unsent).forEach(this::report);
     }
 
-    private Channel connect(Place place, Node node) {
+    private Channel connect(ChannelKey key, Node node) {
         ConnectionOptions.Address address = options.addressOf(node);
         Channel channel = new Channel(loop, options, node.id() + " (" + address + ")", new Channel.Owner() {
             @Override
             public void onReady(Channel ready) {
-                reconnects.remove(place);
-                notBeforeMs.remove(place);
+                reconnects.remove(key);
+                notBeforeMs.remove(key);
             }
 
             @Override
             public void onClosed(Channel gone, String reason) {
-                Brokers.this.onClosed(place, gone, reason);
+                Brokers.this.onClosed(key, gone, reason);
             }
 
             @Override
@@ -233,17 +234,17 @@ public final class Brokers {
                 Brokers.this.onRefused(channel, reason, cause);
             }
         });
-        channels.put(place, channel);
+        channels.put(key, channel);
         channel.open(links, address);
         return channel;
     }
 
-    private void onClosed(Place place, Channel gone, String reason) {
+    private void onClosed(ChannelKey key, Channel gone, String reason) {
         lastFailure = "broker=" + gone + ": " + reason;
-        channels.remove(place, gone);
+        channels.remove(key, gone);
         if (!closed) {
-            Backoff backoff = reconnects.computeIfAbsent(place, any -> options.reconnects());
-            notBeforeMs.put(place, loop.nowMs() + backoff.next().toMillis());
+            Backoff backoff = reconnects.computeIfAbsent(key, any -> options.reconnects());
+            notBeforeMs.put(key, loop.nowMs() + backoff.next().toMillis());
             refreshSoon(); // there may be new leaders
         }
     }
@@ -257,19 +258,19 @@ public final class Brokers {
         }
     }
 
-    private @Nullable Node pick() {
+    private @Nullable Node pickNode() {
         long now = loop.nowMs();
-        List<Node> inTurn = new ArrayList<>(metadata.nodes());
-        Collections.rotate(inTurn, turn);
+        List<Node> rotated = new ArrayList<>(metadata.nodes());
+        Collections.rotate(rotated, rotation);
         // Silent and unreachable brokers come last. Among the others, connected ones come first.
-        return inTurn.stream()
+        return rotated.stream()
                 .min(Comparator.comparingInt(node -> rank(node.id(), now)))
                 .orElse(null);
     }
 
     private int rank(int nodeId, long now) {
-        Channel channel = channels.get(new Place(nodeId, Lane.CONTROL));
-        if (isSilent(nodeId, now) || notBeforeMs.getOrDefault(new Place(nodeId, Lane.CONTROL), 0L) > now) {
+        Channel channel = channels.get(new ChannelKey(nodeId, Lane.CONTROL));
+        if (isSilent(nodeId, now) || notBeforeMs.getOrDefault(new ChannelKey(nodeId, Lane.CONTROL), 0L) > now) {
             return UNREACHABLE;
         }
         return channel != null && channel.isReady() ? 0 : 1;
@@ -277,7 +278,7 @@ public final class Brokers {
 
     private boolean isSilent(int nodeId, long now) {
         for (Lane lane : Lane.values()) {
-            Channel channel = channels.get(new Place(nodeId, lane));
+            Channel channel = channels.get(new ChannelKey(nodeId, lane));
             if (channel != null
                     && channel.waitingSinceMs() != Long.MAX_VALUE
                     && now - channel.waitingSinceMs() > options.stallAfter().toMillis()) {
@@ -287,24 +288,24 @@ public final class Brokers {
         return false;
     }
 
-    private void ask() {
-        asking = true;
-        askAgain = false;
+    private void requestMetadata() {
+        requestPending = true;
+        refreshDue = false;
         askedMs = loop.nowMs();
         if (timer != null) {
             timer.cancel();
             timer = null;
         }
-        turn++;
+        rotation++;
         int known = metadata.nodes().size();
         int bootstraps = options.bootstrap().size();
-        Node node = pick();
+        Node node = pickNode();
         // KIP-899: after one failure for each known broker, the bootstrap addresses get their turn as well, because all
         // brokers may have moved.
-        if (node == null || (failures >= known && turn % (known + bootstraps) >= known)) {
-            askBootstrap(options.bootstrap().get(turn % bootstraps));
+        if (node == null || (failures >= known && rotation % (known + bootstraps) >= known)) {
+            askBootstrap(options.bootstrap().get(rotation % bootstraps));
         } else {
-            send(node.id(), Lane.CONTROL, question(answer -> {}));
+            send(node.id(), Lane.CONTROL, metadataCall(answer -> {}));
         }
     }
 
@@ -325,13 +326,14 @@ public final class Brokers {
             }
         });
         bootstraps.add(channel);
-        channel.send(question(answer -> channel.close("the response has arrived")));
+        channel.send(metadataCall(answer -> channel.close("the response has arrived")));
         channel.open(links, address);
     }
 
-    private Call question(Consumer<MetadataResponseData> then) {
-        long timeoutMs = ever ? METADATA_TIMEOUT_MS : options.requestTimeout().toMillis();
-        return Call.of(ApiKeys.METADATA, METADATA_VERSION_MAX, this::question, timeoutMs, new Call.Reply() {
+    private Call metadataCall(Consumer<MetadataResponseData> then) {
+        long timeoutMs =
+                hasMetadata ? METADATA_TIMEOUT_MS : options.requestTimeout().toMillis();
+        return Call.of(ApiKeys.METADATA, METADATA_VERSION_MAX, this::metadataCall, timeoutMs, new Call.Reply() {
             @Override
             public void on(ApiMessage response, short version) {
                 then.accept((MetadataResponseData) response);
@@ -339,13 +341,13 @@ public final class Brokers {
             }
 
             @Override
-            public void failed(RequestFailure failure) {
-                onFailure();
+            public void onFailure(RequestFailure failure) {
+                Brokers.this.onFailure();
             }
         });
     }
 
-    private MetadataRequestData question(short version) {
+    private MetadataRequestData metadataCall(short version) {
         MetadataRequestData request =
                 new MetadataRequestData().setAllowAutoTopicCreation(version < 4 || options.createTopics());
         // Null requests all topics, an empty list none.
@@ -361,35 +363,35 @@ public final class Brokers {
         if (closed) {
             return;
         }
-        asking = false;
+        requestPending = false;
         if (response.brokers().isEmpty()) {
             lastFailure = "a broker returned metadata without any brokers";
             onFailure();
             return;
         }
-        ever = true;
+        hasMetadata = true;
         failures = 0;
         metadataRetries.succeeded();
         metadata.update(response);
-        if (askAgain) {
-            ask();
+        if (refreshDue) {
+            requestMetadata();
         } else {
             schedule(options.metadataMaxAge());
         }
-        List<Call> calls = List.copyOf(homeless);
-        homeless.clear();
+        List<Call> calls = List.copyOf(awaitingBroker);
+        awaitingBroker.clear();
         calls.forEach(this::sendToAny);
         listener.onMetadata();
     }
 
     private void onFailure() {
-        asking = false;
+        requestPending = false;
         failures++;
         if (closed) {
             return;
         }
         long waitedMs = loop.nowMs() - openedMs;
-        if (!ever && waitedMs >= options.bootstrapTimeout().toMillis()) {
+        if (!hasMetadata && waitedMs >= options.bootstrapTimeout().toMillis()) {
             listener.onBroken(Failure.unreachable(lastFailure));
         } else {
             schedule(metadataRetries.next());

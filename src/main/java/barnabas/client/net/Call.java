@@ -23,7 +23,7 @@ public record Call(ApiKeys api, int versionMax, Body body, long timeoutMs, boole
     public interface Reply {
         void on(ApiMessage response, short version);
 
-        void failed(RequestFailure failure);
+        void onFailure(RequestFailure failure);
     }
 
     public static Call of(ApiKeys api, int versionMax, Body body, long timeoutMs, Reply reply) {

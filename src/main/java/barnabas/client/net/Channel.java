@@ -65,8 +65,8 @@ public final class Channel implements Link.Listener {
     private @Nullable Link link;
     private @Nullable Versions versions;
     private boolean ready;
-    private @Nullable Cancellable alarm;
-    private long alarmMs;
+    private @Nullable Cancellable timeoutTimer;
+    private long timeoutAtMs;
     /** The broker reads no request of this connection before this time, because of a quota (KIP-219). */
     private long throttledUntilMs = Long.MIN_VALUE;
 
@@ -94,7 +94,7 @@ public final class Channel implements Link.Listener {
         } else {
             OptionalInt version = versions.common(call.api(), call.versionMax());
             if (version.isEmpty()) {
-                fail(call, RequestFailure.Kind.HOPELESS, "the broker does not support " + call.api().name);
+                fail(call, RequestFailure.Kind.FATAL, "the broker does not support " + call.api().name);
             } else {
                 write(call, (short) version.getAsInt());
             }
@@ -104,15 +104,15 @@ public final class Channel implements Link.Listener {
     /** From when the broker owes the oldest response that is missing; {@link Long#MAX_VALUE} if none is missing. */
     public long waitingSinceMs() {
         Sent oldest = sent.peekFirst();
-        return oldest == null ? Long.MAX_VALUE : owedFromMs(oldest);
+        return oldest == null ? Long.MAX_VALUE : timeoutStartMs(oldest);
     }
 
-    private long owedFromMs(Sent request) {
+    private long timeoutStartMs(Sent request) {
         return Math.max(request.sentMs(), throttledUntilMs);
     }
 
     private long deadlineMs(Sent request) {
-        return owedFromMs(request) + request.call().timeoutMs();
+        return timeoutStartMs(request) + request.call().timeoutMs();
     }
 
     public boolean isReady() {
@@ -133,20 +133,20 @@ public final class Channel implements Link.Listener {
         if (link != null) {
             link.close();
         }
-        if (alarm != null) {
-            alarm.cancel();
+        if (timeoutTimer != null) {
+            timeoutTimer.cancel();
         }
-        List<Call> never = new ArrayList<>(waiting);
+        List<Call> unsent = new ArrayList<>(waiting);
         List<Sent> unknown = new ArrayList<>(sent);
         waiting.clear();
         sent.clear();
         owner.onClosed(this, reason);
         unknown.forEach(each -> fail(each.call(), RequestFailure.Kind.UNKNOWN_OUTCOME, reason));
-        never.forEach(call -> fail(call, RequestFailure.Kind.NOT_SENT, reason));
+        unsent.forEach(call -> fail(call, RequestFailure.Kind.NOT_SENT, reason));
     }
 
     private void fail(Call call, RequestFailure.Kind kind, String reason) {
-        call.reply().failed(new RequestFailure(kind, call.api().name + " to broker=" + name + ": " + reason));
+        call.reply().onFailure(new RequestFailure(kind, call.api().name + " to broker=" + name + ": " + reason));
     }
 
     private void negotiate(int version) {
@@ -166,7 +166,7 @@ public final class Channel implements Link.Listener {
                     }
 
                     @Override
-                    public void failed(RequestFailure failure) {
+                    public void onFailure(RequestFailure failure) {
                         close(String.valueOf(failure.getMessage()));
                     }
                 });
@@ -180,13 +180,13 @@ public final class Channel implements Link.Listener {
         } else if (error != Errors.NONE) {
             close("ApiVersions failed: error=" + error);
         } else {
-            Versions spoken = new Versions(response);
-            versions = spoken;
+            Versions supported = new Versions(response);
+            versions = supported;
             Security.Login login = options.security().sasl();
             if (login == null) {
                 onReady();
             } else {
-                authenticate(login, spoken);
+                authenticate(login, supported);
             }
         }
     }
@@ -200,7 +200,7 @@ public final class Channel implements Link.Listener {
     }
 
     /** A channel that is ready remains so until it has the proof, because a provider of tokens may be slow. */
-    private void authenticate(Security.Login login, Versions spoken) {
+    private void authenticate(Security.Login login, Versions supported) {
         login.proof()
                 .whenComplete((proof, failure) -> loop.execute(() -> {
                     if (closed) {
@@ -208,7 +208,7 @@ public final class Channel implements Link.Listener {
                     }
                     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                     if (proof != null) {
-                        authenticate(login, proof, spoken);
+                        authenticate(login, proof, supported);
                     } else if (cause instanceof SaslAuthenticationException hopeless) {
                         refused(String.valueOf(hopeless.getMessage()), hopeless);
                     } else {
@@ -217,11 +217,11 @@ public final class Channel implements Link.Listener {
                 }));
     }
 
-    private void authenticate(Security.Login login, Security.Proof proof, Versions spoken) {
+    private void authenticate(Security.Login login, Security.Proof proof, Versions supported) {
         ready = false;
         long timeoutMs = options.requestTimeout().toMillis();
         try {
-            new Authentication(proof, spoken, timeoutMs, new Authentication.Owner() {
+            new Authentication(proof, supported, timeoutMs, new Authentication.Owner() {
                         @Override
                         public void write(Call call, short version) {
                             Channel.this.write(call, version);
@@ -234,7 +234,7 @@ public final class Channel implements Link.Listener {
                                 // KIP-368: authenticate again well before the broker would close the connection.
                                 long wellMs =
                                         Math.max(REAUTHENTICATE_MIN_MS, (long) (sessionMs * REAUTHENTICATE_AFTER));
-                                loop.after(Duration.ofMillis(wellMs), () -> reauthenticate(login, spoken));
+                                loop.after(Duration.ofMillis(wellMs), () -> reauthenticate(login, supported));
                             }
                         }
 
@@ -256,9 +256,9 @@ public final class Channel implements Link.Listener {
     }
 
     /** New requests wait until this is done. Responses to earlier ones arrive first. */
-    private void reauthenticate(Security.Login login, Versions spoken) {
+    private void reauthenticate(Security.Login login, Versions supported) {
         if (!closed) {
-            authenticate(login, spoken);
+            authenticate(login, supported);
         }
     }
 
@@ -280,7 +280,7 @@ public final class Channel implements Link.Listener {
                 header, call.api().requestHeaderVersion(version), call.body().of(version), version);
         Sent request = new Sent(call, version, id, loop.nowMs());
         sent.add(request);
-        setAlarm(deadlineMs(request));
+        scheduleTimeout(deadlineMs(request));
         if (link != null) {
             link.send(bytes(pieces));
             if (!call.answered()) {
@@ -363,19 +363,19 @@ public final class Channel implements Link.Listener {
      * Keeps one timer, for the earliest deadline. A response does not move it, because most responses arrive long
      * before.
      */
-    private void setAlarm(long deadlineMs) {
-        if (alarm != null && alarmMs <= deadlineMs) {
+    private void scheduleTimeout(long deadlineMs) {
+        if (timeoutTimer != null && timeoutAtMs <= deadlineMs) {
             return;
         }
-        if (alarm != null) {
-            alarm.cancel();
+        if (timeoutTimer != null) {
+            timeoutTimer.cancel();
         }
-        alarmMs = deadlineMs;
-        alarm = loop.after(Duration.ofMillis(Math.max(1, deadlineMs - loop.nowMs())), this::onAlarm);
+        timeoutAtMs = deadlineMs;
+        timeoutTimer = loop.after(Duration.ofMillis(Math.max(1, deadlineMs - loop.nowMs())), this::onTimeout);
     }
 
-    private void onAlarm() {
-        alarm = null;
+    private void onTimeout() {
+        timeoutTimer = null;
         long now = loop.nowMs();
         for (Sent request : sent) {
             if (now >= deadlineMs(request)) {
@@ -383,7 +383,7 @@ public final class Channel implements Link.Listener {
                 return;
             }
         }
-        sent.stream().mapToLong(this::deadlineMs).min().ifPresent(this::setAlarm);
+        sent.stream().mapToLong(this::deadlineMs).min().ifPresent(this::scheduleTimeout);
     }
 
     @Override

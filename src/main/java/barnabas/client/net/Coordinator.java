@@ -90,7 +90,7 @@ public final class Coordinator {
      * Whether the error is temporary. If it means that the broker is not the coordinator, the next request looks for
      * another one.
      */
-    public boolean isPassing(Errors error) {
+    public boolean isTransient(Errors error) {
         boolean moved = error == Errors.NOT_COORDINATOR || error == Errors.COORDINATOR_NOT_AVAILABLE;
         if (moved) {
             forget();
@@ -100,7 +100,7 @@ public final class Coordinator {
 
     /** Whether a retry is of no use. */
     public boolean isFinal(Errors error) {
-        return error != Errors.NONE && !isPassing(error) && !(error.exception() instanceof RetriableException);
+        return error != Errors.NONE && !isTransient(error) && !(error.exception() instanceof RetriableException);
     }
 
     /** Sends a request to the coordinator, and finds it first if necessary. */
@@ -116,7 +116,7 @@ public final class Coordinator {
             }
 
             @Override
-            public void failed(RequestFailure failure) {
+            public void onFailure(RequestFailure failure) {
                 forget();
                 reply.failed(failure, Errors.NONE);
             }
@@ -148,17 +148,17 @@ public final class Coordinator {
                 new Call.Reply() {
                     @Override
                     public void on(ApiMessage response, short version) {
-                        found((FindCoordinatorResponseData) response, then, reply);
+                        onFindResponse((FindCoordinatorResponseData) response, then, reply);
                     }
 
                     @Override
-                    public void failed(RequestFailure failure) {
+                    public void onFailure(RequestFailure failure) {
                         reply.failed(failure, Errors.NONE);
                     }
                 }));
     }
 
-    private void found(FindCoordinatorResponseData response, Runnable then, Reply reply) {
+    private void onFindResponse(FindCoordinatorResponseData response, Runnable then, Reply reply) {
         boolean batched = !response.coordinators().isEmpty();
         var first = batched ? response.coordinators().get(0) : null;
         Errors error = Errors.forCode(first == null ? response.errorCode() : first.errorCode());
@@ -171,12 +171,12 @@ public final class Coordinator {
                 then.run();
             }
         } else {
-            @Nullable String said = first == null ? response.errorMessage() : first.errorMessage();
+            @Nullable String message = first == null ? response.errorMessage() : first.errorMessage();
             reply.failed(
                     new RequestFailure(
                             RequestFailure.Kind.NOT_SENT,
                             "the coordinator of " + this + " was not found: error=" + error
-                                    + (said == null ? "" : " " + said)),
+                                    + (message == null ? "" : " " + message)),
                     error);
         }
     }

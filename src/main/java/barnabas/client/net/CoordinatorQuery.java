@@ -20,7 +20,7 @@ public abstract class CoordinatorQuery<T> {
 
     private final Loop loop;
     private final Coordinator coordinator;
-    private final Duration patience;
+    private final Duration attemptTimeout;
     private final long untilMs;
     private final String what;
     private final Remedy late;
@@ -36,7 +36,7 @@ public abstract class CoordinatorQuery<T> {
         this.coordinator = coordinator;
         this.backoff = coordinator.retries();
         Duration share = timeout.dividedBy(ATTEMPTS_MIN);
-        this.patience = share.compareTo(PATIENCE_MAX) < 0 ? share : PATIENCE_MAX;
+        this.attemptTimeout = share.compareTo(PATIENCE_MAX) < 0 ? share : PATIENCE_MAX;
         this.untilMs = loop.nowMs() + timeout.toMillis();
         this.late = late;
         this.what = what + " of " + coordinator;
@@ -47,7 +47,7 @@ public abstract class CoordinatorQuery<T> {
     protected abstract void ask(Coordinator.Reply answer);
 
     /**
-     * Processes the response. Must call {@link #settle}, {@link #done}, {@link #refused} or {@link #again}, now or
+     * Processes the response. Must call {@link #completeOrRetry}, {@link #complete}, {@link #fail} or {@link #retry}, now or
      * later.
      */
     protected abstract void on(ApiMessage response, short version);
@@ -59,57 +59,57 @@ public abstract class CoordinatorQuery<T> {
         ask(next);
     }
 
-    private void onSilence() {
+    private void onAttemptTimeout() {
         coordinator.forget();
-        again("the coordinator did not respond within ms=" + patience.toMillis());
+        retry("the coordinator did not respond within ms=" + attemptTimeout.toMillis());
     }
 
-    protected final void done(T result) {
+    protected final void complete(T result) {
         awaited = null;
         reply.done(result);
     }
 
-    protected final void refused(Remedy remedy, Errors error) {
-        refused(remedy, "error=" + error, error.exception());
+    protected final void fail(Remedy remedy, Errors error) {
+        fail(remedy, "error=" + error, error.exception());
     }
 
     /** May also be called by {@link #ask}, instead of sending a request. */
-    protected final void refused(Remedy remedy, String why, @Nullable Throwable cause) {
+    protected final void fail(Remedy remedy, String reason, @Nullable Throwable cause) {
         awaited = null;
-        reply.failed(Failure.of(remedy, what + " failed: " + why, cause));
+        reply.failed(Failure.of(remedy, what + " failed: " + reason, cause));
     }
 
     /** Ends the query according to the error, or repeats it. */
-    protected final void settle(Errors error, T result) {
+    protected final void completeOrRetry(Errors error, T result) {
         // The member has just got another epoch. The next attempt will contain it.
         boolean stale = error == Errors.STALE_MEMBER_EPOCH || error == Errors.UNSTABLE_OFFSET_COMMIT;
         if (error == Errors.NONE) {
-            done(result);
+            complete(result);
         } else if (coordinator.isFinal(error) && !stale) {
-            refused(Remedy.GIVE_UP, error);
+            fail(Remedy.GIVE_UP, error);
         } else {
-            again("error=" + error);
+            retry("error=" + error);
         }
     }
 
-    private void failed(RequestFailure failure, Errors error) {
+    private void onFailure(RequestFailure failure, Errors error) {
         last = String.valueOf(failure.getMessage());
         boolean refused = coordinator.isFinal(error);
-        if (failure.isHopeless() || refused) {
-            refused(Remedy.GIVE_UP, last, refused ? error.exception() : null);
+        if (failure.isFatal() || refused) {
+            fail(Remedy.GIVE_UP, last, refused ? error.exception() : null);
         } else {
-            again(last);
+            retry(last);
         }
     }
 
     /** Repeats the request after the back-off. */
-    protected final void again(String why) {
-        again(why, backoff.next());
+    protected final void retry(String reason) {
+        retry(reason, backoff.next());
     }
 
     /** Repeats the request after a pause. */
-    protected final void again(String why, Duration pause) {
-        last = why;
+    protected final void retry(String reason, Duration pause) {
+        last = reason;
         if (loop.nowMs() + pause.toMillis() >= untilMs) {
             String message = what + " did not succeed in time: " + last;
             reply.failed(Failure.of(late, message, new TimeoutException(message)));
@@ -120,14 +120,14 @@ public abstract class CoordinatorQuery<T> {
 
     /** Receives one response, unless it comes too late. */
     private final class Attempt implements Coordinator.Reply {
-        private final Cancellable alarm = loop.after(
-                Duration.ofMillis(Math.min(patience.toMillis(), untilMs - loop.nowMs())),
-                () -> once(CoordinatorQuery.this::onSilence));
+        private final Cancellable timeoutTimer = loop.after(
+                Duration.ofMillis(Math.min(attemptTimeout.toMillis(), untilMs - loop.nowMs())),
+                () -> once(CoordinatorQuery.this::onAttemptTimeout));
 
         private void once(Runnable then) {
             if (isAwaited()) {
                 awaited = null;
-                alarm.cancel();
+                timeoutTimer.cancel();
                 then.run();
             }
         }
@@ -144,7 +144,7 @@ public abstract class CoordinatorQuery<T> {
 
         @Override
         public void failed(RequestFailure failure, Errors error) {
-            once(() -> CoordinatorQuery.this.failed(failure, error));
+            once(() -> CoordinatorQuery.this.onFailure(failure, error));
         }
     }
 }

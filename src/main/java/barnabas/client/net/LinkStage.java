@@ -62,7 +62,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
         private final List<Runnable> whenSent = new ArrayList<>();
         private ByteString waiting = ByteString.emptyByteString();
         private boolean connected;
-        private boolean told;
+        private boolean closeReported;
 
         Logic() {
             super(shape);
@@ -76,7 +76,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
                 public void onPull() {
                     connected = true;
                     flush();
-                    if (told) {
+                    if (closeReported) {
                         end();
                     }
                 }
@@ -88,7 +88,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
 
                 @Override
                 public void onUpstreamFailure(Throwable cause) {
-                    Throwable refusal = TlsRefusal.in(cause);
+                    Throwable refusal = TlsRefusal.findIn(cause);
                     if (refusal == null) {
                         closed(String.valueOf(cause.getMessage()));
                     } else {
@@ -111,7 +111,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
 
         @Override
         public void postStop() {
-            tell("the stream of the connection was stopped");
+            reportClosed("the stream of the connection was stopped");
         }
 
         @Override
@@ -142,7 +142,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
                 closed(String.valueOf(bad.getMessage()));
                 return;
             }
-            if (!complete.isEmpty() && !told) {
+            if (!complete.isEmpty() && !closeReported) {
                 loop.execute(() -> listener.onFrames(complete));
             }
             pull(in);
@@ -157,7 +157,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
 
         private void onWhenSent(Runnable task) {
             whenSent.add(task);
-            tellSent();
+            notifySent();
         }
 
         private void flush() {
@@ -165,11 +165,11 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
                 ByteString bytes = waiting;
                 waiting = ByteString.emptyByteString();
                 push(out, bytes);
-                tellSent();
+                notifySent();
             }
         }
 
-        private void tellSent() {
+        private void notifySent() {
             if (waiting.isEmpty()) {
                 whenSent.forEach(loop::execute);
                 whenSent.clear();
@@ -177,7 +177,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
         }
 
         private void onClose() {
-            told = true;
+            closeReported = true;
             // The TCP stage can be completed only once it is connected. Then it pulls, or it ends by itself.
             if (connected) {
                 end();
@@ -200,21 +200,21 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
         }
 
         private void closed(String reason) {
-            tell(reason);
+            reportClosed(reason);
             completeStage();
         }
 
         private void refused(Throwable cause) {
-            if (!told) {
-                told = true;
+            if (!closeReported) {
+                closeReported = true;
                 loop.execute(() -> listener.onRefused("TLS: " + cause.getMessage(), cause));
             }
             completeStage();
         }
 
-        private void tell(String reason) {
-            if (!told) {
-                told = true;
+        private void reportClosed(String reason) {
+            if (!closeReported) {
+                closeReported = true;
                 loop.execute(() -> listener.onClosed(reason));
             }
         }

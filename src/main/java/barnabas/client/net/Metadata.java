@@ -30,7 +30,7 @@ public final class Metadata {
     public record Leader(int nodeId, int epoch) {
         public static final Leader NONE = new Leader(-1, NO_EPOCH);
 
-        public boolean isThere() {
+        public boolean isKnown() {
             return nodeId >= 0;
         }
     }
@@ -110,7 +110,7 @@ public final class Metadata {
     public boolean newLeader(TopicPartition partition, Leader leader, @Nullable Node node) {
         Topic topic = topics.get(partition.topic());
         if (topic == null
-                || !leader.isThere()
+                || !leader.isKnown()
                 || partition.partition() >= topic.leaders().size()
                 || leader.epoch() <= topic.leaders().get(partition.partition()).epoch()) {
             return false;

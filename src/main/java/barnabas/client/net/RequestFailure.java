@@ -9,7 +9,7 @@ public final class RequestFailure extends Exception {
         /** The broker may have carried out the request. Send it again only if repeating it does no harm. */
         UNKNOWN_OUTCOME,
         /** The broker will never accept the request. */
-        HOPELESS
+        FATAL
     }
 
     private final Kind kind;
@@ -23,7 +23,7 @@ public final class RequestFailure extends Exception {
         return kind;
     }
 
-    public boolean isHopeless() {
-        return kind == Kind.HOPELESS;
+    public boolean isFatal() {
+        return kind == Kind.FATAL;
     }
 }

@@ -111,8 +111,8 @@ final class SaslExchange {
 
     /** The first message to the broker. */
     byte[] first() throws SaslException {
-        byte[] said = client.evaluateChallenge(new byte[0]);
-        return said == null ? new byte[0] : said;
+        byte[] message = client.evaluateChallenge(new byte[0]);
+        return message == null ? new byte[0] : message;
     }
 
     /**
@@ -120,20 +120,20 @@ final class SaslExchange {
      *
      * @throws SaslException if the response is invalid, as from a broker that does not know the password
      */
-    byte @Nullable [] next(byte[] heard) throws SaslException {
+    byte @Nullable [] next(byte[] challenge) throws SaslException {
         if (client.isComplete()) {
             return null;
         }
-        Matcher iterations = ITERATIONS.matcher(new String(heard, StandardCharsets.UTF_8));
+        Matcher iterations = ITERATIONS.matcher(new String(challenge, StandardCharsets.UTF_8));
         if (iterations.find()
                 && (iterations.group(1).length() > 9 || Integer.parseInt(iterations.group(1)) > ITERATIONS_MAX)) {
             throw new SaslException(
                     "the broker asks for iterations=" + iterations.group(1) + ", which is more than " + ITERATIONS_MAX);
         }
-        byte[] said = client.evaluateChallenge(heard);
-        if (said == null && !client.isComplete()) {
+        byte[] message = client.evaluateChallenge(challenge);
+        if (message == null && !client.isComplete()) {
             throw new SaslException("the SASL exchange ended before it was complete");
         }
-        return client.isComplete() ? null : said;
+        return client.isComplete() ? null : message;
     }
 }

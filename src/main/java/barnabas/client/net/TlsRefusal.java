@@ -17,7 +17,7 @@ final class TlsRefusal {
     private TlsRefusal() {}
 
     /** The exception that shows that a failure would happen again, or null. */
-    static @Nullable Throwable in(Throwable failure) {
+    static @Nullable Throwable findIn(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof EOFException) {
                 return null;

@@ -41,7 +41,7 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
         AuthenticateCallbackHandler handler = null;
         try {
             handler = (AuthenticateCallbackHandler) Utils.newInstance(handlerClass());
-            handler.configure(limited(), OAuthBearerLoginModule.OAUTHBEARER_MECHANISM, jaas);
+            handler.configure(settingsWithTimeouts(), OAuthBearerLoginModule.OAUTHBEARER_MECHANISM, jaas);
             OAuthBearerTokenCallback token = new OAuthBearerTokenCallback();
             handler.handle(new Callback[] {token});
             if (token.token() == null) {
@@ -49,7 +49,7 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
             }
             return new Security.Token(token.token(), extensions(handler));
         } catch (IOException | UnsupportedCallbackException | RuntimeException failure) {
-            throw explained(failure);
+            throw translate(failure);
         } catch (LinkageError missing) {
             throw new SaslAuthenticationException(
                     FAILED + "a library is missing, probably com.fasterxml.jackson.core:jackson-databind: " + missing);
@@ -71,7 +71,7 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
                 : OAuthBearerLoginCallbackHandler.class;
     }
 
-    private Map<String, Object> limited() {
+    private Map<String, Object> settingsWithTimeouts() {
         Map<String, Object> limited = new HashMap<>(settings);
         limited.putIfAbsent(SaslConfigs.SASL_LOGIN_CONNECT_TIMEOUT_MS, TIMEOUT_MS);
         limited.putIfAbsent(SaslConfigs.SASL_LOGIN_READ_TIMEOUT_MS, TIMEOUT_MS);
@@ -92,21 +92,21 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
     }
 
     /** The stream fails at once if the same settings would fail again. Otherwise it connects again after a while. */
-    private static RuntimeException explained(Exception failure) {
+    private static RuntimeException translate(Exception failure) {
         if (failure instanceof SaslAuthenticationException known) {
             return known;
         }
-        boolean hopeless = false;
+        boolean fatal = false;
         Throwable root = failure;
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof JwtRetrieverException) {
                 // Its message contains the response of the provider, in which there may be a token.
                 return new SaslAuthenticationException(FAILED + "the provider's response does not contain one");
             }
-            hopeless |= each instanceof UnretryableException || each instanceof ConfigException;
+            fatal |= each instanceof UnretryableException || each instanceof ConfigException;
             root = each;
         }
         String text = FAILED + (root.getMessage() == null ? root : root.getMessage());
-        return hopeless ? new SaslAuthenticationException(text) : new KafkaException(text);
+        return fatal ? new SaslAuthenticationException(text) : new KafkaException(text);
     }
 }

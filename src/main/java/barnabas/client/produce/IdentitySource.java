@@ -23,7 +23,7 @@ final class IdentitySource {
     private final Backoff retries;
     private final Consumer<ProducerIdentity> known;
     private final Consumer<String> refused;
-    private boolean asking;
+    private boolean requestPending;
 
     IdentitySource(
             Loop loop,
@@ -41,9 +41,9 @@ final class IdentitySource {
     }
 
     /** Does nothing while a request is in progress. */
-    void ask() {
-        if (!asking) {
-            asking = true;
+    void request() {
+        if (!requestPending) {
+            requestPending = true;
             send();
         }
     }
@@ -63,8 +63,8 @@ final class IdentitySource {
                     }
 
                     @Override
-                    public void failed(RequestFailure failure) {
-                        if (failure.isHopeless()) {
+                    public void onFailure(RequestFailure failure) {
+                        if (failure.isFatal()) {
                             refused.accept(String.valueOf(failure.getMessage()));
                         } else {
                             loop.after(retries.next(), IdentitySource.this::send);
@@ -76,7 +76,7 @@ final class IdentitySource {
     private void onAnswer(InitProducerIdResponseData response) {
         Errors error = Errors.forCode(response.errorCode());
         if (error == Errors.NONE) {
-            asking = false;
+            requestPending = false;
             retries.succeeded();
             known.accept(new ProducerIdentity(response.producerId(), response.producerEpoch()));
         } else if (error.exception() instanceof RetriableException) {

@@ -27,7 +27,7 @@ final class PartitionQueue {
     private final ArrayDeque<ProducerBatch> inFlight = new ArrayDeque<>();
     private @Nullable ProducerIdentity identity;
     /** The last identity that the queue was given. Each has its own sequence numbers. */
-    private @Nullable ProducerIdentity given;
+    private @Nullable ProducerIdentity lastIdentity;
 
     private int nextSequence;
     private long nextIndex;
@@ -54,13 +54,13 @@ final class PartitionQueue {
         if (last != null) {
             close(last);
         }
-        int room = BatchBuilder.sizeAtMost(record.key(), record.value(), record.headers());
-        int expected = Math.min(options.batchBytes(), Math.max(usualBytes, room));
+        int freeBytes = BatchBuilder.sizeAtMost(record.key(), record.value(), record.headers());
+        int expected = Math.min(options.batchBytes(), Math.max(usualBytes, freeBytes));
         ProducerBatch next = new ProducerBatch(
                 partition,
                 nextIndex - 1,
                 nowMs,
-                BatchBuilder.create(options.codec(), Math.max(expected, room), options.batchBytes()));
+                BatchBuilder.create(options.codec(), Math.max(expected, freeBytes), options.batchBytes()));
         next.append(record);
         waiting.add(next);
         return last != null || next.isFull();
@@ -76,9 +76,9 @@ final class PartitionQueue {
         return options.idempotent() && identity == null;
     }
 
-    void identify(ProducerIdentity known) {
-        if (!known.equals(given)) {
-            given = known;
+    void setIdentity(ProducerIdentity known) {
+        if (!known.equals(lastIdentity)) {
+            lastIdentity = known;
             nextSequence = 0;
         }
         identity = known;
@@ -93,12 +93,12 @@ final class PartitionQueue {
      * When the next batch may be sent, as far as lingering is concerned. {@link Long#MAX_VALUE} if nothing may be sent
      * now.
      */
-    long sendableAtMs(boolean hurry) {
+    long sendableAtMs(boolean flushing) {
         ProducerBatch next = waiting.peekFirst();
         if (next == null || lacksIdentity() || (gathering && !inFlight.isEmpty())) {
             return Long.MAX_VALUE;
         }
-        boolean now = hurry || next.isFull() || next.attempts() > 0 || waiting.size() > 1;
+        boolean now = flushing || next.isFull() || next.attempts() > 0 || waiting.size() > 1;
         return now ? Long.MIN_VALUE : next.createdMs() + options.lingerMs();
     }
 
@@ -114,14 +114,14 @@ final class PartitionQueue {
         ProducerBatch next = waiting.removeFirst();
         close(next);
         if (identity != null && !next.isStamped()) {
-            number(next, identity);
+            assignSequence(next, identity);
         }
         inFlight.add(next);
         next.attempt();
         return next;
     }
 
-    private void number(ProducerBatch batch, ProducerIdentity as) {
+    private void assignSequence(ProducerBatch batch, ProducerIdentity as) {
         batch.stamp(as, nextSequence);
         nextSequence = BatchHeader.incrementSequence(nextSequence, batch.recordCount());
     }
@@ -133,7 +133,7 @@ final class PartitionQueue {
             nextSequence = 0;
             for (ProducerBatch batch : waiting) {
                 if (batch.isStamped()) {
-                    number(batch, identity);
+                    assignSequence(batch, identity);
                 }
             }
         }
@@ -145,12 +145,12 @@ final class PartitionQueue {
     }
 
     /** The batch is written, or refused for good. */
-    void done(ProducerBatch batch) {
+    void complete(ProducerBatch batch) {
         inFlight.remove(batch);
     }
 
     /** The batch is not written, or its outcome is unknown. It returns to its place in the queue. */
-    void back(ProducerBatch batch) {
+    void requeue(ProducerBatch batch) {
         inFlight.remove(batch);
         gathering = true;
         insert(batch);
@@ -160,9 +160,9 @@ final class PartitionQueue {
      * The broker found a gap before this batch. Returns false if the gap was to be expected, because an earlier batch
      * is not written yet.
      */
-    boolean outOfSequence(ProducerBatch batch) {
+    boolean onOutOfSequence(ProducerBatch batch) {
         boolean oldest = isOldest(batch);
-        back(batch);
+        requeue(batch);
         if (oldest && !renumber && identity != null) {
             renumber = true;
             identity = identity.hasNext() ? identity.next() : null;
@@ -186,11 +186,11 @@ final class PartitionQueue {
     /**
      * Returns everything in flight to the queue, without waiting for responses. These batches may have been written.
      */
-    void giveUpInFlight() {
+    void requeueInFlight() {
         for (ProducerBatch batch : List.copyOf(inFlight)) {
             batch.mayBeWritten();
             batch.attempt();
-            back(batch);
+            requeue(batch);
         }
     }
 

@@ -37,7 +37,7 @@ final class Partitioner {
         Sticky current = sticky.computeIfAbsent(topic, any -> new Sticky());
         if (current.bytesLeft <= 0
                 || current.partition >= leaders.size()
-                || !leaders.get(current.partition).isThere()) {
+                || !leaders.get(current.partition).isKnown()) {
             current.partition = choose(leaders);
             current.bytesLeft = stickyBytes;
         }
@@ -48,7 +48,7 @@ final class Partitioner {
     private int choose(List<Metadata.Leader> leaders) {
         List<Integer> led = new ArrayList<>();
         for (int i = 0; i < leaders.size(); i++) {
-            if (leaders.get(i).isThere()) {
+            if (leaders.get(i).isKnown()) {
                 led.add(i);
             }
         }

@@ -60,7 +60,7 @@ final class ProduceCall {
             topic.partitionData()
                     .add(new PartitionProduceData()
                             .setIndex(partition.partition())
-                            .setRecords(RecordBatches.wire(part.batch().bytes())));
+                            .setRecords(RecordBatches.asRecords(part.batch().bytes())));
         });
         return request;
     }

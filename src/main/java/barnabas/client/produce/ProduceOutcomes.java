@@ -29,7 +29,7 @@ final class ProduceOutcomes {
     private final Loop loop;
     private final Brokers brokers;
     private final ProduceOptions options;
-    private final Function<TopicPartition, Lineup> lineups;
+    private final Function<TopicPartition, PartitionState> partitionStates;
     private final LongConsumer settled;
     private final @Nullable WriteGate gate;
     /** The end of the last pause that a broker has asked for when it acknowledged a batch. */
@@ -43,13 +43,13 @@ final class ProduceOutcomes {
             Loop loop,
             Brokers brokers,
             ProduceOptions options,
-            Function<TopicPartition, Lineup> lineups,
+            Function<TopicPartition, PartitionState> partitionStates,
             LongConsumer settled,
             @Nullable WriteGate gate) {
         this.loop = loop;
         this.brokers = brokers;
         this.options = options;
-        this.lineups = lineups;
+        this.partitionStates = partitionStates;
         this.settled = settled;
         this.gate = gate;
     }
@@ -94,8 +94,8 @@ final class ProduceOutcomes {
     }
 
     private void acked(ProduceCall.Part part, long baseOffset, long logAppendTime) {
-        lineups.apply(part.queue().partition()).backoff.succeeded();
-        part.queue().done(part.batch());
+        partitionStates.apply(part.queue().partition()).backoff.succeeded();
+        part.queue().complete(part.batch());
         settled.accept(part.batch().weight());
         part.batch().delivered(baseOffset, logAppendTime);
     }
@@ -114,7 +114,7 @@ final class ProduceOutcomes {
                 if (gate != null && (error == Errors.INVALID_PRODUCER_EPOCH || queue.isOldest(batch))) {
                     refuse(part, error, said); // only the coordinator can begin another epoch (rule X45)
                 } else {
-                    queue.outOfSequence(batch);
+                    queue.onOutOfSequence(batch);
                 }
             }
             case MESSAGE_TOO_LARGE -> {
@@ -142,7 +142,7 @@ final class ProduceOutcomes {
         if (error == Errors.REQUEST_TIMED_OUT || error == Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND) {
             part.batch().mayBeWritten(); // the leader has appended it
         }
-        part.queue().back(part.batch());
+        part.queue().requeue(part.batch());
         TopicPartition partition = part.queue().partition();
         if (result != null) {
             LeaderIdAndEpoch named = result.currentLeader();
@@ -155,18 +155,18 @@ final class ProduceOutcomes {
         if (brokers.metadata().leader(partition).epoch() > part.leaderEpoch()) {
             return; // KIP-951: the batch can go to the new leader at once
         }
-        Lineup lineup = lineups.apply(partition);
+        PartitionState state = partitionStates.apply(partition);
         long pauseMs = error == Errors.CONCURRENT_TRANSACTIONS
                 ? MARKERS_PAUSE_MS
-                : lineup.backoff.next().toMillis();
-        lineup.notBeforeMs = loop.nowMs() + pauseMs;
+                : state.backoff.next().toMillis();
+        state.notBeforeMs = loop.nowMs() + pauseMs;
         if (error.exception() instanceof InvalidMetadataException) {
             brokers.refreshSoon();
         }
     }
 
     private void refuse(ProduceCall.Part part, Errors error, String said) {
-        part.queue().done(part.batch());
+        part.queue().complete(part.batch());
         settled.accept(part.batch().weight());
         String message = "batch of records=" + part.batch().recordCount() + " partition="
                 + part.queue().partition() + " was refused error=" + error + (said.isEmpty() ? "" : ": " + said);
@@ -191,13 +191,13 @@ final class ProduceOutcomes {
         if (!part.queue().isInFlight(part.batch(), part.attempt())) {
             return;
         }
-        if (failure.isHopeless()) {
+        if (failure.isFatal()) {
             refuse(part, Errors.UNSUPPORTED_VERSION, String.valueOf(failure.getMessage()));
         } else {
             if (failure.kind() == RequestFailure.Kind.UNKNOWN_OUTCOME) {
                 part.batch().mayBeWritten();
             }
-            part.queue().back(part.batch());
+            part.queue().requeue(part.batch());
         }
     }
 }

@@ -48,7 +48,7 @@ public final class RecordSender {
     private final Consumer<Failure> broken;
     private final Partitioner partitioner;
     private final IdentitySource identities;
-    private final LinkedHashMap<TopicPartition, Lineup> lineups = new LinkedHashMap<>();
+    private final LinkedHashMap<TopicPartition, PartitionState> partitionStates = new LinkedHashMap<>();
     private final UnplacedRecords unplaced;
     private final ProduceOutcomes outcomes;
     private final Map<Integer, Integer> inFlight = new HashMap<>();
@@ -58,7 +58,7 @@ public final class RecordSender {
     private @Nullable TransactionalProducer transaction;
 
     private long bufferedBytes;
-    private boolean hurry;
+    private boolean flushing;
     private boolean drainDue;
     private @Nullable Cancellable tick;
     private @Nullable Cancellable linger;
@@ -92,7 +92,7 @@ public final class RecordSender {
         this.options = options;
         this.unplaced = new UnplacedRecords(options);
         this.outcomes =
-                new ProduceOutcomes(loop, brokers, options, this::lineup, weight -> bufferedBytes -= weight, gate);
+                new ProduceOutcomes(loop, brokers, options, this::stateOf, weight -> bufferedBytes -= weight, gate);
         this.stallMs = stallAfter.toMillis();
         this.backoffs = backoffs;
         this.broken = broken;
@@ -107,10 +107,10 @@ public final class RecordSender {
         Metadata.Topic topic = brokers.metadata().topic(record.topic());
         if (topic == null || !record.fits(topic.leaders().size())) {
             unplaced.add(record, loop.nowMs());
-            brokers.want(Set.of(record.topic()));
+            brokers.addTopics(Set.of(record.topic()));
             startTick();
         } else {
-            place(record, topic);
+            appendToPartition(record, topic);
         }
     }
 
@@ -121,7 +121,7 @@ public final class RecordSender {
 
     /** From now on, batches do not wait for more records. */
     public void hurry() {
-        hurry = true;
+        flushing = true;
         drainSoon();
     }
 
@@ -138,8 +138,8 @@ public final class RecordSender {
      */
     public void awaitTransaction() {
         identity = null;
-        hurry = false;
-        lineups.values().forEach(lineup -> lineup.queue.awaitIdentity());
+        flushing = false;
+        partitionStates.values().forEach(state -> state.queue.awaitIdentity());
     }
 
     /** The {@link WriteGate} admits more partitions. */
@@ -150,7 +150,8 @@ public final class RecordSender {
     /** Must be called whenever there is newer metadata. */
     public void onMetadata() {
         placeWaiting();
-        lineups.forEach((partition, lineup) -> lineup.follow(brokers.metadata().leader(partition)));
+        partitionStates.forEach(
+                (partition, state) -> state.follow(brokers.metadata().leader(partition)));
         drainSoon();
     }
 
@@ -167,16 +168,16 @@ public final class RecordSender {
     /**
      * Fails all records without a result, because the producer ends. The connections must be closed.
      *
-     * @param why the failure of records that were certainly not written
+     * @param reason the failure of records that were certainly not written
      */
-    public void abandon(Failure why) {
+    public void abandon(Failure reason) {
         for (OutgoingRecord record : unplaced.takeAll()) {
             bufferedBytes -= record.weight();
-            record.delivery().failed(why);
+            record.delivery().failed(reason);
         }
-        for (Lineup lineup : lineups.values()) {
-            for (ProducerBatch batch : lineup.queue.expire(Long.MAX_VALUE)) {
-                fail(batch, why.remedy(), "before the producer ended: " + why.message(), why.cause());
+        for (PartitionState state : partitionStates.values()) {
+            for (ProducerBatch batch : state.queue.expire(Long.MAX_VALUE)) {
+                fail(batch, reason.remedy(), "before the producer ended: " + reason.message(), reason.cause());
             }
         }
     }
@@ -185,19 +186,19 @@ public final class RecordSender {
         for (String topic : unplaced.topics()) {
             Metadata.Topic metadata = brokers.metadata().topic(topic);
             if (metadata != null) {
-                unplaced.take(topic, metadata.leaders().size()).forEach(record -> place(record, metadata));
+                unplaced.take(topic, metadata.leaders().size()).forEach(record -> appendToPartition(record, metadata));
             }
         }
     }
 
-    private void place(OutgoingRecord record, Metadata.Topic topic) {
+    private void appendToPartition(OutgoingRecord record, Metadata.Topic topic) {
         Integer given = record.partition();
         int partition =
                 given != null ? given : partitioner.partition(record.topic(), topic, record.key(), record.weight());
-        Lineup lineup = lineups.computeIfAbsent(
+        PartitionState state = partitionStates.computeIfAbsent(
                 new TopicPartition(record.topic(), partition),
-                key -> new Lineup(new PartitionQueue(key, options), backoffs.get()));
-        lineup.queue.append(record, loop.nowMs());
+                key -> new PartitionState(new PartitionQueue(key, options), backoffs.get()));
+        state.queue.append(record, loop.nowMs());
         startTick();
         drainSoon();
     }
@@ -212,23 +213,23 @@ public final class RecordSender {
 
     private void drain() {
         drainDue = false;
-        Map<Integer, List<Lineup>> byNode = new HashMap<>();
+        Map<Integer, List<PartitionState>> byNode = new HashMap<>();
         long now = loop.nowMs();
         long nextMs = Long.MAX_VALUE;
         boolean leaderless = false;
-        for (Lineup lineup : lineups.values()) {
-            if (lineup.queue.isEmpty() || !identify(lineup)) {
+        for (PartitionState state : partitionStates.values()) {
+            if (state.queue.isEmpty() || !ensureIdentity(state)) {
                 continue;
             }
-            long atMs = Math.max(lineup.queue.sendableAtMs(hurry), lineup.notBeforeMs);
+            long atMs = Math.max(state.queue.sendableAtMs(flushing), state.notBeforeMs);
             if (atMs > now) {
                 nextMs = Math.min(nextMs, atMs);
                 continue;
             }
-            Metadata.Leader leader = brokers.metadata().leader(lineup.queue.partition());
-            if (leader.isThere()) {
+            Metadata.Leader leader = brokers.metadata().leader(state.queue.partition());
+            if (leader.isKnown()) {
                 byNode.computeIfAbsent(leader.nodeId(), any -> new ArrayList<>())
-                        .add(lineup);
+                        .add(state);
             } else {
                 leaderless = true;
             }
@@ -240,40 +241,40 @@ public final class RecordSender {
         setLinger(nextMs, now);
     }
 
-    private boolean identify(Lineup lineup) {
+    private boolean ensureIdentity(PartitionState state) {
         if (gate != null) {
-            return identity != null && identify(lineup, identity) && gate.admits(lineup.queue.partition());
+            return identity != null && ensureIdentity(state, identity) && gate.admits(state.queue.partition());
         }
-        if (!lineup.queue.lacksIdentity()) {
+        if (!state.queue.lacksIdentity()) {
             return true;
         }
         if (identity == null || !identity.hasNext()) {
-            identities.ask();
+            identities.request();
             return false;
         }
-        return identify(lineup, identity);
+        return ensureIdentity(state, identity);
     }
 
-    private static boolean identify(Lineup lineup, ProducerIdentity as) {
-        if (lineup.queue.lacksIdentity()) {
-            lineup.queue.identify(as);
+    private static boolean ensureIdentity(PartitionState state, ProducerIdentity as) {
+        if (state.queue.lacksIdentity()) {
+            state.queue.setIdentity(as);
         }
         return true;
     }
 
-    private void drain(int nodeId, List<Lineup> ready) {
+    private void drain(int nodeId, List<PartitionState> ready) {
         boolean more = true;
         while (more && inFlight.getOrDefault(nodeId, 0) < options.inFlightMax()) {
             ProduceCall call = new ProduceCall();
             more = false;
-            for (Lineup lineup : ready) {
-                boolean fits = lineup.queue.sendableAtMs(hurry) <= loop.nowMs();
-                if (fits && call.isBeyond(lineup.queue.nextBytes(), options.requestBytesMax())) {
+            for (PartitionState state : ready) {
+                boolean fits = state.queue.sendableAtMs(flushing) <= loop.nowMs();
+                if (fits && call.isBeyond(state.queue.nextBytes(), options.requestBytesMax())) {
                     more = true;
                 } else if (fits) {
-                    lineup.sentEpoch =
-                            brokers.metadata().leader(lineup.queue.partition()).epoch();
-                    call.add(lineup.queue, lineup.queue.take(), lineup.sentEpoch);
+                    state.sentEpoch =
+                            brokers.metadata().leader(state.queue.partition()).epoch();
+                    call.add(state.queue, state.queue.take(), state.sentEpoch);
                     more = true;
                 }
             }
@@ -308,7 +309,7 @@ public final class RecordSender {
             }
 
             @Override
-            public void failed(RequestFailure failure) {
+            public void onFailure(RequestFailure failure) {
                 inFlight.merge(nodeId, -1, Integer::sum);
                 call.parts().values().forEach(part -> outcomes.onFailure(part, failure));
                 drainSoon();
@@ -328,12 +329,12 @@ public final class RecordSender {
                         reply));
     }
 
-    private Lineup lineup(TopicPartition partition) {
-        Lineup lineup = lineups.get(partition);
-        if (lineup == null) {
+    private PartitionState stateOf(TopicPartition partition) {
+        PartitionState state = partitionStates.get(partition);
+        if (state == null) {
             throw new IllegalStateException("partition=" + partition + " has no queue");
         }
-        return lineup;
+        return state;
     }
 
     private void onIdentity(ProducerIdentity known) {
@@ -356,15 +357,17 @@ public final class RecordSender {
         long now = loop.nowMs();
         failUnplaced(now);
         if (!outcomes.waitsForQuota(now)) {
-            lineups.values().forEach(lineup -> expire(lineup, now));
+            partitionStates.values().forEach(state -> expire(state, now));
         }
         if (gate == null
-                && lineups.values().removeIf(lineup -> lineup.queue.isEmpty() && isGone(lineup.queue.partition()))) {
+                && partitionStates
+                        .values()
+                        .removeIf(state -> state.queue.isEmpty() && isGone(state.queue.partition()))) {
             // If the partition appears again, its sequence numbers begin anew. With the old producer id, brokers would
             // take its batches for repeated ones.
             identity = null;
         }
-        askWhoLeads(now);
+        refreshIfLeaderStalls(now);
         if (bufferedBytes > 0) {
             startTick();
             drainSoon();
@@ -382,16 +385,16 @@ public final class RecordSender {
         brokers.refreshSoon();
         for (UnplacedRecords.Refused refused : unplaced.expire(now, brokers.metadata())) {
             String topic = refused.record().topic();
-            if (!unplaced.waitFor(topic) && brokers.metadata().topic(topic) == null) {
-                brokers.unwant(topic);
+            if (!unplaced.hasRecordsFor(topic) && brokers.metadata().topic(topic) == null) {
+                brokers.removeTopic(topic);
             }
             bufferedBytes -= refused.record().weight();
             refused.record().delivery().failed(refused.failure());
         }
     }
 
-    private void expire(Lineup lineup, long now) {
-        for (ProducerBatch batch : lineup.queue.expire(now - options.deliveryTimeoutMs())) {
+    private void expire(PartitionState state, long now) {
+        for (ProducerBatch batch : state.queue.expire(now - options.deliveryTimeoutMs())) {
             String limit = "within delivery.timeout.ms=" + options.deliveryTimeoutMs();
             fail(batch, Remedy.RETRY, limit, new TimeoutException("no acknowledgement " + limit));
         }
@@ -412,11 +415,11 @@ public final class RecordSender {
     }
 
     /** If a leader does not respond for long, there may be a new one. */
-    private void askWhoLeads(long now) {
+    private void refreshIfLeaderStalls(long now) {
         Set<Integer> nodes = new HashSet<>();
-        for (Lineup lineup : lineups.values()) {
-            if (lineup.queue.hasInFlight()) {
-                nodes.add(brokers.metadata().leader(lineup.queue.partition()).nodeId());
+        for (PartitionState state : partitionStates.values()) {
+            if (state.queue.hasInFlight()) {
+                nodes.add(brokers.metadata().leader(state.queue.partition()).nodeId());
             }
         }
         for (int node : nodes) {

@@ -43,7 +43,7 @@ public final class UnplacedRecords {
         return byTopic.isEmpty();
     }
 
-    boolean waitFor(String topic) {
+    boolean hasRecordsFor(String topic) {
         return byTopic.containsKey(topic);
     }
 
@@ -80,7 +80,7 @@ public final class UnplacedRecords {
         for (String topic : topics()) {
             Errors error = metadata.error(topic);
             ArrayDeque<Waiting> waiting = byTopic.getOrDefault(topic, new ArrayDeque<>());
-            while (!waiting.isEmpty() && nowMs - waiting.getFirst().sinceMs() >= patienceMs(options, error)) {
+            while (!waiting.isEmpty() && nowMs - waiting.getFirst().sinceMs() >= metadataTimeoutMs(options, error)) {
                 Waiting first = waiting.removeFirst();
                 long waitedMs = nowMs - first.sinceMs();
                 int partitions = metadata.partitions(topic);
@@ -99,10 +99,10 @@ public final class UnplacedRecords {
 
     /** Why a record should not wait any longer for the metadata of its topic, or null if it should. */
     public static @Nullable Failure refusal(ProduceOptions options, String topic, long waitedMs, Errors error) {
-        return waitedMs < patienceMs(options, error) ? null : failure(topic, waitedMs, error);
+        return waitedMs < metadataTimeoutMs(options, error) ? null : failure(topic, waitedMs, error);
     }
 
-    private static long patienceMs(ProduceOptions options, Errors error) {
+    private static long metadataTimeoutMs(ProduceOptions options, Errors error) {
         if (error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
             return 0;
         }
@@ -118,12 +118,14 @@ public final class UnplacedRecords {
     }
 
     private static Failure failure(String topic, long waitedMs, Errors error) {
-        boolean said = error != Errors.NONE;
-        boolean passing = error.exception() instanceof RetriableException && error != Errors.UNKNOWN_TOPIC_OR_PARTITION;
-        String message = "topic=" + topic + " has no metadata after ms=" + waitedMs + (said ? " error=" + error : "");
+        boolean hasError = error != Errors.NONE;
+        boolean isTransient =
+                error.exception() instanceof RetriableException && error != Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        String message =
+                "topic=" + topic + " has no metadata after ms=" + waitedMs + (hasError ? " error=" + error : "");
         return Failure.of(
-                said && !passing ? Remedy.GIVE_UP : Remedy.RETRY,
+                hasError && !isTransient ? Remedy.GIVE_UP : Remedy.RETRY,
                 message,
-                said ? error.exception(message) : new TimeoutException(message));
+                hasError ? error.exception(message) : new TimeoutException(message));
     }
 }

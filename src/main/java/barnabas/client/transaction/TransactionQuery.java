@@ -25,15 +25,15 @@ public abstract class TransactionQuery<T> extends CoordinatorQuery<T> {
     /** Ends the query according to the error, or repeats it. */
     protected final void react(ApiKeys api, Errors error, T result) {
         switch (Reaction.to(api, error)) {
-            case CONTINUE -> done(result);
-            case ABORT -> refused(Remedy.RETRY, error);
-            case GIVE_UP, FENCED -> refused(Remedy.GIVE_UP, error);
+            case CONTINUE -> complete(result);
+            case ABORT -> fail(Remedy.RETRY, error);
+            case GIVE_UP, FENCED -> fail(Remedy.GIVE_UP, error);
             case REPEAT -> {
                 if (error == Errors.CONCURRENT_TRANSACTIONS) {
-                    again("error=" + error, MARKERS_PAUSE);
+                    retry("error=" + error, MARKERS_PAUSE);
                 } else {
-                    coordinator.isPassing(error); // looks for another coordinator if necessary
-                    again("error=" + error);
+                    coordinator.isTransient(error); // looks for another coordinator if necessary
+                    retry("error=" + error);
                 }
             }
         }

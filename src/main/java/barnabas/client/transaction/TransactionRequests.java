@@ -86,7 +86,10 @@ final class TransactionRequests {
 
             @Override
             protected void on(ApiMessage response, short version) {
-                react(ApiKeys.ADD_PARTITIONS_TO_TXN, worst((AddPartitionsToTxnResponseData) response), partitions);
+                react(
+                        ApiKeys.ADD_PARTITIONS_TO_TXN,
+                        mostSevereError((AddPartitionsToTxnResponseData) response),
+                        partitions);
             }
         }.attempt();
     }
@@ -108,7 +111,7 @@ final class TransactionRequests {
     }
 
     /** The coordinator adds all partitions or none. The others then have an error without a reason. */
-    private static Errors worst(AddPartitionsToTxnResponseData response) {
+    private static Errors mostSevereError(AddPartitionsToTxnResponseData response) {
         Errors worst = Errors.NONE;
         for (var topic : response.resultsByTopicV3AndBelow()) {
             for (var partition : topic.resultsByPartition()) {

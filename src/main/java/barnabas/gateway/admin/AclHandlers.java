@@ -49,14 +49,14 @@ final class AclHandlers {
     /** Limit for the ACLs that one request deletes, as in Kafka. */
     private static final int DELETED_MAX = 10_000;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    private AclHandlers(AdminContext room) {
-        this.room = room;
+    private AclHandlers(AdminContext context) {
+        this.context = context;
     }
 
-    static List<ApiHandler<?, ?>> create(AdminContext room) {
-        AclHandlers acls = new AclHandlers(room);
+    static List<ApiHandler<?, ?>> create(AdminContext context) {
+        AclHandlers acls = new AclHandlers(context);
         return List.of(
                 new Handler<DescribeAclsRequestData, DescribeAclsResponseData>(ApiKeys.DESCRIBE_ACLS, acls::describe),
                 new Handler<CreateAclsRequestData, CreateAclsResponseData>(ApiKeys.CREATE_ACLS, acls::create),
@@ -72,7 +72,7 @@ final class AclHandlers {
     }
 
     private boolean isDisabled() {
-        return room.authorization() == Authorizer.Mode.OFF;
+        return context.authorization() == Authorizer.Mode.OFF;
     }
 
     private void describe(DescribeAclsRequestData asked, Reply<DescribeAclsResponseData> reply) {
@@ -90,7 +90,7 @@ final class AclHandlers {
                 asked.operation(),
                 asked.permissionType());
         Answers.send(
-                room.upToDate(),
+                context.awaitCurrentMetadata(),
                 current -> new DescribeAclsResponseData()
                         .setResources(DescribeAclsResponse.aclsResources(
                                 matching(filter).stream().map(Acl::binding).toList())),
@@ -106,7 +106,7 @@ final class AclHandlers {
     }
 
     private List<Acl> matching(AclBindingFilter filter) {
-        return room.metadata().image().acls().all().stream()
+        return context.metadata().image().acls().all().stream()
                 .filter(acl -> filter.matches(acl.binding()))
                 .toList();
     }
@@ -123,7 +123,7 @@ final class AclHandlers {
                 .<AccessChange>map(creation -> new AccessChange.CreateAcl(acl(creation)))
                 .toList();
         Answers.send(
-                room.controller().changeAccess(changes, TIMEOUT),
+                context.controller().changeAccess(changes, TIMEOUT),
                 outcomes -> new CreateAclsResponseData()
                         .setResults(outcomes.stream().map(AclHandlers::result).toList()),
                 reply);
@@ -156,7 +156,7 @@ final class AclHandlers {
             return;
         }
         Answers.send(
-                room.upToDate().thenCompose(current -> {
+                context.awaitCurrentMetadata().thenCompose(current -> {
                     List<List<Acl>> found = new ArrayList<>();
                     List<AccessChange> changes = new ArrayList<>();
                     for (DeleteAclsFilter filter : asked.filters()) {
@@ -166,7 +166,7 @@ final class AclHandlers {
                     }
                     return changes.size() > DELETED_MAX
                             ? CompletableFuture.completedFuture(tooMany(asked))
-                            : room.controller()
+                            : context.controller()
                                     .changeAccess(changes, TIMEOUT)
                                     .thenApply(outcomes -> deleted(found, outcomes));
                 }),

@@ -57,7 +57,7 @@ public record AdminContext(
      * Completes when this broker's metadata contain all users, ACLs and quotas that the controller has committed, or after a
      * second. Tools create an ACL with one broker, and expect it in the list of another one.
      */
-    CompletionStage<?> upToDate() {
+    CompletionStage<?> awaitCurrentMetadata() {
         return metadata.image().featureLevel() < AccessUpdates.LEVEL
                 ? CompletableFuture.completedFuture(null)
                 : controller.changeAccess(List.of(), Duration.ofSeconds(1));

@@ -14,30 +14,30 @@ public final class AdminHandlers {
      *
      * @param configuredUsers the names of the users in this broker's configuration file
      */
-    public static List<ApiHandler<?, ?>> create(AdminContext room, Set<String> configuredUsers) {
-        BrokerLoggers loggers = new BrokerLoggers(room.self());
-        List<ApiHandler<?, ?>> handlers = new ArrayList<>(AclHandlers.create(room));
-        handlers.addAll(UserHandlers.create(room, configuredUsers));
-        handlers.addAll(QuotaHandlers.create(room));
+    public static List<ApiHandler<?, ?>> create(AdminContext context, Set<String> configuredUsers) {
+        BrokerLoggers loggers = new BrokerLoggers(context.self());
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(AclHandlers.create(context));
+        handlers.addAll(UserHandlers.create(context, configuredUsers));
+        handlers.addAll(QuotaHandlers.create(context));
         handlers.addAll(List.of(
-                new CreateTopicsHandler(room),
-                new DeleteTopicsHandler(room),
-                new CreatePartitionsHandler(room),
-                new DeleteRecordsHandler(room),
-                new DescribeConfigsHandler(room, loggers),
-                new IncrementalAlterConfigsHandler(room, loggers),
-                new AlterConfigsHandler(room),
-                new ListConfigResourcesHandler(room),
-                new AlterReplicaLogDirsHandler(room),
-                new DescribeLogDirsHandler(room),
-                new ElectLeadersHandler(room),
-                new AlterPartitionReassignmentsHandler(room),
-                new ListPartitionReassignmentsHandler(room),
-                new DescribeClusterHandler(room),
-                new DescribeQuorumHandler(room),
-                new DescribeTopicPartitionsHandler(room),
-                new UpdateFeaturesHandler(room)));
-        handlers.addAll(ElsewhereHandler.all());
+                new CreateTopicsHandler(context),
+                new DeleteTopicsHandler(context),
+                new CreatePartitionsHandler(context),
+                new DeleteRecordsHandler(context),
+                new DescribeConfigsHandler(context, loggers),
+                new IncrementalAlterConfigsHandler(context, loggers),
+                new AlterConfigsHandler(context),
+                new ListConfigResourcesHandler(context),
+                new AlterReplicaLogDirsHandler(context),
+                new DescribeLogDirsHandler(context),
+                new ElectLeadersHandler(context),
+                new AlterPartitionReassignmentsHandler(context),
+                new ListPartitionReassignmentsHandler(context),
+                new DescribeClusterHandler(context),
+                new DescribeQuorumHandler(context),
+                new DescribeTopicPartitionsHandler(context),
+                new UpdateFeaturesHandler(context)));
+        handlers.addAll(UseCommandHandler.all());
         return handlers;
     }
 }

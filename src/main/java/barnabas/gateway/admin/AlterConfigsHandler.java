@@ -20,10 +20,10 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Handles AlterConfigs, the old API that resets every setting that the request does not name. */
 final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, AlterConfigsResponseData> {
-    private final AdminContext room;
+    private final AdminContext context;
 
-    AlterConfigsHandler(AdminContext room) {
-        this.room = room;
+    AlterConfigsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -56,7 +56,7 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
             return;
         }
         Answers.send(
-                room.controller()
+                context.controller()
                         .changeConfigs(changes, request.body().validateOnly(), IncrementalAlterConfigsHandler.TIMEOUT),
                 outcomes -> {
                     for (int i = 0; i < asked.size(); i++) {

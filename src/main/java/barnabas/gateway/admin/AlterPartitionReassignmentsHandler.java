@@ -26,10 +26,10 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class AlterPartitionReassignmentsHandler
         implements ApiHandler<AlterPartitionReassignmentsRequestData, AlterPartitionReassignmentsResponseData> {
-    private final AdminContext room;
+    private final AdminContext context;
 
-    AlterPartitionReassignmentsHandler(AdminContext room) {
-        this.room = room;
+    AlterPartitionReassignmentsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -58,7 +58,7 @@ final class AlterPartitionReassignmentsHandler
                         ? validateForm(partition)
                         : Outcome.refused(Errors.INVALID_REQUEST, "The request names this partition more than once.");
                 fill(result, form);
-                if (form.done()) {
+                if (form.succeeded()) {
                     asked.add(reassignment(topic, partition));
                     waiting.add(result);
                 }
@@ -69,7 +69,7 @@ final class AlterPartitionReassignmentsHandler
             return;
         }
         Answers.send(
-                room.controller()
+                context.controller()
                         .alterReassignments(
                                 asked,
                                 body.allowReplicationFactorChange(),

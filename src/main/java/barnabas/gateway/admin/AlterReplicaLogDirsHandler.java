@@ -19,10 +19,10 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class AlterReplicaLogDirsHandler
         implements ApiHandler<AlterReplicaLogDirsRequestData, AlterReplicaLogDirsResponseData> {
-    private final AdminContext room;
+    private final AdminContext context;
 
-    AlterReplicaLogDirsHandler(AdminContext room) {
-        this.room = room;
+    AlterReplicaLogDirsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -35,8 +35,8 @@ final class AlterReplicaLogDirsHandler
             ApiRequest<AlterReplicaLogDirsRequestData> request, Reply<AlterReplicaLogDirsResponseData> reply) {
         List<AlterReplicaLogDirTopicResult> results = new ArrayList<>();
         for (AlterReplicaLogDir folder : request.body().dirs()) {
-            boolean own =
-                    folder.path().equals(room.dataDirectory().toAbsolutePath().toString());
+            boolean own = folder.path()
+                    .equals(context.dataDirectory().toAbsolutePath().toString());
             Errors error = own ? Errors.NONE : Errors.LOG_DIR_NOT_FOUND;
             folder.topics()
                     .forEach(topic -> results.add(new AlterReplicaLogDirTopicResult()

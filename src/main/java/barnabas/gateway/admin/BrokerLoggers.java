@@ -50,13 +50,13 @@ final class BrokerLoggers {
         Set<String> existing = levels.inForce().keySet();
         Set<String> seen = new TreeSet<>();
         for (AlterableConfig logger : resource.configs()) {
-            if (outcome.done()) {
+            if (outcome.succeeded()) {
                 outcome = seen.add(logger.name())
                         ? validate(logger, existing)
                         : invalid("The request changes one setting more than once.");
             }
         }
-        if (outcome.done() && !validateOnly) {
+        if (outcome.succeeded() && !validateOnly) {
             resource.configs().forEach(logger -> levels.set(logger.name(), level(logger)));
         }
         return outcome;

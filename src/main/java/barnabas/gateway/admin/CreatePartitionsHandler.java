@@ -28,10 +28,10 @@ import org.apache.kafka.common.protocol.Errors;
 final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequestData, CreatePartitionsResponseData> {
     private static final short QUOTA_ERROR_SINCE = 3;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    CreatePartitionsHandler(AdminContext room) {
-        this.room = room;
+    CreatePartitionsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -43,7 +43,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
     public void handle(ApiRequest<CreatePartitionsRequestData> request, Reply<CreatePartitionsResponseData> reply) {
         CreatePartitionsRequestData body = request.body();
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
-        ChangeQuota quota = new ChangeQuota(room.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
+        ChangeQuota quota = new ChangeQuota(context.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
         List<MorePartitions> topics = new ArrayList<>();
         Set<String> repeated = Repeats.in(
                 body.topics().stream().map(CreatePartitionsTopic::name).toList());
@@ -52,10 +52,10 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
             Outcome form = repeated.contains(topic.name())
                     ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once.")
                     : validateForm(topic);
-            if (form.done() && !body.validateOnly()) {
-                form = quota.take(topic.name(), more(topic));
+            if (form.succeeded() && !body.validateOnly()) {
+                form = quota.tryAcquire(topic.name(), addedPartitions(topic));
             }
-            if (form.done()) {
+            if (form.succeeded()) {
                 topics.add(new MorePartitions(
                         topic.name(),
                         topic.count(),
@@ -71,11 +71,11 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
             return;
         }
         Answers.send(
-                room.controller()
+                context.controller()
                         .createPartitions(topics, body.validateOnly(), RequestTimeouts.ofMetadata(body.timeoutMs())),
                 outcomes -> {
                     for (int i = 0; i < topics.size(); i++) {
-                        quota.settle(topics.get(i).topic(), outcomes.get(i));
+                        quota.onOutcome(topics.get(i).topic(), outcomes.get(i));
                         response.results().add(result(topics.get(i).topic(), outcomes.get(i)));
                     }
                     return response.setThrottleTimeMs(quota.throttleMs());
@@ -83,8 +83,8 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                 reply);
     }
 
-    private int more(CreatePartitionsTopic topic) {
-        TopicImage known = room.metadata().image().topic(topic.name());
+    private int addedPartitions(CreatePartitionsTopic topic) {
+        TopicImage known = context.metadata().image().topic(topic.name());
         return known == null
                 ? 0
                 : Math.max(0, topic.count() - known.partitions().size());
@@ -92,9 +92,9 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
 
     private static Outcome validateForm(CreatePartitionsTopic topic) {
         for (CreatePartitionsAssignment assignment : assignments(topic)) {
-            Outcome places = BrokerIds.validate(assignment.brokerIds());
-            if (!places.done()) {
-                return places;
+            Outcome quotaCheck = BrokerIds.validate(assignment.brokerIds());
+            if (!quotaCheck.succeeded()) {
+                return quotaCheck;
             }
         }
         return Outcome.DONE;

@@ -39,10 +39,10 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
     private static final short CONFIGS_SINCE = 5;
     private static final short QUOTA_ERROR_SINCE = 6;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    CreateTopicsHandler(AdminContext room) {
-        this.room = room;
+    CreateTopicsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -54,7 +54,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
     public void handle(ApiRequest<CreateTopicsRequestData> request, Reply<CreateTopicsResponseData> reply) {
         CreateTopicsRequestData body = request.body();
         CreateTopicsResponseData response = new CreateTopicsResponseData();
-        ChangeQuota quota = new ChangeQuota(room.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
+        ChangeQuota quota = new ChangeQuota(context.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
         List<NewTopic> topics = new ArrayList<>();
         Set<String> repeated =
                 Repeats.in(body.topics().stream().map(CreatableTopic::name).toList());
@@ -63,10 +63,10 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
             Outcome form = repeated.contains(topic.name())
                     ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once.")
                     : validateForm(topic);
-            if (form.done() && !body.validateOnly()) {
-                form = quota.take(topic.name(), partitions(topic));
+            if (form.succeeded() && !body.validateOnly()) {
+                form = quota.tryAcquire(topic.name(), partitions(topic));
             }
-            if (form.done()) {
+            if (form.succeeded()) {
                 topics.add(newTopic(topic));
             } else if (refused.add(topic.name())) {
                 response.topics().add(result(CreatedTopic.refused(topic.name(), form)));
@@ -78,17 +78,17 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         }
         Duration timeout = RequestTimeouts.ofMetadata(body.timeoutMs());
         Answers.send(
-                room.controller()
+                context.controller()
                         .createTopics(topics, body.validateOnly(), timeout)
-                        .thenApply(quota::settle)
-                        .thenCompose(created -> room.firstLeaders().await(created, timeout)),
+                        .thenApply(quota::onOutcome)
+                        .thenCompose(created -> context.firstLeaders().await(created, timeout)),
                 created -> with(response, created, request.version()).setThrottleTimeMs(quota.throttleMs()),
                 reply);
     }
 
     /** How many partitions would be new. */
     private int partitions(CreatableTopic topic) {
-        if (room.metadata().image().topic(topic.name()) != null) {
+        if (context.metadata().image().topic(topic.name()) != null) {
             return 0;
         }
         if (!topic.assignments().isEmpty()) {
@@ -96,7 +96,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         }
         return topic.numPartitions() > 0
                 ? topic.numPartitions()
-                : room.brokerConfigs(room.metadata().image()).value(TopicRows.DEFAULT_PARTITIONS);
+                : context.brokerConfigs(context.metadata().image()).value(TopicRows.DEFAULT_PARTITIONS);
     }
 
     /** Checks for errors that a {@link NewTopic} cannot represent. */
@@ -113,9 +113,9 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                         Errors.INVALID_REPLICA_ASSIGNMENT,
                         "The assignment has partition " + assignment.partitionIndex() + " more than once.");
             }
-            Outcome places = BrokerIds.validate(assignment.brokerIds());
-            if (!places.done()) {
-                return places;
+            Outcome quotaCheck = BrokerIds.validate(assignment.brokerIds());
+            if (!quotaCheck.succeeded()) {
+                return quotaCheck;
             }
         }
         return Outcome.DONE;
@@ -131,10 +131,10 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
 
     private CreateTopicsResponseData with(
             CreateTopicsResponseData response, List<CreatedTopic> created, short version) {
-        BrokerConfigLayers broker = room.brokerConfigs(room.metadata().image());
+        BrokerConfigLayers broker = context.brokerConfigs(context.metadata().image());
         for (CreatedTopic topic : created) {
             CreatableTopicResult result = result(topic);
-            if (version >= CONFIGS_SINCE && topic.outcome().done()) {
+            if (version >= CONFIGS_SINCE && topic.outcome().succeeded()) {
                 result.setConfigs(ConfigDescriptions.topic(topic.configs(), broker).stream()
                         .map(CreateTopicsHandler::config)
                         .toList());

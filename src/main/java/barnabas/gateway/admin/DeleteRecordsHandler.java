@@ -34,10 +34,10 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
 
     private static final long NO_LOW_WATERMARK = -1;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    DeleteRecordsHandler(AdminContext room) {
-        this.room = room;
+    DeleteRecordsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
 
     @Override
     public void handle(ApiRequest<DeleteRecordsRequestData> request, Reply<DeleteRecordsResponseData> reply) {
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
 
         DeleteRecordsResponseData response = new DeleteRecordsResponseData();
         List<CompletableFuture<?>> pending = new ArrayList<>();
@@ -76,7 +76,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
         if (refusal != Errors.NONE || topic == null) {
             return CompletableFuture.completedFuture(refused(refusal));
         }
-        Replica replica = room.replicas().find(new PartitionId(topicName, asked.partitionIndex(), topic.id()));
+        Replica replica = context.replicas().find(new PartitionId(topicName, asked.partitionIndex(), topic.id()));
         if (replica == null) {
             return CompletableFuture.completedFuture(refused(Errors.NOT_LEADER_OR_FOLLOWER));
         }
@@ -95,7 +95,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
         if (asked.offset() < HIGH_WATERMARK) {
             return Errors.OFFSET_OUT_OF_RANGE;
         }
-        TopicSettings settings = TopicConfigs.settings(topic.configs(), room.brokerConfigs(image));
+        TopicSettings settings = TopicConfigs.settings(topic.configs(), context.brokerConfigs(image));
         // As in Kafka, records cannot be deleted from a topic that is only compacted.
         return settings.cleanup() == TopicSettings.Cleanup.COMPACT ? Errors.POLICY_VIOLATION : Errors.NONE;
     }

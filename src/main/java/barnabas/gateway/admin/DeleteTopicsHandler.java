@@ -33,10 +33,10 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     /** A topic to delete, with its name and its current id. */
     private record Target(@Nullable String name, Uuid id, boolean byName) {}
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    DeleteTopicsHandler(AdminContext room) {
-        this.room = room;
+    DeleteTopicsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -46,11 +46,11 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
 
     @Override
     public void handle(ApiRequest<DeleteTopicsRequestData> request, Reply<DeleteTopicsResponseData> reply) {
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
-        ChangeQuota quota = new ChangeQuota(room.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
+        ChangeQuota quota = new ChangeQuota(context.usage(), request, request.version() >= QUOTA_ERROR_SINCE);
         List<Target> targets = new ArrayList<>();
-        List<DeleteTopicState> asked = asked(request);
+        List<DeleteTopicState> asked = requestedTopics(request);
         Set<Object> repeated =
                 Repeats.in(asked.stream().map(DeleteTopicsHandler::key).toList());
         Set<Uuid> repeatedIds =
@@ -60,10 +60,10 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
             Uuid id = idOf(image, topic);
             Outcome form = validate(topic, id, repeated.contains(key(topic)), repeatedIds.contains(id));
             TopicImage known = image.topic(id);
-            if (form.done() && known != null) {
-                form = quota.take(id, known.partitions().size());
+            if (form.succeeded() && known != null) {
+                form = quota.tryAcquire(id, known.partitions().size());
             }
-            if (form.done()) {
+            if (form.succeeded()) {
                 targets.add(new Target(nameOf(image, topic), id, topic.name() != null));
             } else if (refused.add(key(topic))) {
                 response.responses().add(result(topic.name(), topic.topicId(), form));
@@ -74,7 +74,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
             return;
         }
         Answers.send(
-                room.controller()
+                context.controller()
                         .deleteTopics(
                                 targets.stream().map(Target::id).toList(),
                                 RequestTimeouts.ofMetadata(request.body().timeoutMs())),
@@ -82,7 +82,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                 reply);
     }
 
-    private static List<DeleteTopicState> asked(ApiRequest<DeleteTopicsRequestData> request) {
+    private static List<DeleteTopicState> requestedTopics(ApiRequest<DeleteTopicsRequestData> request) {
         return request.version() >= STATES_SINCE
                 ? request.body().topics()
                 : request.body().topicNames().stream()
@@ -105,7 +105,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         return topic != null ? topic.name() : asked.name();
     }
 
-    private static Outcome validate(DeleteTopicState topic, Uuid id, boolean repeated, boolean meantTwice) {
+    private static Outcome validate(DeleteTopicState topic, Uuid id, boolean repeated, boolean duplicate) {
         boolean named = topic.name() != null;
         boolean identified = !topic.topicId().equals(Uuid.ZERO_UUID);
         if (named && identified) {
@@ -124,7 +124,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         if (id.equals(Uuid.ZERO_UUID)) {
             return unknownName();
         }
-        if (meantTwice) {
+        if (duplicate) {
             return Outcome.refused(
                     Errors.INVALID_REQUEST, "The request names this topic by its name and again by its id.");
         }
@@ -139,7 +139,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
             DeleteTopicsResponseData response, List<Target> targets, List<Outcome> outcomes, ChangeQuota quota) {
         for (int i = 0; i < targets.size(); i++) {
             Target target = targets.get(i);
-            quota.settle(target.id(), outcomes.get(i));
+            quota.onOutcome(target.id(), outcomes.get(i));
             // The topic was deleted meanwhile. A client that sent a name must not get an error about an id.
             boolean unknown = outcomes.get(i).error() == Errors.UNKNOWN_TOPIC_ID && target.byName();
             response.responses().add(result(target.name(), target.id(), unknown ? unknownName() : outcomes.get(i)));

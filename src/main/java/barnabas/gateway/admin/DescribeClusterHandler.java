@@ -26,10 +26,10 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
     private static final byte CONTROLLERS = 2;
     private static final int NO_CONTROLLER = -1;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    DescribeClusterHandler(AdminContext room) {
-        this.room = room;
+    DescribeClusterHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -41,7 +41,7 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
     public void handle(ApiRequest<DescribeClusterRequestData> request, Reply<DescribeClusterResponseData> reply) {
         byte endpoint = request.body().endpointType();
         if (endpoint == BROKERS) {
-            reply.send(describe(room.metadata().image(), request.body(), request.listener()));
+            reply.send(describe(context.metadata().image(), request.body(), request.listener()));
         } else if (endpoint == CONTROLLERS) {
             reply.send(refused(
                     Errors.MISMATCHED_ENDPOINT_TYPE,
@@ -54,24 +54,24 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
 
     private DescribeClusterResponseData describe(
             MetadataImage image, DescribeClusterRequestData request, String listener) {
-        Leaders.Leader controller = room.leaders().leader(PartitionId.METADATA);
+        Leaders.Leader controller = context.leaders().leader(PartitionId.METADATA);
         DescribeClusterResponseData response = new DescribeClusterResponseData()
                 .setClusterId(Objects.requireNonNullElse(image.clusterId(), ""))
                 .setControllerId(
                         controller == null ? NO_CONTROLLER : controller.broker().value());
         for (BrokerImage broker : image.brokers().values()) {
-            boolean away = !room.leaders().isAlive(broker.id());
-            if (away && !request.includeFencedBrokers()) {
+            boolean offline = !context.leaders().isAlive(broker.id());
+            if (offline && !request.includeFencedBrokers()) {
                 continue;
             }
-            BrokerImage.Place place = broker.place(listener);
+            BrokerImage.Place address = broker.address(listener);
             response.brokers()
                     .add(new DescribeClusterBroker()
                             .setBrokerId(broker.id().value())
-                            .setHost(place.host())
-                            .setPort(place.port())
+                            .setHost(address.host())
+                            .setPort(address.port())
                             .setRack(broker.rack())
-                            .setIsFenced(away));
+                            .setIsFenced(offline));
         }
         return request.includeClusterAuthorizedOperations()
                 ? response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER)

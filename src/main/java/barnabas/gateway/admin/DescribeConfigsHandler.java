@@ -37,11 +37,11 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
      */
     static final int GROUPS_MAX = 1000;
 
-    private final AdminContext room;
+    private final AdminContext context;
     private final BrokerLoggers loggers;
 
-    DescribeConfigsHandler(AdminContext room, BrokerLoggers loggers) {
-        this.room = room;
+    DescribeConfigsHandler(AdminContext context, BrokerLoggers loggers) {
+        this.context = context;
         this.loggers = loggers;
     }
 
@@ -53,7 +53,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
     @Override
     public void handle(ApiRequest<DescribeConfigsRequestData> request, Reply<DescribeConfigsResponseData> reply) {
         DescribeConfigsRequestData body = request.body();
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         Set<String> answered = new HashSet<>();
         int groups = 0;
@@ -90,7 +90,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         TopicImage topic = image.topic(resource.resourceName());
         return topic == null
                 ? refused(resource, Errors.UNKNOWN_TOPIC_OR_PARTITION, null)
-                : described(resource, ConfigDescriptions.topic(topic.configs(), room.brokerConfigs(image)), body);
+                : described(resource, ConfigDescriptions.topic(topic.configs(), context.brokerConfigs(image)), body);
     }
 
     private DescribeConfigsResult describeBroker(
@@ -99,18 +99,20 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         if (name.isEmpty()) {
             return described(resource, ConfigDescriptions.clusterDefaults(image.clusterConfigs()), body);
         }
-        if (!name.equals(room.self().toString())) {
+        if (!name.equals(context.self().toString())) {
             return refused(
                     resource,
                     Errors.INVALID_REQUEST,
-                    "This is broker " + room.self() + ": ask broker " + name + " for its settings.");
+                    "This is broker " + context.self() + ": ask broker " + name + " for its settings.");
         }
-        return described(resource, ConfigDescriptions.broker(room.brokerConfigs(image)), body);
+        return described(resource, ConfigDescriptions.broker(context.brokerConfigs(image)), body);
     }
 
     private DescribeConfigsResult describeLoggers(DescribeConfigsResource resource) {
         Outcome named = loggers.validateDescribed(resource.resourceName());
-        return named.done() ? result(resource, loggers.describe()) : refused(resource, named.error(), named.message());
+        return named.succeeded()
+                ? result(resource, loggers.describe())
+                : refused(resource, named.error(), named.message());
     }
 
     private DescribeConfigsResult describeGroup(
@@ -118,7 +120,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         String group = resource.resourceName();
         return group.isEmpty()
                 ? refused(resource, Errors.INVALID_REQUEST, "The name of the group is empty.")
-                : described(resource, ConfigDescriptions.group(image.groupConfigs(group), room.nodeConfigs()), body);
+                : described(resource, ConfigDescriptions.group(image.groupConfigs(group), context.nodeConfigs()), body);
     }
 
     private static DescribeConfigsResult refused(

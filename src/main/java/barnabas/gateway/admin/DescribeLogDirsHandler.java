@@ -32,10 +32,10 @@ import org.apache.kafka.common.protocol.Errors;
 final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
     private static final long UNKNOWN_BYTES = -1;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    DescribeLogDirsHandler(AdminContext room) {
-        this.room = room;
+    DescribeLogDirsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -46,7 +46,8 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
     @Override
     public void handle(ApiRequest<DescribeLogDirsRequestData> request, Reply<DescribeLogDirsResponseData> reply) {
         Predicate<Replica> wanted = wanted(request.body());
-        Answers.send(CompletableFuture.supplyAsync(() -> describe(wanted), room.blocking()), answer -> answer, reply);
+        Answers.send(
+                CompletableFuture.supplyAsync(() -> describe(wanted), context.blocking()), answer -> answer, reply);
     }
 
     private static Predicate<Replica> wanted(DescribeLogDirsRequestData body) {
@@ -64,7 +65,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
 
     private DescribeLogDirsResponseData describe(Predicate<Replica> wanted) {
         Map<String, DescribeLogDirsTopic> topics = new TreeMap<>();
-        for (Replica replica : room.replicas().all()) {
+        for (Replica replica : context.replicas().all()) {
             String name = replica.topicPartition().topic();
             // As in Kafka, clients cannot see the metadata log as a topic.
             if (wanted.test(replica) && !name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
@@ -76,12 +77,12 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
             }
         }
         DescribeLogDirsResult directory = new DescribeLogDirsResult()
-                .setLogDir(room.dataDirectory().toAbsolutePath().toString())
+                .setLogDir(context.dataDirectory().toAbsolutePath().toString())
                 .setTopics(List.copyOf(topics.values()))
                 .setTotalBytes(UNKNOWN_BYTES)
                 .setUsableBytes(UNKNOWN_BYTES);
         try {
-            FileStore disk = Files.getFileStore(room.dataDirectory());
+            FileStore disk = Files.getFileStore(context.dataDirectory());
             directory.setTotalBytes(disk.getTotalSpace()).setUsableBytes(disk.getUsableSpace());
         } catch (IOException e) {
             directory.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());

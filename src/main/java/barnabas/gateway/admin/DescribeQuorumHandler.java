@@ -39,10 +39,10 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
     /** KIP-853. A response in an older version cannot be encoded if it contains nodes or directory ids. */
     private static final short DIRECTORIES_SINCE = 2;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    DescribeQuorumHandler(AdminContext room) {
-        this.room = room;
+    DescribeQuorumHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -64,7 +64,7 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
                                     .map(this::quorum)
                                     .toList()));
         }
-        room.metadata().image().brokers().values().forEach(broker -> response.nodes()
+        context.metadata().image().brokers().values().forEach(broker -> response.nodes()
                 .add(node(broker)));
         if (request.version() < DIRECTORIES_SINCE) {
             removeDirectories(response);
@@ -82,14 +82,14 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
 
     private PartitionData quorum(TopicPartition partition) {
         PartitionData quorum = new PartitionData().setPartitionIndex(partition.partition());
-        Replica here = room.replicas().find(METADATA);
-        if (!partition.equals(METADATA.topicPartition()) || here == null) {
+        Replica local = context.replicas().find(METADATA);
+        if (!partition.equals(METADATA.topicPartition()) || local == null) {
             return quorum.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
         }
-        Replica.Snapshot log = here.snapshot();
-        Leader leader = room.leaders().leader(METADATA);
-        List<BrokerId> voters = room.metadataVoters().get().stream().sorted().toList();
-        Map<BrokerId, BrokerImage> brokers = room.metadata().image().brokers();
+        Replica.Snapshot log = local.snapshot();
+        Leader leader = context.leaders().leader(METADATA);
+        List<BrokerId> voters = context.metadataVoters().get().stream().sorted().toList();
+        Map<BrokerId, BrokerImage> brokers = context.metadata().image().brokers();
         return quorum.setLeaderId(leader == null ? UNKNOWN : leader.broker().value())
                 .setLeaderEpoch(leader == null ? log.leaderEpoch() : leader.epoch())
                 .setHighWatermark(log.highWatermark())
@@ -104,11 +104,11 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
 
     private ReplicaState state(
             BrokerId replica, @Nullable BrokerImage broker, @Nullable Leader leader, Replica.Snapshot log) {
-        boolean inStep = leader != null && leader.inSync().contains(replica);
+        boolean inSync = leader != null && leader.inSync().contains(replica);
         ReplicaState state = new ReplicaState()
                 .setReplicaId(replica.value())
                 .setLogEndOffset(
-                        replica.equals(room.self()) ? log.logEndOffset() : inStep ? log.highWatermark() : UNKNOWN);
+                        replica.equals(context.self()) ? log.logEndOffset() : inSync ? log.highWatermark() : UNKNOWN);
         return broker == null ? state : state.setReplicaDirectoryId(broker.directory());
     }
 

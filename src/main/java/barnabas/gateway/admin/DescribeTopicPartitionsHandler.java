@@ -43,10 +43,10 @@ final class DescribeTopicPartitionsHandler
 
     private static final int NO_LEADER = -1;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    DescribeTopicPartitionsHandler(AdminContext room) {
-        this.room = room;
+    DescribeTopicPartitionsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -65,15 +65,15 @@ final class DescribeTopicPartitionsHandler
             reply.send(response);
             return;
         }
-        MetadataImage image = room.metadata().image();
-        PartitionStatuses standings = new PartitionStatuses(room.leaders(), image);
+        MetadataImage image = context.metadata().image();
+        PartitionStatuses statuses = new PartitionStatuses(context.leaders(), image);
         int left = Math.max(1, Math.min(PARTITIONS_MAX, body.responsePartitionLimit()));
         for (String name : names(image, body, request.permissions())) {
             TopicImage topic = image.topic(name);
             if (topic == null) {
                 response.topics().add(refused(name, unknown(name)));
             } else {
-                left -= add(response, standings, topic, first(topic, cursor), left);
+                left -= add(response, statuses, topic, first(topic, cursor), left);
             }
             if (response.nextCursor() != null) {
                 break;
@@ -95,13 +95,13 @@ final class DescribeTopicPartitionsHandler
      */
     private int add(
             DescribeTopicPartitionsResponseData response,
-            PartitionStatuses standings,
+            PartitionStatuses statuses,
             TopicImage topic,
             int first,
             int limit) {
         int end = Math.min(topic.partitions().size(), first + limit);
         if (limit > 0) {
-            response.topics().add(describe(standings, topic, topic.partitions().subList(first, end)));
+            response.topics().add(describe(statuses, topic, topic.partitions().subList(first, end)));
         }
         if (limit == 0 || end < topic.partitions().size()) {
             response.setNextCursor(new Cursor().setTopicName(topic.name()).setPartitionIndex(end));
@@ -114,7 +114,7 @@ final class DescribeTopicPartitionsHandler
         NavigableSet<String> names = new TreeSet<>();
         if (body.topics().isEmpty()) {
             image.topics().keySet().stream()
-                    .filter(name -> may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, name))
+                    .filter(name -> may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, name))
                     .forEach(names::add);
         } else {
             body.topics().stream().map(TopicRequest::name).forEach(names::add);
@@ -134,28 +134,28 @@ final class DescribeTopicPartitionsHandler
     }
 
     private DescribeTopicPartitionsResponseTopic describe(
-            PartitionStatuses standings, TopicImage topic, List<PartitionImage> partitions) {
+            PartitionStatuses statuses, TopicImage topic, List<PartitionImage> partitions) {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
                 .setTopicId(topic.id())
                 .setIsInternal(Topic.isInternal(topic.name()))
                 .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC)
                 .setPartitions(partitions.stream()
-                        .map(partition -> describe(standings, topic, partition))
+                        .map(partition -> describe(statuses, topic, partition))
                         .toList());
     }
 
     private DescribeTopicPartitionsResponsePartition describe(
-            PartitionStatuses standings, TopicImage topic, PartitionImage partition) {
-        PartitionStatus standing = standings.of(topic, partition);
+            PartitionStatuses statuses, TopicImage topic, PartitionImage partition) {
+        PartitionStatus status = statuses.of(topic, partition);
         DescribeTopicPartitionsResponsePartition answer = new DescribeTopicPartitionsResponsePartition()
                 .setPartitionIndex(partition.partition())
                 .setReplicaNodes(BrokerId.numbers(partition.replicas()))
-                .setIsrNodes(BrokerId.numbers(standing.lastInSync()))
-                .setOfflineReplicas(BrokerId.numbers(standing.offline()))
+                .setIsrNodes(BrokerId.numbers(status.lastInSync()))
+                .setOfflineReplicas(BrokerId.numbers(status.offline()))
                 .setEligibleLeaderReplicas(List.of())
                 .setLastKnownElr(List.of());
-        Leaders.Leader leader = standing.leader();
+        Leaders.Leader leader = status.leader();
         return leader == null
                 ? answer.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code()).setLeaderId(NO_LEADER)
                 : answer.setLeaderId(leader.broker().value()).setLeaderEpoch(leader.epoch());

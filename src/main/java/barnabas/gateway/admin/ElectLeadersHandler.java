@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
 final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, ElectLeadersResponseData> {
     private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    ElectLeadersHandler(AdminContext room) {
-        this.room = room;
+    ElectLeadersHandler(AdminContext context) {
+        this.context = context;
     }
 
     /** The hand-overs to make, and the results that wait for their outcomes. */
@@ -78,50 +78,46 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
     public void handle(ApiRequest<ElectLeadersRequestData> request, Reply<ElectLeadersResponseData> reply) {
         ElectLeadersRequestData body = request.body();
         boolean unclean = body.electionType() == ElectionType.UNCLEAN.value;
-        MetadataImage image = room.metadata().image();
-        PartitionStatuses standings = new PartitionStatuses(room.leaders(), image);
+        MetadataImage image = context.metadata().image();
+        PartitionStatuses statuses = new PartitionStatuses(context.leaders(), image);
         Plan plan = new Plan();
         if (body.topicPartitions() == null) {
             for (TopicImage topic : image.topics().values()) {
-                topic.partitions().forEach(partition -> plan(plan, standings, topic, partition, unclean, true));
+                topic.partitions().forEach(partition -> plan(plan, statuses, topic, partition, unclean, true));
             }
         } else {
             for (TopicPartitions asked : body.topicPartitions()) {
-                plan(plan, image.topic(asked.topic()), standings, asked, unclean);
+                plan(plan, image.topic(asked.topic()), statuses, asked, unclean);
             }
         }
         Duration timeout = RequestTimeouts.ofMetadata(body.timeoutMs());
         Answers.send(
-                room.transfers().transfer(plan.moves, timeout.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : timeout),
+                context.transfers().transfer(plan.moves, timeout.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : timeout),
                 plan::response,
                 reply);
     }
 
     private static void plan(
-            Plan plan,
-            @Nullable TopicImage topic,
-            PartitionStatuses standings,
-            TopicPartitions asked,
-            boolean unclean) {
+            Plan plan, @Nullable TopicImage topic, PartitionStatuses statuses, TopicPartitions asked, boolean unclean) {
         for (int partition : asked.partitions()) {
-            PartitionImage places = topic == null ? null : topic.partition(partition);
-            if (topic == null || places == null) {
+            PartitionImage assignment = topic == null ? null : topic.partition(partition);
+            if (topic == null || assignment == null) {
                 plan.add(asked.topic(), partition, Errors.UNKNOWN_TOPIC_OR_PARTITION);
             } else {
-                plan(plan, standings, topic, places, unclean, false);
+                plan(plan, statuses, topic, assignment, unclean, false);
             }
         }
     }
 
     private static void plan(
             Plan plan,
-            PartitionStatuses standings,
+            PartitionStatuses statuses,
             TopicImage topic,
             PartitionImage partition,
             boolean unclean,
             boolean silentWhenNotNeeded) {
-        PartitionStatus standing = standings.of(topic, partition);
-        Errors decision = unclean ? LeaderElection.unclean(standing) : LeaderElection.preferred(partition, standing);
+        PartitionStatus status = statuses.of(topic, partition);
+        Errors decision = unclean ? LeaderElection.unclean(status) : LeaderElection.preferred(partition, status);
         if (decision == Errors.ELECTION_NOT_NEEDED && silentWhenNotNeeded) {
             return;
         }

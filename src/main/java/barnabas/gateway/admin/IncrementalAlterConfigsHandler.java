@@ -30,11 +30,11 @@ final class IncrementalAlterConfigsHandler
         implements ApiHandler<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final AdminContext room;
+    private final AdminContext context;
     private final BrokerLoggers loggers;
 
-    IncrementalAlterConfigsHandler(AdminContext room, BrokerLoggers loggers) {
-        this.room = room;
+    IncrementalAlterConfigsHandler(AdminContext context, BrokerLoggers loggers) {
+        this.context = context;
         this.loggers = loggers;
     }
 
@@ -61,7 +61,7 @@ final class IncrementalAlterConfigsHandler
                 response.responses()
                         .add(result(
                                 resource, loggers.alter(resource, request.body().validateOnly())));
-            } else if (target == null || !form.done()) {
+            } else if (target == null || !form.succeeded()) {
                 response.responses().add(result(resource, form));
             } else {
                 asked.add(resource);
@@ -73,7 +73,7 @@ final class IncrementalAlterConfigsHandler
             return;
         }
         Answers.send(
-                room.controller().changeConfigs(changes, request.body().validateOnly(), TIMEOUT),
+                context.controller().changeConfigs(changes, request.body().validateOnly(), TIMEOUT),
                 outcomes -> {
                     for (int i = 0; i < asked.size(); i++) {
                         response.responses().add(result(asked.get(i), outcomes.get(i)));

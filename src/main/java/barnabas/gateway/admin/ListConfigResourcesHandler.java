@@ -29,10 +29,10 @@ final class ListConfigResourcesHandler
             ConfigResource.Type.CLIENT_METRICS,
             ConfigResource.Type.GROUP);
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    ListConfigResourcesHandler(AdminContext room) {
-        this.room = room;
+    ListConfigResourcesHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -54,7 +54,7 @@ final class ListConfigResourcesHandler
             reply.send(response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
             return;
         }
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         for (ConfigResource.Type type : asked.isEmpty() ? KNOWN : asked) {
             names(image, type).forEach(name -> response.configResources()
                     .add(new ListConfigResourcesResponseData.ConfigResource()

@@ -26,10 +26,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 final class ListPartitionReassignmentsHandler
         implements ApiHandler<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData> {
-    private final AdminContext room;
+    private final AdminContext context;
 
-    ListPartitionReassignmentsHandler(AdminContext room) {
-        this.room = room;
+    ListPartitionReassignmentsHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -41,7 +41,7 @@ final class ListPartitionReassignmentsHandler
     public void handle(
             ApiRequest<ListPartitionReassignmentsRequestData> request,
             Reply<ListPartitionReassignmentsResponseData> reply) {
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         ListPartitionReassignmentsResponseData response = new ListPartitionReassignmentsResponseData();
         List<ListPartitionReassignmentsTopics> asked = request.body().topics();
         if (asked == null) {

@@ -37,7 +37,7 @@ record QuotaFilter(DescribeClientQuotasRequestData asked) {
                         "There are no quotas for entities of the type " + part.entityType() + ".");
             }
             Outcome valid = validate(part);
-            if (!valid.done()) {
+            if (!valid.succeeded()) {
                 return valid;
             }
         }

@@ -29,11 +29,11 @@ final class QuotaHandlers {
 
     private QuotaHandlers() {}
 
-    static List<ApiHandler<?, ?>> create(AdminContext room) {
-        return List.of(new Describe(room), new Alter(room));
+    static List<ApiHandler<?, ?>> create(AdminContext context) {
+        return List.of(new Describe(context), new Alter(context));
     }
 
-    private record Describe(AdminContext room)
+    private record Describe(AdminContext context)
             implements ApiHandler<DescribeClientQuotasRequestData, DescribeClientQuotasResponseData> {
         @Override
         public ApiKeys api() {
@@ -44,7 +44,7 @@ final class QuotaHandlers {
         public void handle(
                 ApiRequest<DescribeClientQuotasRequestData> request, Reply<DescribeClientQuotasResponseData> reply) {
             Outcome valid = QuotaFilter.validate(request.body());
-            if (!valid.done()) {
+            if (!valid.succeeded()) {
                 reply.send(new DescribeClientQuotasResponseData()
                         .setErrorCode(valid.error().code())
                         .setErrorMessage(valid.message())
@@ -53,13 +53,13 @@ final class QuotaHandlers {
             }
             QuotaFilter filter = new QuotaFilter(request.body());
             Answers.send(
-                    room.upToDate(),
-                    current -> filter.matching(room.metadata().image().quotas()),
+                    context.awaitCurrentMetadata(),
+                    current -> filter.matching(context.metadata().image().quotas()),
                     reply);
         }
     }
 
-    private record Alter(AdminContext room)
+    private record Alter(AdminContext context)
             implements ApiHandler<AlterClientQuotasRequestData, AlterClientQuotasResponseData> {
         /** One entry of the request: what it asks for, or why it is refused. */
         private record Entry(
@@ -88,18 +88,18 @@ final class QuotaHandlers {
                         ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this entity more than once.")
                         : entry.form();
                 forms.add(form);
-                if (form.done() && !request.body().validateOnly() && entry.change() != null) {
+                if (form.succeeded() && !request.body().validateOnly() && entry.change() != null) {
                     changes.add(entry.change());
                 }
             }
             Answers.send(
-                    room.controller().changeAccess(changes, TIMEOUT),
+                    context.controller().changeAccess(changes, TIMEOUT),
                     outcomes -> {
                         AlterClientQuotasResponseData response = new AlterClientQuotasResponseData();
                         int next = 0;
                         for (int i = 0; i < entries.size(); i++) {
                             boolean asked =
-                                    forms.get(i).done() && !request.body().validateOnly();
+                                    forms.get(i).succeeded() && !request.body().validateOnly();
                             response.entries()
                                     .add(result(entries.get(i).asked(), asked ? outcomes.get(next++) : forms.get(i)));
                         }
@@ -122,7 +122,7 @@ final class QuotaHandlers {
                 limits.put(op.key(), op.remove() ? null : op.value());
             }
             Outcome valid = QuotaNames.validate(asked.entity());
-            if (!valid.done()) {
+            if (!valid.succeeded()) {
                 return new Entry(asked, null, valid);
             }
             QuotaEntity entity = QuotaNames.read(asked.entity());

@@ -32,10 +32,10 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
     /** Since this version, a response does not list the features. A refusal never does. */
     private static final short ONE_RESULT_SINCE = 2;
 
-    private final AdminContext room;
+    private final AdminContext context;
 
-    UpdateFeaturesHandler(AdminContext room) {
-        this.room = room;
+    UpdateFeaturesHandler(AdminContext context) {
+        this.context = context;
     }
 
     @Override
@@ -55,14 +55,15 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
                 level = update.maxVersionLevel();
             }
         }
-        boolean refused = outcomes.values().stream().anyMatch(outcome -> !outcome.done());
+        boolean refused = outcomes.values().stream().anyMatch(outcome -> !outcome.succeeded());
         CompletionStage<Outcome> raised = level == 0 || refused || body.validateOnly()
                 ? CompletableFuture.completedFuture(Outcome.DONE)
-                : room.controller().raiseFeatureLevel(level, RequestTimeouts.ofMetadata(body.timeoutMs()));
+                : context.controller().raiseFeatureLevel(level, RequestTimeouts.ofMetadata(body.timeoutMs()));
         Answers.send(
                 raised,
                 outcome -> {
-                    outcomes.computeIfPresent(FeatureLevel.NAME, (name, before) -> before.done() ? outcome : before);
+                    outcomes.computeIfPresent(
+                            FeatureLevel.NAME, (name, before) -> before.succeeded() ? outcome : before);
                     return response(outcomes, request.version());
                 },
                 reply);
@@ -71,12 +72,12 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
     private Decision<Outcome> decide(FeatureUpdateKey update) {
         if (update.feature().equals(FeatureLevel.NAME)) {
             return FeatureLevelChange.raise(
-                    room.metadata().image(),
-                    List.copyOf(room.metadataVoters().get()),
+                    context.metadata().image(),
+                    List.copyOf(context.metadataVoters().get()),
                     update.maxVersionLevel(),
-                    room.features());
+                    context.features());
         }
-        return Decision.nothing(Outcome.refused(
+        return Decision.withoutRecords(Outcome.refused(
                 Errors.INVALID_UPDATE_VERSION,
                 "The feature '" + update.feature() + "' cannot be changed. The only feature that can be changed is '"
                         + FeatureLevel.NAME + "'."));
@@ -85,7 +86,7 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
     private static UpdateFeaturesResponseData response(Map<String, Outcome> outcomes, short version) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData();
         for (Outcome outcome : outcomes.values()) {
-            if (!outcome.done()) {
+            if (!outcome.succeeded()) {
                 return response.setErrorCode(outcome.error().code()).setErrorMessage(outcome.message());
             }
         }

@@ -40,16 +40,16 @@ final class UserHandlers {
     private UserHandlers() {}
 
     /** @param configured the users of the configuration file; logins ignore what the cluster has stored for them */
-    static List<ApiHandler<?, ?>> create(AdminContext room, Set<String> configured) {
-        return List.of(new Describe(room, configured), new Alter(room, configured));
+    static List<ApiHandler<?, ?>> create(AdminContext context, Set<String> configured) {
+        return List.of(new Describe(context, configured), new Alter(context, configured));
     }
 
-    private static String onlyInTheFile(String user) {
+    private static String configuredUserMessage(String user) {
         return "User '" + user + "' is defined by the setting barnabas.security.users: change or remove it in the"
                 + " configuration of each broker, and restart them";
     }
 
-    private record Describe(AdminContext room, Set<String> configured)
+    private record Describe(AdminContext context, Set<String> configured)
             implements ApiHandler<DescribeUserScramCredentialsRequestData, DescribeUserScramCredentialsResponseData> {
         @Override
         public ApiKeys api() {
@@ -62,9 +62,9 @@ final class UserHandlers {
                 Reply<DescribeUserScramCredentialsResponseData> reply) {
             List<UserName> asked = request.body().users();
             Answers.send(
-                    room.upToDate(),
+                    context.awaitCurrentMetadata(),
                     current -> {
-                        Users users = room.metadata().image().users();
+                        Users users = context.metadata().image().users();
                         Collection<String> names = asked == null || asked.isEmpty()
                                 ? users.names()
                                 : asked.stream().map(UserName::name).toList();
@@ -88,7 +88,9 @@ final class UserHandlers {
             if (credentials.isEmpty()) {
                 return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
                         .setErrorMessage(
-                                configured.contains(name) ? onlyInTheFile(name) : "There is no user '" + name + "'");
+                                configured.contains(name)
+                                        ? configuredUserMessage(name)
+                                        : "There is no user '" + name + "'");
             }
             // Always in the same order, because Kafka's Admin compares it.
             new TreeMap<>(credentials).forEach((mechanism, credential) -> result.credentialInfos()
@@ -97,7 +99,7 @@ final class UserHandlers {
         }
     }
 
-    private record Alter(AdminContext room, Set<String> configured)
+    private record Alter(AdminContext context, Set<String> configured)
             implements ApiHandler<AlterUserScramCredentialsRequestData, AlterUserScramCredentialsResponseData> {
         @Override
         public ApiKeys api() {
@@ -124,7 +126,7 @@ final class UserHandlers {
                 }
             }
             Answers.send(
-                    room.controller().changeAccess(changes, TIMEOUT),
+                    context.controller().changeAccess(changes, TIMEOUT),
                     outcomes -> response(refused, users, outcomes),
                     reply);
         }
@@ -136,7 +138,8 @@ final class UserHandlers {
                             body.deletions().stream().map(ScramCredentialDeletion::name),
                             body.upsertions().stream().map(ScramCredentialUpsertion::name))
                     .filter(configured::contains)
-                    .forEach(user -> refused.put(user, Outcome.refused(Errors.POLICY_VIOLATION, onlyInTheFile(user))));
+                    .forEach(user ->
+                            refused.put(user, Outcome.refused(Errors.POLICY_VIOLATION, configuredUserMessage(user))));
             repeated(body)
                     .forEach(user -> refused.putIfAbsent(
                             user,
@@ -144,7 +147,7 @@ final class UserHandlers {
                                     Errors.DUPLICATE_RESOURCE, "The request changes this user more than once.")));
             for (ScramCredentialUpsertion upsertion : body.upsertions()) {
                 Outcome valid = validate(upsertion);
-                if (!valid.done()) {
+                if (!valid.succeeded()) {
                     refused.putIfAbsent(upsertion.name(), valid);
                 }
             }
@@ -156,7 +159,7 @@ final class UserHandlers {
                 Map<String, Outcome> refused, List<String> users, List<Outcome> outcomes) {
             Map<String, Outcome> all = new LinkedHashMap<>(refused);
             for (int i = 0; i < users.size(); i++) {
-                all.merge(users.get(i), outcomes.get(i), (first, next) -> first.done() ? next : first);
+                all.merge(users.get(i), outcomes.get(i), (first, next) -> first.succeeded() ? next : first);
             }
             AlterUserScramCredentialsResponseData response = new AlterUserScramCredentialsResponseData();
             all.forEach((user, outcome) -> response.results().add(result(user, outcome)));

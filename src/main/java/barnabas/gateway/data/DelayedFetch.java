@@ -48,7 +48,7 @@ final class DelayedFetch {
     private final FetchRequestData request;
     private final IsolationLevel isolation;
     private final Permissions permissions;
-    private final FetchSessions.Turn turn;
+    private final FetchSessions.SessionUse sessionUse;
     private final FetchReader reader;
     private final Reply<FetchResponseData> reply;
     private final FetchWatch.Viewer viewer;
@@ -62,9 +62,9 @@ final class DelayedFetch {
 
     private boolean timeIsOver;
     /** Another thread is reading for this fetch. */
-    private boolean looking;
+    private boolean reading;
     /** Something has changed since that read began. */
-    private boolean lookAgain;
+    private boolean readAgain;
 
     private boolean answered;
 
@@ -76,7 +76,7 @@ final class DelayedFetch {
      */
     DelayedFetch(
             ApiRequest<FetchRequestData> request,
-            FetchSessions.Turn turn,
+            FetchSessions.SessionUse sessionUse,
             FetchReader reader,
             Executor coldReads,
             BiFunction<Duration, Runnable, Cancellable> delay,
@@ -92,7 +92,7 @@ final class DelayedFetch {
         this.viewer = new FetchWatch.Viewer(
                 permissions.client(), isolation, request.body().rackId());
         this.waiter = new FetchWatch.Waiter(isolation, this::wake);
-        this.turn = turn;
+        this.sessionUse = sessionUse;
         this.reader = reader;
         this.coldReads = coldReads;
         this.delay = delay;
@@ -102,55 +102,57 @@ final class DelayedFetch {
     void begin() {
         timeIsOver = request.maxWaitMs() <= 0;
         reply.onDisconnect(() -> stopWaiting(true));
-        look();
+        read();
     }
 
     private void wake() {
         if (woken.compareAndSet(false, true)) {
-            reply.later(this::again);
+            reply.execute(this::onWake);
         }
     }
 
-    private void again() {
+    private void onWake() {
         woken.set(false);
-        look();
+        read();
     }
 
     private void endWait() {
         timeIsOver = true;
-        look();
+        read();
     }
 
     /**
      * Reads from memory on this thread, or on another thread if the batches may have to come from the disk. There is
      * only one read at a time.
      */
-    private void look() {
-        if (answered || looking) {
-            lookAgain = looking;
+    private void read() {
+        if (answered || reading) {
+            readAgain = reading;
             return;
         }
         // A client that names all its partitions may never continue a session, so it registers only to wait.
-        FetchWatch.Look look = reader.look(turn.watch(), viewer, waits || !FetchSessions.beginsAnew(request));
-        boolean hot = reader.isHot(look, isolation);
-        int room = reply.room();
-        int maxBytes = Math.min(Math.min(Math.max(request.maxBytes(), 0), hot ? MAX_BYTES : COLD_MAX_BYTES), room);
+        FetchWatch.Pass pass =
+                reader.beginPass(sessionUse.watch(), viewer, waits || !FetchSessions.isFullFetch(request));
+        boolean hot = reader.isLikelyCached(pass, isolation);
+        int availableBytes = reply.recordBytesAvailable();
+        int maxBytes =
+                Math.min(Math.min(Math.max(request.maxBytes(), 0), hot ? MAX_BYTES : COLD_MAX_BYTES), availableBytes);
         FetchReader.Allowance allowance =
-                new FetchReader.Allowance(maxBytes, room > 0, isolation, request.rackId(), permissions);
+                new FetchReader.Allowance(maxBytes, availableBytes > 0, isolation, request.rackId(), permissions);
         if (hot) {
-            judge(look, reader.read(look, allowance), maxBytes);
+            respondOrWait(pass, reader.read(pass, allowance), maxBytes);
         } else {
-            looking = true;
-            coldReads.execute(() -> readCold(look, allowance));
+            reading = true;
+            coldReads.execute(() -> readCold(pass, allowance));
         }
     }
 
-    private void readCold(FetchWatch.Look look, FetchReader.Allowance allowance) {
+    private void readCold(FetchWatch.Pass pass, FetchReader.Allowance allowance) {
         try {
-            FetchReader.Found found = reader.read(look, allowance);
-            reply.later(() -> {
-                looking = false;
-                judge(look, found, allowance.maxBytes());
+            FetchReader.Found found = reader.read(pass, allowance);
+            reply.execute(() -> {
+                reading = false;
+                respondOrWait(pass, found, allowance.maxBytes());
             });
         } catch (RuntimeException bug) {
             reply.fail(bug);
@@ -158,58 +160,58 @@ final class DelayedFetch {
     }
 
     /** Answers if {@code found} is enough or the time is over, and waits otherwise. */
-    private void judge(FetchWatch.Look look, FetchReader.Found found, int maxBytes) {
+    private void respondOrWait(FetchWatch.Pass pass, FetchReader.Found found, int maxBytes) {
         if (answered) {
             return;
         }
-        turn.watch().settle(look, found.results(), isolation);
+        sessionUse.watch().markIdle(pass, found.results(), isolation);
         // Do not wait for more bytes than the response may have.
         boolean enough = found.bytes() > 0 && found.bytes() >= Math.min(request.minBytes(), maxBytes);
         if (enough || timeIsOver || found.answerNow() || request.minBytes() <= 0) {
             stopWaiting(false);
-            respond(look, found);
+            respond(pass, found);
         } else if (!waits) {
             waits = true;
-            turn.watch().await(waiter);
+            sessionUse.watch().await(waiter);
             // Read once more, because batches that arrived before this moment did not wake this fetch.
-            look();
+            read();
             if (!answered) {
                 timer = delay.apply(
                         Duration.ofMillis(Math.min(request.maxWaitMs(), WAIT_MAX_MS)),
-                        () -> reply.later(this::endWait));
+                        () -> reply.execute(this::endWait));
             }
-        } else if (lookAgain) {
-            lookAgain = false;
-            look();
+        } else if (readAgain) {
+            readAgain = false;
+            read();
         }
     }
 
-    private void respond(FetchWatch.Look look, FetchReader.Found found) {
-        if (!timeIsOver && FetchReader.refersToItself(look, found)) {
+    private void respond(FetchWatch.Pass pass, FetchReader.Found found) {
+        if (!timeIsOver && FetchReader.refersToItself(pass, found)) {
             timer = delay.apply(
                     Duration.ofMillis(Math.min(request.maxWaitMs(), NO_LEASE_PAUSE_MS)),
-                    () -> reply.later(() -> reply.send(response(look, found.results()))));
+                    () -> reply.execute(() -> reply.send(response(pass, found.results()))));
         } else {
-            reply.send(response(look, found.results()));
+            reply.send(response(pass, found.results()));
         }
     }
 
     private void stopWaiting(boolean disconnected) {
         answered = true;
-        turn.watch().leave(waiter, disconnected);
+        sessionUse.watch().leave(waiter, disconnected);
         if (timer != null) {
             timer.cancel();
         }
     }
 
-    private FetchResponseData response(FetchWatch.Look look, List<PartitionResult> results) {
+    private FetchResponseData response(FetchWatch.Pass pass, List<PartitionResult> results) {
         reader.count(results, clientId);
-        List<PartitionResult> told = turn.sessionId() == FetchSessions.NO_SESSION
+        List<PartitionResult> returned = sessionUse.sessionId() == FetchSessions.NO_SESSION
                 ? results
-                : turn.watch().news(look, results);
+                : sessionUse.watch().takeChanged(pass, results);
         List<FetchableTopicResponse> topics = new ArrayList<>();
         PartitionFetch.Key last = null;
-        for (PartitionResult result : told) {
+        for (PartitionResult result : returned) {
             if (last == null || !last.sameTopic(result.key())) {
                 topics.add(new FetchableTopicResponse()
                         .setTopic(result.key().topic())
@@ -219,17 +221,17 @@ final class DelayedFetch {
             topics.get(topics.size() - 1).partitions().add(result.data());
         }
         FetchResponseData response =
-                new FetchResponseData().setSessionId(turn.sessionId()).setResponses(topics);
+                new FetchResponseData().setSessionId(sessionUse.sessionId()).setResponses(topics);
         if (version >= NODE_ENDPOINTS_SINCE) {
-            nameLeaders(told, response);
+            addLeaderHints(returned, response);
         }
         return response;
     }
 
-    private void nameLeaders(List<PartitionResult> told, FetchResponseData response) {
-        LeaderHints way = reader.wayOn();
-        for (PartitionResult result : told) {
-            Leader leader = way.after(result.data().errorCode(), result.key());
+    private void addLeaderHints(List<PartitionResult> returned, FetchResponseData response) {
+        LeaderHints hints = reader.leaderHints();
+        for (PartitionResult result : returned) {
+            Leader leader = hints.leaderAfter(result.data().errorCode(), result.key());
             if (leader != null) {
                 result.data()
                         .currentLeader()
@@ -237,13 +239,13 @@ final class DelayedFetch {
                         .setLeaderEpoch(leader.epoch());
             }
         }
-        for (BrokerImage broker : way.endpoints()) {
-            BrokerImage.Place place = broker.place(listener);
+        for (BrokerImage broker : hints.endpoints()) {
+            BrokerImage.Place address = broker.address(listener);
             response.nodeEndpoints()
                     .add(new NodeEndpoint()
                             .setNodeId(broker.id().value())
-                            .setHost(place.host())
-                            .setPort(place.port())
+                            .setHost(address.host())
+                            .setPort(address.port())
                             .setRack(broker.rack()));
         }
     }

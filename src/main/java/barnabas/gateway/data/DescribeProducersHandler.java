@@ -44,14 +44,14 @@ public final class DescribeProducersHandler
         ResponseCollector gathering = new ResponseCollector(() -> reply.send(response));
         Set<TopicPartition> answered = new HashSet<>();
         for (TopicRequest topic : request.body().topics()) {
-            TopicResponse told = new TopicResponse().setName(topic.name());
-            response.topics().add(told);
+            TopicResponse topicResponse = new TopicResponse().setName(topic.name());
+            response.topics().add(topicResponse);
             for (int partition : topic.partitionIndexes()) {
                 if (!answered.add(new TopicPartition(topic.name(), partition))) {
                     continue;
                 }
                 PartitionResponse result = new PartitionResponse().setPartitionIndex(partition);
-                told.partitions().add(result);
+                topicResponse.partitions().add(result);
                 PartitionLookup.Found found = partitions.find(image, topic.name(), partition);
                 if (found.replica() == null) {
                     result.setErrorCode(found.error().code());
@@ -60,7 +60,7 @@ public final class DescribeProducersHandler
                 }
             }
         }
-        gathering.begin();
+        gathering.seal();
     }
 
     private static void fill(PartitionResponse result, Replica.@Nullable Producers producers) {

@@ -34,7 +34,7 @@ final class FetchEntry {
 
     private final BiConsumer<FetchEntry, IsolationLevel> changed;
     private PartitionFetch fetch;
-    private long place;
+    private long order;
     private long highWatermark = -1;
     private long lastStableOffset = -1;
     private long logStartOffset = -1;
@@ -43,9 +43,9 @@ final class FetchEntry {
     private @Nullable Registration stableChange;
 
     /** @param changed runs on the replica's thread, with the isolation level of the readers that it should wake */
-    FetchEntry(PartitionFetch fetch, long place, BiConsumer<FetchEntry, IsolationLevel> changed) {
+    FetchEntry(PartitionFetch fetch, long order, BiConsumer<FetchEntry, IsolationLevel> changed) {
         this.fetch = fetch;
-        this.place = place;
+        this.order = order;
         this.changed = changed;
     }
 
@@ -58,12 +58,12 @@ final class FetchEntry {
     }
 
     /** Entries with a lower place are read first. */
-    long place() {
-        return place;
+    long order() {
+        return order;
     }
 
-    void place(long later) {
-        place = later;
+    void order(long later) {
+        order = later;
     }
 
     /** The replica, if it has not changed since {@link #register}. Closing is a change. */
@@ -101,7 +101,7 @@ final class FetchEntry {
     }
 
     /** Whether a response must contain {@code result}. The first result of an entry is always news. */
-    boolean isNews(PartitionResult result) {
+    boolean mustBeReturned(PartitionResult result) {
         PartitionData data = result.data();
         return data.errorCode() != Errors.NONE.code()
                 || result.bytes() > 0
@@ -123,7 +123,7 @@ final class FetchEntry {
     }
 
     /** The client gets {@code data}. */
-    void sent(PartitionData data) {
+    void onSent(PartitionData data) {
         // After an error the client must learn that the partition works again, even if nothing else changed.
         boolean failed = data.errorCode() != Errors.NONE.code();
         highWatermark = failed ? -1 : data.highWatermark();

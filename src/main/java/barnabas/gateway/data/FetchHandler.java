@@ -63,15 +63,15 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
     @Override
     public void handle(ApiRequest<FetchRequestData> request, Reply<FetchResponseData> reply) {
         int throttleMs = quota.throttleMs(request);
-        if (throttleMs > 0 && FetchSessions.beginsAnew(request.body())) {
+        if (throttleMs > 0 && FetchSessions.isFullFetch(request.body())) {
             reply.send(
                     new FetchResponseData().setThrottleTimeMs(throttleMs)); // without a session the client asks again
             return;
         }
         boolean byTopicId = request.version() >= TOPIC_ID_SINCE;
-        FetchSessions.Turn turn = sessions.begin(request.body(), byTopicId);
-        if (turn.error() != Errors.NONE) {
-            reply.send(new FetchResponseData().setErrorCode(turn.error().code()));
+        FetchSessions.SessionUse sessionUse = sessions.begin(request.body(), byTopicId);
+        if (sessionUse.error() != Errors.NONE) {
+            reply.send(new FetchResponseData().setErrorCode(sessionUse.error().code()));
             return;
         }
         if (throttleMs > 0) {
@@ -83,7 +83,7 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
         quota.limitSize(request);
         new DelayedFetch(
                         request,
-                        turn,
+                        sessionUse,
                         reader,
                         coldReads,
                         (after, step) -> scheduler.scheduleOnce(after, step, timers),

@@ -61,14 +61,14 @@ final class FetchReader {
         this.refusals = new Refusals(events);
     }
 
-    /** See {@link FetchWatch#look}. */
-    FetchWatch.Look look(FetchWatch watch, FetchWatch.Viewer viewer, boolean register) {
-        return watch.look(partitions, viewer, register);
+    /** See {@link FetchWatch#beginPass}. */
+    FetchWatch.Pass beginPass(FetchWatch watch, FetchWatch.Viewer viewer, boolean register) {
+        return watch.beginPass(partitions, viewer, register);
     }
 
     /** Whether this read probably needs no disk access. */
-    boolean isHot(FetchWatch.Look look, IsolationLevel isolation) {
-        for (FetchWatch.Due due : look.due()) {
+    boolean isLikelyCached(FetchWatch.Pass pass, IsolationLevel isolation) {
+        for (FetchWatch.Due due : pass.due()) {
             Replica replica = due.found().replica();
             if (replica != null && !replica.isHot(due.fetch().offset(), isolation)) {
                 return false;
@@ -78,9 +78,9 @@ final class FetchReader {
     }
 
     /** Whether a partition is refused by its own leader, so that the client would come back here at once. */
-    static boolean refersToItself(FetchWatch.Look look, Found found) {
+    static boolean refersToItself(FetchWatch.Pass pass, Found found) {
         for (int i = 0; found.bytes() == 0 && i < found.results().size(); i++) {
-            Replica replica = look.due().get(i).found().replica();
+            Replica replica = pass.due().get(i).found().replica();
             if (found.results().get(i).data().errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code()
                     && replica != null
                     && replica.lacksLease()) {
@@ -91,22 +91,22 @@ final class FetchReader {
     }
 
     /** Finds one result for each partition that is due, in the same order. */
-    Found read(FetchWatch.Look look, Allowance allowance) {
-        MetadataImage image = look.image();
-        List<PartitionResult> results = new ArrayList<>(look.due().size());
+    Found read(FetchWatch.Pass pass, Allowance allowance) {
+        MetadataImage image = pass.image();
+        List<PartitionResult> results = new ArrayList<>(pass.due().size());
         long bytes = 0;
-        int here = look.idle();
+        int here = pass.idle();
         boolean answerNow = false;
-        for (FetchWatch.Due due : look.due()) {
+        for (FetchWatch.Due due : pass.due()) {
             PartitionFetch fetch = due.fetch();
             if (!mayRead(allowance.may(), image, fetch.key())) {
-                results.add(refused(fetch, Errors.TOPIC_AUTHORIZATION_FAILED));
+                results.add(errorResult(fetch, Errors.TOPIC_AUTHORIZATION_FAILED));
                 answerNow = true;
                 continue;
             }
             PartitionLookup.Found found = due.found();
             if (found.replica() == null) {
-                results.add(refused(fetch, found.error()));
+                results.add(errorResult(fetch, found.error()));
                 // The client should look for the leader now, even if it also fetches other partitions from this broker.
                 answerNow |= found.error() == Errors.NOT_LEADER_OR_FOLLOWER;
                 continue;
@@ -150,7 +150,7 @@ final class FetchReader {
             TopicImage topic = partitions.topic(image, result.key());
             short error = result.data().errorCode();
             if (error != Errors.NONE.code()) {
-                refusals.tell(
+                refusals.report(
                         "Fetch",
                         clientId,
                         topic == null ? null : topic.name(),
@@ -170,20 +170,20 @@ final class FetchReader {
     }
 
     /** The leaders to name in a response that is about to be sent. */
-    LeaderHints wayOn() {
+    LeaderHints leaderHints() {
         return new LeaderHints(partitions);
     }
 
     private static PartitionResult read(
             Replica replica, PartitionFetch fetch, int left, boolean atLeastOne, Allowance allowance) {
         if (fetch.lastFetchedEpoch() < 0) {
-            return batches(replica, fetch, left, atLeastOne, allowance);
+            return readBatches(replica, fetch, left, atLeastOne, allowance);
         }
         Replica.EpochEnd end = replica.endOfEpoch(fetch.currentLeaderEpoch(), fetch.lastFetchedEpoch());
         return switch (Divergence.of(fetch, end, replica.snapshot().earliestOffset())) {
-            case NONE -> batches(replica, fetch, left, atLeastOne, allowance);
+            case NONE -> readBatches(replica, fetch, left, atLeastOne, allowance);
             case FOUND -> diverging(replica, fetch, end, allowance);
-            case UNKNOWN_EPOCH -> refused(fetch, Errors.OFFSET_OUT_OF_RANGE);
+            case UNKNOWN_EPOCH -> errorResult(fetch, Errors.OFFSET_OUT_OF_RANGE);
         };
     }
 
@@ -191,14 +191,14 @@ final class FetchReader {
     private static PartitionResult diverging(
             Replica replica, PartitionFetch fetch, Replica.EpochEnd end, Allowance allowance) {
         PartitionFetch atEnd = new PartitionFetch(fetch.key(), end.endOffset(), fetch.currentLeaderEpoch(), -1, 0);
-        PartitionResult result = batches(replica, atEnd, 0, false, allowance);
+        PartitionResult result = readBatches(replica, atEnd, 0, false, allowance);
         result.data()
                 .setDivergingEpoch(
                         new EpochEndOffset().setEpoch(end.leaderEpoch()).setEndOffset(end.endOffset()));
         return result;
     }
 
-    private static PartitionResult batches(
+    private static PartitionResult readBatches(
             Replica replica, PartitionFetch fetch, int left, boolean atLeastOne, Allowance allowance) {
         int maxBytes = Math.max(0, Math.min(left, fetch.maxBytes()));
         FetchResult found = replica.fetchToSend(
@@ -213,7 +213,7 @@ final class FetchReader {
                 .setLastStableOffset(found.lastStableOffset())
                 .setLogStartOffset(found.logStartOffset())
                 .setAbortedTransactions(allowance.isolation() == IsolationLevel.READ_COMMITTED ? aborted(found) : null)
-                .setRecords(RecordBatches.wire(found.batches()));
+                .setRecords(RecordBatches.asRecords(found.batches()));
         return new PartitionResult(fetch.key(), data, found.batches().size());
     }
 
@@ -244,12 +244,12 @@ final class FetchReader {
                         null);
     }
 
-    private static PartitionResult refused(PartitionFetch fetch, Errors error) {
+    private static PartitionResult errorResult(PartitionFetch fetch, Errors error) {
         PartitionData data = new PartitionData()
                 .setPartitionIndex(fetch.key().partition())
                 .setErrorCode(error.code())
                 .setHighWatermark(-1)
-                .setRecords(RecordBatches.wire(ByteBuffer.wrap(NOTHING)));
+                .setRecords(RecordBatches.asRecords(ByteBuffer.wrap(NOTHING)));
         return new PartitionResult(fetch.key(), data, 0);
     }
 }

@@ -36,7 +36,7 @@ public final class FetchSessions {
      * @param sessionId 0 if there is no session, or none any more
      * @param watch the partitions to fetch
      */
-    record Turn(Errors error, int sessionId, FetchWatch watch) {}
+    record SessionUse(Errors error, int sessionId, FetchWatch watch) {}
 
     private static final class Slot {
         private final FetchSession session;
@@ -65,12 +65,12 @@ public final class FetchSessions {
     }
 
     /** Finds, creates, changes or closes the session of a request, as the request says. */
-    Turn begin(FetchRequestData request, boolean byTopicId) {
+    SessionUse begin(FetchRequestData request, boolean byTopicId) {
         long nowNanos = nanos.getAsLong();
         List<PartitionFetch> named = new ArrayList<>();
         request.topics().forEach(topic -> topic.partitions()
                 .forEach(partition -> named.add(PartitionFetch.of(topic, partition))));
-        if (!beginsAnew(request)) {
+        if (!isFullFetch(request)) {
             return next(request, byTopicId, named, nowNanos);
         }
         if (request.sessionId() != NO_SESSION) {
@@ -79,15 +79,15 @@ public final class FetchSessions {
         FetchSession session = request.sessionEpoch() == INITIAL_EPOCH ? open(byTopicId, named, nowNanos) : null;
         return session == null
                 ? withoutSession(Errors.NONE, named)
-                : new Turn(Errors.NONE, session.id(), session.watch());
+                : new SessionUse(Errors.NONE, session.id(), session.watch());
     }
 
-    private Turn withoutSession(Errors error, List<PartitionFetch> named) {
-        return new Turn(error, NO_SESSION, FetchWatch.once(named, nanos));
+    private SessionUse withoutSession(Errors error, List<PartitionFetch> named) {
+        return new SessionUse(error, NO_SESSION, FetchWatch.withoutSession(named, nanos));
     }
 
     /** Whether the request names all its partitions, because it continues no session. */
-    static boolean beginsAnew(FetchRequestData request) {
+    static boolean isFullFetch(FetchRequestData request) {
         return request.sessionEpoch() == INITIAL_EPOCH || request.sessionEpoch() == FINAL_EPOCH;
     }
 
@@ -95,8 +95,8 @@ public final class FetchSessions {
         return slots.size();
     }
 
-    private Turn next(FetchRequestData request, boolean byTopicId, List<PartitionFetch> changed, long nowNanos) {
-        FetchSession session = use(request.sessionId(), nowNanos);
+    private SessionUse next(FetchRequestData request, boolean byTopicId, List<PartitionFetch> changed, long nowNanos) {
+        FetchSession session = touch(request.sessionId(), nowNanos);
         if (session == null) {
             return withoutSession(Errors.FETCH_SESSION_ID_NOT_FOUND, List.of());
         }
@@ -104,7 +104,9 @@ public final class FetchSessions {
         if (error == Errors.NONE && !resize(session)) {
             error = Errors.FETCH_SESSION_ID_NOT_FOUND; // it grew too large; the client continues without a session
         }
-        return error == Errors.NONE ? new Turn(error, session.id(), session.watch()) : withoutSession(error, List.of());
+        return error == Errors.NONE
+                ? new SessionUse(error, session.id(), session.watch())
+                : withoutSession(error, List.of());
     }
 
     private static List<PartitionFetch.Key> forgotten(FetchRequestData request) {
@@ -117,7 +119,7 @@ public final class FetchSessions {
         return forgotten;
     }
 
-    private synchronized @Nullable FetchSession use(int id, long nowNanos) {
+    private synchronized @Nullable FetchSession touch(int id, long nowNanos) {
         Slot slot = slots.get(id);
         if (slot == null) {
             return null;
@@ -127,7 +129,7 @@ public final class FetchSessions {
     }
 
     private synchronized @Nullable FetchSession open(boolean byTopicId, List<PartitionFetch> named, long nowNanos) {
-        if (named.isEmpty() || !makeRoom(named.size(), nowNanos)) {
+        if (named.isEmpty() || !evictFor(named.size(), nowNanos)) {
             return null;
         }
         int id;
@@ -140,7 +142,7 @@ public final class FetchSessions {
         return slot.session;
     }
 
-    private boolean makeRoom(int more, long nowNanos) {
+    private boolean evictFor(int more, long nowNanos) {
         while (slots.size() >= SESSIONS_MAX || partitions + more > PARTITIONS_MAX) {
             Map.Entry<Integer, Slot> oldest =
                     slots.entrySet().stream().findFirst().orElse(null);

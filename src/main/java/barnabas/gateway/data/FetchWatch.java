@@ -51,10 +51,10 @@ final class FetchWatch {
      * @param due in the order of reading
      * @param idle the number of partitions that are left out. This broker has a replica of each
      */
-    record Look(long version, MetadataImage image, List<Due> due, int idle) {}
+    record Pass(long version, MetadataImage image, List<Due> due, int idle) {}
 
     private final LongSupplier nanos;
-    private final Set<FetchEntry> due = new TreeSet<>(Comparator.comparingLong(FetchEntry::place));
+    private final Set<FetchEntry> due = new TreeSet<>(Comparator.comparingLong(FetchEntry::order));
     private final Set<FetchEntry> idle = new HashSet<>();
     private final Queue<FetchEntry> changed = new ConcurrentLinkedQueue<>();
     private final List<Waiter> waiters = new CopyOnWriteArrayList<>();
@@ -63,7 +63,7 @@ final class FetchWatch {
     /** Grows whenever partitions may have become due. The result of an older look makes none of them idle. */
     private long version;
 
-    private long nextPlace;
+    private long nextOrder;
     private boolean closed;
     /** Weak, because a session that nobody uses stays until its slot is needed. */
     private WeakReference<MetadataImage> lastImage = new WeakReference<>(null);
@@ -76,7 +76,7 @@ final class FetchWatch {
     }
 
     /** The watch of one fetch that has no session. */
-    static FetchWatch once(List<PartitionFetch> fetches, LongSupplier nanos) {
+    static FetchWatch withoutSession(List<PartitionFetch> fetches, LongSupplier nanos) {
         FetchWatch watch = new FetchWatch(nanos);
         watch.close();
         fetches.forEach(watch::add);
@@ -84,7 +84,7 @@ final class FetchWatch {
     }
 
     synchronized FetchEntry add(PartitionFetch fetch) {
-        FetchEntry entry = new FetchEntry(fetch, nextPlace++, onChange);
+        FetchEntry entry = new FetchEntry(fetch, nextOrder++, onChange);
         due.add(entry);
         return entry;
     }
@@ -116,7 +116,7 @@ final class FetchWatch {
      *
      * @param register whether changes after this call must be reported. Only then can a partition become idle
      */
-    synchronized Look look(PartitionLookup partitions, Viewer viewer, boolean register) {
+    synchronized Pass beginPass(PartitionLookup partitions, Viewer viewer, boolean register) {
         version++;
         for (FetchEntry entry = changed.poll(); entry != null; entry = changed.poll()) {
             makeDue(entry);
@@ -143,17 +143,17 @@ final class FetchWatch {
             }
             toRead.add(new Due(entry, entry.fetch(), found));
         }
-        return new Look(version, image, toRead, idle.size());
+        return new Pass(version, image, toRead, idle.size());
     }
 
     /** Makes the partitions idle that have nothing for the client. There is one result for each that was due. */
-    synchronized void settle(Look look, List<PartitionResult> results, IsolationLevel isolation) {
-        if (look.version() != version) {
+    synchronized void markIdle(Pass pass, List<PartitionResult> results, IsolationLevel isolation) {
+        if (pass.version() != version) {
             return;
         }
         for (int i = 0; i < results.size(); i++) {
-            FetchEntry entry = look.due().get(i).entry();
-            if (entry.unchangedReplica() != null && !entry.isNews(results.get(i)) && entry.isAtEnd(isolation)) {
+            FetchEntry entry = pass.due().get(i).entry();
+            if (entry.unchangedReplica() != null && !entry.mustBeReturned(results.get(i)) && entry.isAtEnd(isolation)) {
                 due.remove(entry);
                 idle.add(entry);
             }
@@ -164,25 +164,25 @@ final class FetchWatch {
      * Returns the results that the client must get, and takes them as sent. Partitions with records move to the end of
      * the order, so that each gets its turn if not all fit into one response.
      */
-    synchronized List<PartitionResult> news(Look look, List<PartitionResult> results) {
-        List<PartitionResult> news = new ArrayList<>();
+    synchronized List<PartitionResult> takeChanged(Pass pass, List<PartitionResult> results) {
+        List<PartitionResult> changedResults = new ArrayList<>();
         for (int i = 0; i < results.size(); i++) {
-            FetchEntry entry = look.due().get(i).entry();
+            FetchEntry entry = pass.due().get(i).entry();
             PartitionResult result = results.get(i);
-            if (entry.isNews(result)) {
-                news.add(result);
+            if (entry.mustBeReturned(result)) {
+                changedResults.add(result);
                 makeDue(entry); // another fetch of the session may have made it idle
-                entry.sent(result.data());
+                entry.onSent(result.data());
             }
             if (result.bytes() > 0 && due.remove(entry)) {
-                entry.place(nextPlace++);
+                entry.order(nextOrder++);
                 due.add(entry);
             }
         }
-        return news;
+        return changedResults;
     }
 
-    /** Wakes a fetch at each change, until it leaves. Call {@link #look} AFTER this, or a change may be missed. */
+    /** Wakes a fetch at each change, until it leaves. Call {@link #beginPass} AFTER this, or a change may be missed. */
     synchronized void await(Waiter waiter) {
         waiters.add(waiter);
     }

@@ -30,15 +30,15 @@ final class LeaderHints {
      * The partition's current leader if {@code errorCode} makes the client look for it. Null for other errors, and if
      * the leader is unknown.
      */
-    @Nullable Leader after(short errorCode, String topic, int partition) {
-        return leads(errorCode) ? leader(image.topic(topic), partition) : null;
+    @Nullable Leader leaderAfter(short errorCode, String topic, int partition) {
+        return isLeaderError(errorCode) ? leader(image.topic(topic), partition) : null;
     }
 
-    @Nullable Leader after(short errorCode, PartitionFetch.Key key) {
-        return leads(errorCode) ? leader(partitions.topic(image, key), key.partition()) : null;
+    @Nullable Leader leaderAfter(short errorCode, PartitionFetch.Key key) {
+        return isLeaderError(errorCode) ? leader(partitions.topic(image, key), key.partition()) : null;
     }
 
-    private static boolean leads(short errorCode) {
+    private static boolean isLeaderError(short errorCode) {
         return errorCode == Errors.NOT_LEADER_OR_FOLLOWER.code()
                 || errorCode == Errors.FENCED_LEADER_EPOCH.code()
                 || errorCode == Errors.UNKNOWN_LEADER_EPOCH.code();

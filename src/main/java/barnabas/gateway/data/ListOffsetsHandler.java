@@ -68,7 +68,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
             }
             topics.add(new ListOffsetsTopicResponse().setName(topic.name()).setPartitions(results));
         }
-        gathering.begin();
+        gathering.seal();
     }
 
     private static void list(
@@ -78,7 +78,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
             PartitionLookup.Found found,
             ListOffsetsPartitionResponse result,
             ResponseCollector gathering) {
-        if (!knows(version, partition.timestamp())) {
+        if (!isSupported(version, partition.timestamp())) {
             fill(version, result, OffsetAndTimestamp.refused(Errors.UNSUPPORTED_VERSION));
         } else if (found.replica() == null) {
             fill(version, result, OffsetAndTimestamp.refused(found.error()));
@@ -98,7 +98,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
      * Whether a version knows a timestamp. Negative timestamps stand for special offsets, and each was added in some
      * version.
      */
-    private static boolean knows(short version, long timestamp) {
+    private static boolean isSupported(short version, long timestamp) {
         if (timestamp == MAX_TIMESTAMP) {
             return version >= MAX_TIMESTAMP_SINCE;
         }

@@ -34,7 +34,7 @@ public final class MetadataAnswer {
         this.leaders = leaders;
     }
 
-    PartitionStatuses standings(MetadataImage image) {
+    PartitionStatuses statuses(MetadataImage image) {
         return new PartitionStatuses(leaders, image);
     }
 
@@ -47,25 +47,25 @@ public final class MetadataAnswer {
      * does not look for the new one (its issue 5511). Admin clients only ask for brokers. They send some requests to each
      * one, and would wait for the one that is lost.
      */
-    MetadataResponseData begin(
-            MetadataImage image, PartitionStatuses standings, ApiRequest<MetadataRequestData> request) {
+    MetadataResponseData responseWithBrokers(
+            MetadataImage image, PartitionStatuses statuses, ApiRequest<MetadataRequestData> request) {
         Leaders.Leader controller = leaders.leader(PartitionId.METADATA);
         MetadataResponseData response = new MetadataResponseData()
                 .setClusterId(image.clusterId())
                 .setControllerId(controller == null ? NONE : controller.broker().value());
-        Set<BrokerId> listed = standings.listed();
+        Set<BrokerId> listed = statuses.listed();
         boolean usesTopics =
                 request.body().topics() == null || !request.body().topics().isEmpty();
         for (BrokerImage broker : image.brokers().values()) {
             if (!listed.contains(broker.id()) && !(usesTopics && leaders.wasAliveLately(broker.id()))) {
                 continue;
             }
-            BrokerImage.Place place = broker.place(request.listener());
+            BrokerImage.Place address = broker.address(request.listener());
             response.brokers()
                     .add(new MetadataResponseBroker()
                             .setNodeId(broker.id().value())
-                            .setHost(place.host())
-                            .setPort(place.port())
+                            .setHost(address.host())
+                            .setPort(address.port())
                             .setRack(broker.rack()));
         }
         if (request.body().includeClusterAuthorizedOperations()) {
@@ -74,11 +74,10 @@ public final class MetadataAnswer {
         return response;
     }
 
-    void add(
-            MetadataResponseData response, PartitionStatuses standings, TopicImage topic, MetadataRequestData request) {
+    void add(MetadataResponseData response, PartitionStatuses statuses, TopicImage topic, MetadataRequestData request) {
         List<MetadataResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
-        topic.partitions().forEach(partition -> partitions.add(partition(standings, topic, partition)));
+        topic.partitions().forEach(partition -> partitions.add(partition(statuses, topic, partition)));
         MetadataResponseTopic answer = new MetadataResponseTopic()
                 .setName(topic.name())
                 .setTopicId(topic.id())
@@ -100,14 +99,14 @@ public final class MetadataAnswer {
     }
 
     private static MetadataResponsePartition partition(
-            PartitionStatuses standings, TopicImage topic, PartitionImage partition) {
-        PartitionStatus standing = standings.of(topic, partition);
+            PartitionStatuses statuses, TopicImage topic, PartitionImage partition) {
+        PartitionStatus status = statuses.of(topic, partition);
         MetadataResponsePartition answer = new MetadataResponsePartition()
                 .setPartitionIndex(partition.partition())
                 .setReplicaNodes(BrokerId.numbers(partition.replicas()))
-                .setIsrNodes(BrokerId.numbers(standing.lastInSync()))
-                .setOfflineReplicas(BrokerId.numbers(standing.offline()));
-        Leaders.Leader leader = standing.leader();
+                .setIsrNodes(BrokerId.numbers(status.lastInSync()))
+                .setOfflineReplicas(BrokerId.numbers(status.offline()));
+        Leaders.Leader leader = status.leader();
         return leader == null
                 ? answer.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code()).setLeaderId(NONE)
                 : answer.setLeaderId(leader.broker().value()).setLeaderEpoch(leader.epoch());

@@ -71,24 +71,25 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         MetadataImage image = metadata.image();
         List<MetadataRequestTopic> asked = body.topics();
         if (asked == null || (asked.isEmpty() && request.version() < NO_TOPICS_SINCE)) {
-            PartitionStatuses standings = answer.standings(image);
-            MetadataResponseData response = answer.begin(image, standings, request);
+            PartitionStatuses statuses = answer.statuses(image);
+            MetadataResponseData response = answer.responseWithBrokers(image, statuses, request);
             image.topics().values().stream()
-                    .filter(topic -> isListed(topic, standings))
-                    .forEach(topic -> answer.add(response, standings, topic, body));
+                    .filter(topic -> isListed(topic, statuses))
+                    .forEach(topic -> answer.add(response, statuses, topic, body));
             reply.send(response);
             return;
         }
         // As in Kafka, a topic beyond the quota stays unknown, and the client asks again.
         ChangeQuota quota = new ChangeQuota(request.usage(), request, true);
-        List<NewTopic> missing = autoCreate && body.allowAutoTopicCreation() ? missing(image, asked, quota) : List.of();
+        List<NewTopic> missing =
+                autoCreate && body.allowAutoTopicCreation() ? topicsToCreate(image, asked, quota) : List.of();
         if (missing.isEmpty()) {
-            answerWhenLed(image, request, reply);
+            answerWhenLeadersKnown(image, request, reply);
             return;
         }
         controller
                 .createTopics(missing, false, CREATE_TIMEOUT)
-                .thenApply(quota::settle)
+                .thenApply(quota::onOutcome)
                 .thenCompose(created -> firstLeaders.await(created, CREATE_TIMEOUT))
                 .thenApply(created -> answer(metadata.image(), request))
                 .whenComplete((response, failure) -> {
@@ -104,16 +105,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
      * A new topic enters the list of all when it has leaders. In Kafka it has them from the beginning, and kafkajs
      * throws at a partition without one, also if its program has no use for the topic.
      */
-    private boolean isListed(TopicImage topic, PartitionStatuses standings) {
+    private boolean isListed(TopicImage topic, PartitionStatuses statuses) {
         if (!metadata.awaitsFirstLeaders(topic.id(), startedNanos)) {
             return true;
         }
-        boolean isLed = topic.partitions().stream()
-                .allMatch(partition -> standings.of(topic, partition).leader() != null);
-        if (isLed) {
+        boolean hasLeader = topic.partitions().stream()
+                .allMatch(partition -> statuses.of(topic, partition).leader() != null);
+        if (hasLeader) {
             metadata.hasHadLeaders(topic.id());
         }
-        return isLed;
+        return hasLeader;
     }
 
     /**
@@ -125,24 +126,27 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
      * have records up to the consumer's old position. Then the consumer would continue there, and never notice that
      * these are other records.
      */
-    private void answerWhenLed(
+    private void answerWhenLeadersKnown(
             MetadataImage image, ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
-        List<CreatedTopic> young = new ArrayList<>();
+        List<CreatedTopic> newTopics = new ArrayList<>();
         for (MetadataRequestTopic asked : request.body().topics()) {
             TopicImage topic = asked.name() == null ? image.topic(asked.topicId()) : image.topic(asked.name());
             if (topic != null && metadata.isNew(topic.id())) {
                 int partitions = topic.partitions().size();
-                young.add(new CreatedTopic(topic.name(), Outcome.DONE, topic.id(), partitions, -1, Map.of()));
+                newTopics.add(new CreatedTopic(topic.name(), Outcome.DONE, topic.id(), partitions, -1, Map.of()));
             }
         }
-        if (young.isEmpty()) {
+        if (newTopics.isEmpty()) {
             reply.send(answer(image, request));
             return;
         }
-        firstLeaders.await(young, FIRST_LEADER_TIMEOUT).thenRun(() -> reply.send(answer(metadata.image(), request)));
+        firstLeaders
+                .await(newTopics, FIRST_LEADER_TIMEOUT)
+                .thenRun(() -> reply.send(answer(metadata.image(), request)));
     }
 
-    private static List<NewTopic> missing(MetadataImage image, List<MetadataRequestTopic> asked, ChangeQuota quota) {
+    private static List<NewTopic> topicsToCreate(
+            MetadataImage image, List<MetadataRequestTopic> asked, ChangeQuota quota) {
         Map<String, NewTopic> missing = new LinkedHashMap<>();
         for (MetadataRequestTopic topic : asked) {
             String name = topic.name();
@@ -152,7 +156,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                     && Topic.isValid(name)
                     && !Topic.isInternal(name);
             // Only the controller knows how many partitions the topic gets, so the others are counted afterwards.
-            if (creatable && !missing.containsKey(name) && quota.take(name, 1).done()) {
+            if (creatable
+                    && !missing.containsKey(name)
+                    && quota.tryAcquire(name, 1).succeeded()) {
                 missing.put(name, NewTopic.withDefaults(name));
             }
         }
@@ -160,8 +166,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     }
 
     private MetadataResponseData answer(MetadataImage image, ApiRequest<MetadataRequestData> request) {
-        PartitionStatuses standings = answer.standings(image);
-        MetadataResponseData response = answer.begin(image, standings, request);
+        PartitionStatuses statuses = answer.statuses(image);
+        MetadataResponseData response = answer.responseWithBrokers(image, statuses, request);
         Set<Object> answered = new HashSet<>();
         for (MetadataRequestTopic topic : request.body().topics()) {
             boolean byId = topic.name() == null || !topic.topicId().equals(Uuid.ZERO_UUID);
@@ -169,9 +175,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 continue; // As in Kafka, a topic is in the response once, even if the client names it more than once.
             }
             if (byId) {
-                addById(response, image, standings, topic, request);
+                addById(response, image, statuses, topic, request);
             } else {
-                addByName(response, image, standings, topic.name(), request.body());
+                addByName(response, image, statuses, topic.name(), request.body());
             }
         }
         return response;
@@ -180,7 +186,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private void addById(
             MetadataResponseData response,
             MetadataImage image,
-            PartitionStatuses standings,
+            PartitionStatuses statuses,
             MetadataRequestTopic asked,
             ApiRequest<MetadataRequestData> request) {
         if (request.version() < BY_ID_SINCE) { // KIP-516: the field exists, but must not be used yet
@@ -191,19 +197,19 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         if (topic == null) {
             answer.addError(response, null, asked.topicId(), Errors.UNKNOWN_TOPIC_ID);
         } else {
-            answer.add(response, standings, topic, request.body());
+            answer.add(response, statuses, topic, request.body());
         }
     }
 
     private void addByName(
             MetadataResponseData response,
             MetadataImage image,
-            PartitionStatuses standings,
+            PartitionStatuses statuses,
             String name,
             MetadataRequestData body) {
         TopicImage topic = image.topic(name);
         if (topic != null) {
-            answer.add(response, standings, topic, body);
+            answer.add(response, statuses, topic, body);
         } else if (!Topic.isValid(name)) {
             answer.addError(response, name, Uuid.ZERO_UUID, Errors.INVALID_TOPIC_EXCEPTION);
         } else {

@@ -76,14 +76,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     public void handle(ApiRequest<ProduceRequestData> request, Reply<ProduceResponseData> reply) {
         gate.enter(() -> {
             try {
-                take(request, reply);
+                produceAll(request, reply);
             } catch (RuntimeException bug) {
                 reply.fail(bug); // later responses wait for this one
             }
         });
     }
 
-    private void take(ApiRequest<ProduceRequestData> request, Reply<ProduceResponseData> reply) {
+    private void produceAll(ApiRequest<ProduceRequestData> request, Reply<ProduceResponseData> reply) {
         ProduceRequestData body = request.body();
         MetadataImage image = partitions.image();
         TopicProduceResponseCollection topics =
@@ -117,7 +117,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                     .setTopicId(topic.topicId())
                     .setPartitionResponses(results));
         }
-        gathering.begin();
+        gathering.seal();
     }
 
     private static boolean isOfCoordinators(String topic, String clientId) {
@@ -151,7 +151,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                             .produce(batches, body.acks(), timeoutMs(body, topic, partition.index()), sender(request))
                     : CompletableFuture.completedFuture(ProduceResult.refused(readable));
             gathering.await(outcome, (produced, failure) -> {
-                ProduceResult became = produced == null ? broken(failure) : produced;
+                ProduceResult became = produced == null ? serverError(failure) : produced;
                 count(meter, taken, became);
                 fill(result, became, request, topic);
             });
@@ -174,15 +174,15 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 : new TransactionalSender(id, request.version() >= TransactionErrors.ADDS_PARTITIONS_SINCE);
     }
 
-    private static void count(TopicMeter meter, ByteBuffer batches, ProduceResult became) {
-        if (became.error() == Errors.NONE) {
+    private static void count(TopicMeter meter, ByteBuffer batches, ProduceResult outcome) {
+        if (outcome.error() == Errors.NONE) {
             meter.produced(RecordBatches.recordCount(batches), batches.remaining());
         } else {
             meter.produceFailed();
         }
     }
 
-    private static ProduceResult broken(@Nullable Throwable failure) {
+    private static ProduceResult serverError(@Nullable Throwable failure) {
         return ProduceResult.refused(Errors.UNKNOWN_SERVER_ERROR, failure == null ? null : failure.getMessage());
     }
 
@@ -200,7 +200,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         for (int index : produced.badRecords()) {
             result.recordErrors().add(new BatchIndexAndErrorMessage().setBatchIndex(index));
         }
-        refusals.tell("Produce", request.clientId(), topic, result.index(), error, produced.message());
+        refusals.report("Produce", request.clientId(), topic, result.index(), error, produced.message());
     }
 
     private void answer(
@@ -210,7 +210,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         if (request.body().acks() != ACKS_NONE) {
             ProduceResponseData response = new ProduceResponseData().setResponses(topics);
             if (request.version() >= CURRENT_LEADER_SINCE) {
-                nameLeaders(response, request.listener());
+                addLeaderHints(response, request.listener());
             }
             reply.send(response);
             return;
@@ -227,23 +227,23 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         reply.sendNothing();
     }
 
-    private void nameLeaders(ProduceResponseData response, String listener) {
-        LeaderHints way = new LeaderHints(partitions);
+    private void addLeaderHints(ProduceResponseData response, String listener) {
+        LeaderHints hints = new LeaderHints(partitions);
         for (TopicProduceResponse topic : response.responses()) {
             for (PartitionProduceResponse result : topic.partitionResponses()) {
-                Leader leader = way.after(result.errorCode(), topic.name(), result.index());
+                Leader leader = hints.leaderAfter(result.errorCode(), topic.name(), result.index());
                 if (leader != null) {
                     result.currentLeader().setLeaderId(leader.broker().value()).setLeaderEpoch(leader.epoch());
                 }
             }
         }
-        for (BrokerImage broker : way.endpoints()) {
-            BrokerImage.Place place = broker.place(listener);
+        for (BrokerImage broker : hints.endpoints()) {
+            BrokerImage.Place address = broker.address(listener);
             response.nodeEndpoints()
                     .add(new NodeEndpoint()
                             .setNodeId(broker.id().value())
-                            .setHost(place.host())
-                            .setPort(place.port())
+                            .setHost(address.host())
+                            .setPort(address.port())
                             .setRack(broker.rack()));
         }
     }

@@ -33,22 +33,22 @@ public final class ReadReplicas {
     /** The broker from which the consumer should read, if it is not this one. */
     Optional<BrokerId> of(PartitionLookup partitions, MetadataImage image, PartitionFetch.Key key, String rack) {
         TopicImage topic = rack.isEmpty() || self == null ? null : partitions.topic(image, key);
-        PartitionImage places = topic == null ? null : topic.partition(key.partition());
-        if (topic == null || places == null || stands(image, self, rack)) {
+        PartitionImage assignment = topic == null ? null : topic.partition(key.partition());
+        if (topic == null || assignment == null || isInRack(image, self, rack)) {
             return Optional.empty();
         }
         Leader leader = partitions.leader(topic, key.partition());
         if (leader == null || !leader.broker().equals(self)) {
             return Optional.empty();
         }
-        return places.replicas().stream()
+        return assignment.replicas().stream()
                 .filter(replica -> !replica.equals(self))
                 .filter(replica -> leader.inSync().contains(replica) && partitions.isAlive(replica))
-                .filter(replica -> stands(image, replica, rack))
+                .filter(replica -> isInRack(image, replica, rack))
                 .findFirst();
     }
 
-    private static boolean stands(MetadataImage image, @Nullable BrokerId broker, String rack) {
+    private static boolean isInRack(MetadataImage image, @Nullable BrokerId broker, String rack) {
         BrokerImage known = broker == null ? null : image.brokers().get(broker);
         return known != null && rack.equals(known.rack());
     }

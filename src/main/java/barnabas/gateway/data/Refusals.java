@@ -31,22 +31,22 @@ final class Refusals {
      * Reports an error, except NONE.
      *
      * @param topic the topic's name, or null if the client named an unknown topic
-     * @param why the reason, or null if the error's own message is enough
+     * @param reason the reason, or null if the error's own message is enough
      */
-    void tell(
+    void report(
             String request,
             String clientId,
             @Nullable String topic,
             int partition,
             Errors error,
-            @Nullable String why) {
+            @Nullable String reason) {
         if (error == Errors.NONE || error == Errors.TOPIC_AUTHORIZATION_FAILED || LED_BY_ANOTHER.contains(error)) {
             return;
         }
         Event event = Event.of(
                         EventKind.REQUEST_REFUSED,
                         System.currentTimeMillis(),
-                        error.name() + ": " + (why == null ? error.message() : why))
+                        error.name() + ": " + (reason == null ? error.message() : reason))
                 .with("request", request)
                 .with("clientId", clientId);
         events.tell(topic == null ? event : event.at(topic, partition));

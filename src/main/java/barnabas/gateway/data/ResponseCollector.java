@@ -19,22 +19,22 @@ final class ResponseCollector {
 
     /**
      * Adds a result to wait for. The final action sees everything that {@code take} writes. Call this before
-     * {@link #begin} only.
+     * {@link #seal} only.
      */
     <T> void await(CompletionStage<T> stage, BiConsumer<? super @Nullable T, ? super @Nullable Throwable> take) {
         missing.incrementAndGet();
         stage.whenComplete((answer, failure) -> {
             take.accept(answer, failure);
-            arrived();
+            onResult();
         });
     }
 
     /** Ends the adding. The action runs as soon as all results are there. */
-    void begin() {
-        arrived();
+    void seal() {
+        onResult();
     }
 
-    private void arrived() {
+    private void onResult() {
         if (missing.decrementAndGet() == 0) {
             complete.run();
         }

@@ -18,10 +18,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 final class ConsumerGroupDescribeHandler
         implements ApiHandler<ConsumerGroupDescribeRequestData, ConsumerGroupDescribeResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    ConsumerGroupDescribeHandler(GroupContext room) {
-        this.room = room;
+    ConsumerGroupDescribeHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -36,7 +36,7 @@ final class ConsumerGroupDescribeHandler
                 .map(GroupRequest.DescribeConsumer::new)
                 .toList();
         Answers.send(
-                room.askAll(groups, DescribedGroup.class, request),
+                context.askAll(groups, DescribedGroup.class, request),
                 described -> {
                     described.forEach(group -> group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
                             request.body().includeAuthorizedOperations(), group.errorCode())));

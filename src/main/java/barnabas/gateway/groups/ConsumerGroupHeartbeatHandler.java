@@ -12,10 +12,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** Handles ConsumerGroupHeartbeat (KIP-848): a member joins, stays or leaves, and gets its assignment. */
 final class ConsumerGroupHeartbeatHandler
         implements ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    ConsumerGroupHeartbeatHandler(GroupContext room) {
-        this.room = room;
+    ConsumerGroupHeartbeatHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -27,7 +27,7 @@ final class ConsumerGroupHeartbeatHandler
     public void handle(
             ApiRequest<ConsumerGroupHeartbeatRequestData> request, Reply<ConsumerGroupHeartbeatResponseData> reply) {
         Answers.send(
-                room.ask(new GroupRequest.ConsumerHeartbeat(request.body()), request),
+                context.ask(new GroupRequest.ConsumerHeartbeat(request.body()), request),
                 ConsumerGroupHeartbeatResponseData.class::cast,
                 reply);
     }

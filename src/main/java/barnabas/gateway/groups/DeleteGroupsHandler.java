@@ -17,10 +17,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * once.
  */
 final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    DeleteGroupsHandler(GroupContext room) {
-        this.room = room;
+    DeleteGroupsHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -35,7 +35,7 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequestData, D
                 .map(GroupRequest.Delete::new)
                 .toList();
         Answers.send(
-                room.askAll(groups, DeletableGroupResult.class, request),
+                context.askAll(groups, DeletableGroupResult.class, request),
                 results -> {
                     DeletableGroupResultCollection all = new DeletableGroupResultCollection(results.size());
                     all.addAll(results);

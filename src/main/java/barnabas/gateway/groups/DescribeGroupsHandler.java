@@ -20,10 +20,10 @@ import org.apache.kafka.common.protocol.Errors;
 final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
     private static final short NOT_FOUND_SINCE = 6;
 
-    private final GroupContext room;
+    private final GroupContext context;
 
-    DescribeGroupsHandler(GroupContext room) {
-        this.room = room;
+    DescribeGroupsHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -36,10 +36,10 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
         List<GroupRequest.Describe> groups =
                 request.body().groups().stream().map(GroupRequest.Describe::new).toList();
         Answers.send(
-                room.askAll(groups, DescribedGroup.class, request),
+                context.askAll(groups, DescribedGroup.class, request),
                 described -> {
                     if (request.version() < NOT_FOUND_SINCE) {
-                        described.forEach(DescribeGroupsHandler::asOfOld);
+                        described.forEach(DescribeGroupsHandler::downgradeError);
                     }
                     described.forEach(group -> group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
                             request.body().includeAuthorizedOperations(), group.errorCode())));
@@ -48,7 +48,7 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                 reply);
     }
 
-    private static void asOfOld(DescribedGroup group) {
+    private static void downgradeError(DescribedGroup group) {
         group.setErrorMessage(null);
         if (group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code()) {
             group.setErrorCode(Errors.NONE.code());

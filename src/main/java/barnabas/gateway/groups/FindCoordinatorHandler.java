@@ -29,10 +29,10 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     private static final short BATCHED_SINCE = 4;
     private static final int NO_NODE = -1;
 
-    private final GroupContext room;
+    private final GroupContext context;
 
-    FindCoordinatorHandler(GroupContext room) {
-        this.room = room;
+    FindCoordinatorHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -60,29 +60,29 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     }
 
     private Coordinator find(byte keyType, String key, String listener) {
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         Outcome refusal = refusal(keyType, key, image);
-        if (!refusal.done()) {
+        if (!refusal.succeeded()) {
             return refused(key, refusal);
         }
         PartitionId partition = keyType == CoordinatorType.GROUP.id()
                 ? Coordinators.partitionOf(image, key)
                 : TransactionCoordinators.partitionOf(image, key);
         if (partition == null && keyType == CoordinatorType.TRANSACTION.id()) {
-            room.createsStateTopic().accept(image);
+            context.createsStateTopic().accept(image);
         }
-        Leader leader = partition == null ? null : room.leaders().leader(partition);
+        Leader leader = partition == null ? null : context.leaders().leader(partition);
         BrokerImage broker = leader == null ? null : image.brokers().get(leader.broker());
         if (broker == null) {
             return refused(
                     key, Outcome.refused(Errors.COORDINATOR_NOT_AVAILABLE, Errors.COORDINATOR_NOT_AVAILABLE.message()));
         }
-        BrokerImage.Place place = broker.place(listener);
+        BrokerImage.Place address = broker.address(listener);
         return new Coordinator()
                 .setKey(key)
                 .setNodeId(broker.id().value())
-                .setHost(place.host())
-                .setPort(place.port());
+                .setHost(address.host())
+                .setPort(address.port());
     }
 
     private static Coordinator refused(String key, Outcome refusal) {

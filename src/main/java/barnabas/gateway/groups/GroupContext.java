@@ -62,7 +62,7 @@ public record GroupContext(
                 from.version(),
                 from.clientId(),
                 "/" + from.peer().getHostAddress(),
-                topic -> from.permissions().show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
+                topic -> from.permissions().mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
                 from.session().number());
     }
 

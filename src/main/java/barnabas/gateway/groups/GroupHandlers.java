@@ -7,21 +7,21 @@ import java.util.List;
 public final class GroupHandlers {
     private GroupHandlers() {}
 
-    public static List<ApiHandler<?, ?>> create(GroupContext room) {
+    public static List<ApiHandler<?, ?>> create(GroupContext context) {
         return List.of(
-                new FindCoordinatorHandler(room),
-                new JoinGroupHandler(room),
-                new SyncGroupHandler(room),
-                new HeartbeatHandler(room),
-                new LeaveGroupHandler(room),
-                new OffsetCommitHandler(room),
-                new OffsetFetchHandler(room),
-                new OffsetDeleteHandler(room),
-                new TxnOffsetCommitHandler(room),
-                new ListGroupsHandler(room),
-                new DescribeGroupsHandler(room),
-                new ConsumerGroupHeartbeatHandler(room),
-                new ConsumerGroupDescribeHandler(room),
-                new DeleteGroupsHandler(room));
+                new FindCoordinatorHandler(context),
+                new JoinGroupHandler(context),
+                new SyncGroupHandler(context),
+                new HeartbeatHandler(context),
+                new LeaveGroupHandler(context),
+                new OffsetCommitHandler(context),
+                new OffsetFetchHandler(context),
+                new OffsetDeleteHandler(context),
+                new TxnOffsetCommitHandler(context),
+                new ListGroupsHandler(context),
+                new DescribeGroupsHandler(context),
+                new ConsumerGroupHeartbeatHandler(context),
+                new ConsumerGroupDescribeHandler(context),
+                new DeleteGroupsHandler(context));
     }
 }

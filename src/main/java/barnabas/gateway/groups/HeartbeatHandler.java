@@ -14,10 +14,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * until there is news for the member.
  */
 final class HeartbeatHandler implements ApiHandler<HeartbeatRequestData, HeartbeatResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    HeartbeatHandler(GroupContext room) {
-        this.room = room;
+    HeartbeatHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -28,9 +28,11 @@ final class HeartbeatHandler implements ApiHandler<HeartbeatRequestData, Heartbe
     @Override
     public void handle(ApiRequest<HeartbeatRequestData> request, Reply<HeartbeatResponseData> reply) {
         HeartbeatRequestData body = request.body();
-        boolean mayWait = room.patient().contains(request.software());
+        boolean mayWait = context.patient().contains(request.software());
         Answers.send(
-                room.ask(new GroupRequest.Heartbeat(body, mayWait), request), HeartbeatResponseData.class::cast, reply);
-        reply.onNext(() -> room.ask(new GroupRequest.AnswerHeartbeat(body.groupId(), body.memberId()), request));
+                context.ask(new GroupRequest.Heartbeat(body, mayWait), request),
+                HeartbeatResponseData.class::cast,
+                reply);
+        reply.onNext(() -> context.ask(new GroupRequest.AnswerHeartbeat(body.groupId(), body.memberId()), request));
     }
 }

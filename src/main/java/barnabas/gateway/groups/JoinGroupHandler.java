@@ -11,10 +11,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Handles JoinGroup. In a classic group, the response waits until the next generation begins. */
 final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGroupResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    JoinGroupHandler(GroupContext room) {
-        this.room = room;
+    JoinGroupHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -25,6 +25,6 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGro
     @Override
     public void handle(ApiRequest<JoinGroupRequestData> request, Reply<JoinGroupResponseData> reply) {
         Answers.send(
-                room.ask(new GroupRequest.Join(request.body()), request), JoinGroupResponseData.class::cast, reply);
+                context.ask(new GroupRequest.Join(request.body()), request), JoinGroupResponseData.class::cast, reply);
     }
 }

@@ -19,10 +19,10 @@ import org.apache.kafka.common.protocol.Errors;
 final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
     private static final short SEVERAL_SINCE = 3;
 
-    private final GroupContext room;
+    private final GroupContext context;
 
-    LeaveGroupHandler(GroupContext room) {
-        this.room = room;
+    LeaveGroupHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -38,7 +38,7 @@ final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData, Leave
             body.setMembers(List.of(new MemberIdentity().setMemberId(body.memberId())));
         }
         Answers.send(
-                room.ask(new GroupRequest.Leave(body), request).thenApply(LeaveGroupResponseData.class::cast),
+                context.ask(new GroupRequest.Leave(body), request).thenApply(LeaveGroupResponseData.class::cast),
                 response -> several ? response : ofOne(response),
                 reply);
     }

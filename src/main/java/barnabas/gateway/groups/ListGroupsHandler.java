@@ -18,10 +18,10 @@ import org.apache.kafka.common.protocol.Errors;
  * type (KIP-848), regardless of upper and lower case.
  */
 final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    ListGroupsHandler(GroupContext room) {
-        this.room = room;
+    ListGroupsHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -31,7 +31,7 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListG
 
     @Override
     public void handle(ApiRequest<ListGroupsRequestData> request, Reply<ListGroupsResponseData> reply) {
-        Answers.send(room.coordinators().views(), views -> response(request.body(), views), reply);
+        Answers.send(context.coordinators().views(), views -> response(request.body(), views), reply);
     }
 
     private static ListGroupsResponseData response(ListGroupsRequestData request, Coordinators.Views views) {
@@ -41,7 +41,7 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListG
             return response;
         }
         for (GroupView group : views.groups()) {
-            if (fits(request.statesFilter(), group.state()) && fits(request.typesFilter(), group.type())) {
+            if (matches(request.statesFilter(), group.state()) && matches(request.typesFilter(), group.type())) {
                 response.groups()
                         .add(new ListedGroup()
                                 .setGroupId(group.id())
@@ -53,7 +53,7 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListG
         return response;
     }
 
-    private static boolean fits(List<String> filter, String value) {
+    private static boolean matches(List<String> filter, String value) {
         return filter.isEmpty() || filter.stream().anyMatch(value::equalsIgnoreCase);
     }
 }

@@ -30,10 +30,10 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
 
     private record Of(String topic, int partition) {}
 
-    private final GroupContext room;
+    private final GroupContext context;
 
-    OffsetCommitHandler(GroupContext room) {
-        this.room = room;
+    OffsetCommitHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -43,27 +43,27 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
 
     @Override
     public void handle(ApiRequest<OffsetCommitRequestData> request, Reply<OffsetCommitResponseData> reply) {
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         boolean byId = request.version() >= TOPIC_IDS_SINCE;
         OffsetCommitRequestData known = request.body().duplicate().setTopics(new ArrayList<>());
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         for (OffsetCommitRequestTopic topic : request.body().topics()) {
-            TopicImage there = byId ? image.topic(topic.topicId()) : image.topic(topic.name());
-            if (there != null) {
-                topic.setName(there.name());
+            TopicImage existing = byId ? image.topic(topic.topicId()) : image.topic(topic.name());
+            if (existing != null) {
+                topic.setName(existing.name());
             }
             List<OffsetCommitRequestPartition> toCommit = new ArrayList<>();
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
-                if (there != null && there.partition(partition.partitionIndex()) != null) {
+                if (existing != null && existing.partition(partition.partitionIndex()) != null) {
                     toCommit.add(partition);
                 }
             }
-            response.topics().add(unknown(topic, there, byId));
-            if (there != null && !toCommit.isEmpty()) {
+            response.topics().add(unknown(topic, existing, byId));
+            if (existing != null && !toCommit.isEmpty()) {
                 known.topics()
                         .add(new OffsetCommitRequestTopic()
-                                .setName(there.name())
-                                .setTopicId(there.id())
+                                .setName(existing.name())
+                                .setTopicId(existing.id())
                                 .setPartitions(toCommit));
             }
         }
@@ -72,15 +72,15 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
             return;
         }
         Answers.send(
-                room.ask(new GroupRequest.CommitOffsets(known), request)
+                context.ask(new GroupRequest.CommitOffsets(known), request)
                         .thenApply(OffsetCommitResponseData.class::cast),
                 committed -> filled(response, committed),
                 reply);
     }
 
     private static OffsetCommitResponseTopic unknown(
-            OffsetCommitRequestTopic topic, @Nullable TopicImage there, boolean byId) {
-        Errors error = there == null && byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            OffsetCommitRequestTopic topic, @Nullable TopicImage existing, boolean byId) {
+        Errors error = existing == null && byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         OffsetCommitResponseTopic answer =
                 new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
         for (OffsetCommitRequestPartition partition : topic.partitions()) {

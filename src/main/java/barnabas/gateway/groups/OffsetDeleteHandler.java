@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles OffsetDelete (KIP-496): deletes a group's offsets of topics to which it is not subscribed. */
 final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData, OffsetDeleteResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    OffsetDeleteHandler(GroupContext room) {
-        this.room = room;
+    OffsetDeleteHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -29,9 +29,9 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData, O
 
     @Override
     public void handle(ApiRequest<OffsetDeleteRequestData> request, Reply<OffsetDeleteResponseData> reply) {
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         Answers.send(
-                room.ask(new GroupRequest.DeleteOffsets(request.body()), request)
+                context.ask(new GroupRequest.DeleteOffsets(request.body()), request)
                         .thenApply(OffsetDeleteResponseData.class::cast),
                 response -> {
                     response.topics().forEach(topic -> markUnknown(topic, image.topic(topic.name())));
@@ -40,9 +40,9 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData, O
                 reply);
     }
 
-    private static void markUnknown(OffsetDeleteResponseTopic topic, @Nullable TopicImage there) {
+    private static void markUnknown(OffsetDeleteResponseTopic topic, @Nullable TopicImage existing) {
         topic.partitions().forEach(partition -> {
-            boolean exists = there != null && there.partition(partition.partitionIndex()) != null;
+            boolean exists = existing != null && existing.partition(partition.partitionIndex()) != null;
             if (partition.errorCode() == Errors.NONE.code() && !exists) {
                 partition.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
             }

@@ -33,10 +33,10 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
     private static final short SEVERAL_SINCE = 8;
     private static final short TOPIC_IDS_SINCE = 10;
 
-    private final GroupContext room;
+    private final GroupContext context;
 
-    OffsetFetchHandler(GroupContext room) {
-        this.room = room;
+    OffsetFetchHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -49,13 +49,16 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         if (request.version() < SEVERAL_SINCE) {
             OffsetFetchRequestGroup group = ofOne(request.body());
             Answers.send(
-                    room.ask(new GroupRequest.FetchOffsets(group, request.body().requireStable()), request)
+                    context.ask(
+                                    new GroupRequest.FetchOffsets(
+                                            group, request.body().requireStable()),
+                                    request)
                             .thenApply(OffsetFetchResponseGroup.class::cast),
                     answer -> toOne(request, answer),
                     reply);
             return;
         }
-        MetadataImage image = room.metadata().image();
+        MetadataImage image = context.metadata().image();
         boolean byId = request.version() >= TOPIC_IDS_SINCE;
         List<List<OffsetFetchResponseTopics>> unknown = new ArrayList<>();
         List<GroupRequest.FetchOffsets> groups = new ArrayList<>();
@@ -64,7 +67,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
             groups.add(new GroupRequest.FetchOffsets(group, request.body().requireStable()));
         }
         Answers.send(
-                room.askAll(groups, OffsetFetchResponseGroup.class, request),
+                context.askAll(groups, OffsetFetchResponseGroup.class, request),
                 answers -> {
                     for (int i = 0; i < answers.size(); i++) {
                         complete(answers.get(i), byId ? image : null, unknown.get(i));
@@ -96,7 +99,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
                     .add(new OffsetFetchResponseTopic()
                             .setName(topic.name())
                             .setPartitions(topic.partitions().stream()
-                                    .map(OffsetFetchHandler::old)
+                                    .map(OffsetFetchHandler::toSingleGroupFormat)
                                     .toList()));
         }
         if (answer.errorCode() != Errors.NONE.code() && request.version() < GROUP_ERROR_SINCE) {
@@ -106,14 +109,14 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
                         .add(new OffsetFetchResponseTopic()
                                 .setName(topic.name())
                                 .setPartitions(topic.partitionIndexes().stream()
-                                        .map(index -> old(none(index, answer.errorCode())))
+                                        .map(index -> toSingleGroupFormat(withoutOffset(index, answer.errorCode())))
                                         .toList()));
             }
         }
         return response;
     }
 
-    private static OffsetFetchResponsePartition old(OffsetFetchResponsePartitions partition) {
+    private static OffsetFetchResponsePartition toSingleGroupFormat(OffsetFetchResponsePartitions partition) {
         return new OffsetFetchResponsePartition()
                 .setPartitionIndex(partition.partitionIndex())
                 .setCommittedOffset(partition.committedOffset())
@@ -122,7 +125,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
                 .setErrorCode(partition.errorCode());
     }
 
-    private static OffsetFetchResponsePartitions none(int index, short error) {
+    private static OffsetFetchResponsePartitions withoutOffset(int index, short error) {
         return new OffsetFetchResponsePartitions()
                 .setPartitionIndex(index)
                 .setCommittedOffset(-1)
@@ -138,14 +141,14 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         List<OffsetFetchResponseTopics> unknown = new ArrayList<>();
         List<OffsetFetchRequestTopics> known = new ArrayList<>();
         for (OffsetFetchRequestTopics topic : group.topics()) {
-            TopicImage there = image.topic(topic.topicId());
-            if (there != null) {
-                known.add(topic.setName(there.name()));
+            TopicImage existing = image.topic(topic.topicId());
+            if (existing != null) {
+                known.add(topic.setName(existing.name()));
             } else {
                 unknown.add(new OffsetFetchResponseTopics()
                         .setTopicId(topic.topicId())
                         .setPartitions(topic.partitionIndexes().stream()
-                                .map(index -> none(index, Errors.UNKNOWN_TOPIC_ID.code()))
+                                .map(index -> withoutOffset(index, Errors.UNKNOWN_TOPIC_ID.code()))
                                 .toList()));
             }
         }
@@ -164,8 +167,8 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         }
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         for (OffsetFetchResponseTopics topic : answer.topics()) {
-            TopicImage there = image.topic(topic.name());
-            Uuid id = there == null ? topic.topicId() : there.id();
+            TopicImage existing = image.topic(topic.name());
+            Uuid id = existing == null ? topic.topicId() : existing.id();
             if (!id.equals(Uuid.ZERO_UUID)) {
                 topics.add(topic.setTopicId(id));
             }

@@ -11,10 +11,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Handles SyncGroup. In a classic group, the response waits until the assignment of the group's leader is stored. */
 final class SyncGroupHandler implements ApiHandler<SyncGroupRequestData, SyncGroupResponseData> {
-    private final GroupContext room;
+    private final GroupContext context;
 
-    SyncGroupHandler(GroupContext room) {
-        this.room = room;
+    SyncGroupHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -25,6 +25,6 @@ final class SyncGroupHandler implements ApiHandler<SyncGroupRequestData, SyncGro
     @Override
     public void handle(ApiRequest<SyncGroupRequestData> request, Reply<SyncGroupResponseData> reply) {
         Answers.send(
-                room.ask(new GroupRequest.Sync(request.body()), request), SyncGroupResponseData.class::cast, reply);
+                context.ask(new GroupRequest.Sync(request.body()), request), SyncGroupResponseData.class::cast, reply);
     }
 }

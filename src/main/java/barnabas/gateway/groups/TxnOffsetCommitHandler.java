@@ -34,10 +34,10 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     /** KIP-890: since this version, producers know an error after which they can abort and continue. */
     private static final short ABORTABLE_SINCE = 4;
 
-    private final GroupContext room;
+    private final GroupContext context;
 
-    TxnOffsetCommitHandler(GroupContext room) {
-        this.room = room;
+    TxnOffsetCommitHandler(GroupContext context) {
+        this.context = context;
     }
 
     @Override
@@ -48,13 +48,13 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     @Override
     public void handle(ApiRequest<TxnOffsetCommitRequestData> request, Reply<TxnOffsetCommitResponseData> reply) {
         TxnOffsetCommitRequestData body = request.body();
-        OffsetCommitRequestData known = known(body, room.metadata().image());
+        OffsetCommitRequestData known = knownOffsets(body, context.metadata().image());
         if (known.topics().isEmpty()) {
             reply.send(response(body, request.version(), Map.of()));
             return;
         }
         TransactionalProducer producer = new TransactionalProducer(body.producerId(), body.producerEpoch());
-        room.commit(new GroupRequest.CommitTransactionalOffsets(body.transactionalId(), producer, known), request)
+        context.commit(new GroupRequest.CommitTransactionalOffsets(body.transactionalId(), producer, known), request)
                 .whenComplete((committed, failure) -> {
                     if (failure != null) {
                         reply.fail(failure);
@@ -67,27 +67,28 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     }
 
     /** The offsets of the partitions that exist, as the coordinator needs them. */
-    private static OffsetCommitRequestData known(TxnOffsetCommitRequestData body, MetadataImage image) {
+    private static OffsetCommitRequestData knownOffsets(TxnOffsetCommitRequestData body, MetadataImage image) {
         return new OffsetCommitRequestData()
                 .setGroupId(body.groupId())
                 .setGenerationIdOrMemberEpoch(body.generationId())
                 .setMemberId(body.memberId())
                 .setGroupInstanceId(body.groupInstanceId())
                 .setTopics(body.topics().stream()
-                        .map(topic -> known(topic, image.topic(topic.name())))
+                        .map(topic -> knownOffsets(topic, image.topic(topic.name())))
                         .filter(topic -> !topic.partitions().isEmpty())
                         .toList());
     }
 
-    private static OffsetCommitRequestTopic known(TxnOffsetCommitRequestTopic topic, @Nullable TopicImage there) {
-        if (there == null) {
+    private static OffsetCommitRequestTopic knownOffsets(
+            TxnOffsetCommitRequestTopic topic, @Nullable TopicImage existing) {
+        if (existing == null) {
             return new OffsetCommitRequestTopic();
         }
         return new OffsetCommitRequestTopic()
                 .setName(topic.name())
-                .setTopicId(there.id())
+                .setTopicId(existing.id())
                 .setPartitions(topic.partitions().stream()
-                        .filter(partition -> there.partition(partition.partitionIndex()) != null)
+                        .filter(partition -> existing.partition(partition.partitionIndex()) != null)
                         .map(partition -> new OffsetCommitRequestPartition()
                                 .setPartitionIndex(partition.partitionIndex())
                                 .setCommittedOffset(partition.committedOffset())
@@ -119,14 +120,15 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
                                     Errors error = errors.getOrDefault(of, Errors.UNKNOWN_TOPIC_OR_PARTITION);
                                     return new TxnOffsetCommitResponsePartition()
                                             .setPartitionIndex(partition.partitionIndex())
-                                            .setErrorCode(told(error, version).code());
+                                            .setErrorCode(errorForVersion(error, version)
+                                                    .code());
                                 })
                                 .toList()))
                 .toList();
         return new TxnOffsetCommitResponseData().setTopics(topics);
     }
 
-    private static Errors told(Errors error, short version) {
+    private static Errors errorForVersion(Errors error, short version) {
         if (error == Errors.COORDINATOR_LOAD_IN_PROGRESS && version < LOADING_SINCE) {
             return Errors.COORDINATOR_NOT_AVAILABLE;
         }

@@ -15,11 +15,11 @@ final class ClassicMembers {
     private ClassicMembers() {}
 
     /** If a topic is removed, the assignor's own data is removed too, because it can name the topics of any member. */
-    static void hide(List<DescribedGroupMember> members, Predicate<String> shown) {
+    static void removeHiddenTopics(List<DescribedGroupMember> members, Predicate<String> shown) {
         List<Member> read = members.stream().map(Member::new).toList();
         boolean removed = false;
         for (Member member : read) {
-            removed |= member.keepOnly(shown);
+            removed |= member.retainTopics(shown);
         }
         if (removed) {
             read.forEach(Member::writeWithoutUserData);
@@ -40,7 +40,7 @@ final class ClassicMembers {
         }
 
         /** Returns whether a topic was removed. */
-        boolean keepOnly(Predicate<String> shown) {
+        boolean retainTopics(Predicate<String> shown) {
             boolean subscribed = subscription.topics().removeIf(shown.negate());
             boolean owned = subscription.ownedPartitions().removeIf(of -> !shown.test(of.topic()));
             boolean assigned = assignment.assignedPartitions().removeIf(of -> !shown.test(of.topic()));

@@ -33,8 +33,9 @@ final class GroupDescriptions {
                     DESCRIBE_GROUPS,
                     DescribeGroupsRequestData::groups,
                     DescribeGroupsResponseData::groups,
-                    (response, refused) -> response.setGroups(PermissionTable.joined(response.groups(), refused)),
-                    (request, group) -> PermissionTable.group(request, DESCRIBE_GROUPS, AclOperation.DESCRIBE, group));
+                    (response, refused) -> response.setGroups(PermissionTable.concat(response.groups(), refused)),
+                    (request, group) ->
+                            PermissionTable.authorizeGroup(request, DESCRIBE_GROUPS, AclOperation.DESCRIBE, group));
 
     private GroupDescriptions() {}
 
@@ -45,7 +46,7 @@ final class GroupDescriptions {
     }
 
     private static Predicate<String> shownTo(Permissions may) {
-        return topic -> may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+        return topic -> may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
     private static Admission<DescribeGroupsResponseData> classic(ApiRequest<DescribeGroupsRequestData> request) {
@@ -54,7 +55,7 @@ final class GroupDescriptions {
         return new Admission.Amended<>(response -> {
             response.groups().stream()
                     .filter(group -> group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE))
-                    .forEach(group -> ClassicMembers.hide(group.members(), shown));
+                    .forEach(group -> ClassicMembers.removeHiddenTopics(group.members(), shown));
             response.groups()
                     .forEach(group -> group.setAuthorizedOperations(TopicGuards.operations(
                             request.permissions(), group.authorizedOperations(), ResourceType.GROUP, group.groupId())));
@@ -68,7 +69,8 @@ final class GroupDescriptions {
         Permissions may = request.permissions();
         List<ConsumerGroupDescribeResponseData.DescribedGroup> refused = new ArrayList<>();
         request.body().groupIds().removeIf(group -> {
-            Errors error = PermissionTable.group(request, CONSUMER_GROUP_DESCRIBE, AclOperation.DESCRIBE, group);
+            Errors error =
+                    PermissionTable.authorizeGroup(request, CONSUMER_GROUP_DESCRIBE, AclOperation.DESCRIBE, group);
             if (error != Errors.NONE) {
                 refused.add(new ConsumerGroupDescribeResponseData.DescribedGroup()
                         .setGroupId(group)
@@ -97,7 +99,7 @@ final class GroupDescriptions {
                             .toList());
                 }
             }
-            response.setGroups(PermissionTable.joined(response.groups(), refused));
+            response.setGroups(PermissionTable.concat(response.groups(), refused));
         });
     }
 

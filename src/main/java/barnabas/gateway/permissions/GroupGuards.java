@@ -69,16 +69,16 @@ final class GroupGuards {
                 OFFSET_COMMIT,
                 OffsetCommitRequestData::topics,
                 OffsetCommitResponseData::topics,
-                (response, refused) -> response.setTopics(PermissionTable.joined(response.topics(), refused)),
+                (response, refused) -> response.setTopics(PermissionTable.concat(response.topics(), refused)),
                 (request, topic) ->
-                        table.topic(request, OFFSET_COMMIT, AclOperation.READ, topic.name(), topic.topicId()));
+                        table.authorizeTopic(request, OFFSET_COMMIT, AclOperation.READ, topic.name(), topic.topicId()));
         this.coordinators = new PartsGuard<>(
                 FIND_COORDINATOR,
                 FindCoordinatorRequestData::coordinatorKeys,
                 FindCoordinatorResponseData::coordinators,
                 (response, refused) ->
-                        response.setCoordinators(PermissionTable.joined(response.coordinators(), refused)),
-                GroupGuards::coordinator);
+                        response.setCoordinators(PermissionTable.concat(response.coordinators(), refused)),
+                GroupGuards::authorizeCoordinator);
     }
 
     List<Guard<?, ?>> all() {
@@ -96,12 +96,13 @@ final class GroupGuards {
     private static Admission<ConsumerGroupHeartbeatResponseData> heartbeat(
             ApiRequest<ConsumerGroupHeartbeatRequestData> request) {
         ConsumerGroupHeartbeatRequestData body = request.body();
-        Errors error = PermissionTable.group(request, CONSUMER_GROUP_HEARTBEAT, AclOperation.READ, body.groupId());
+        Errors error =
+                PermissionTable.authorizeGroup(request, CONSUMER_GROUP_HEARTBEAT, AclOperation.READ, body.groupId());
         List<String> topics = body.subscribedTopicNames();
         if (error == Errors.NONE && topics != null) {
             error = topics.stream()
-                    .map(topic ->
-                            PermissionTable.topic(request, CONSUMER_GROUP_HEARTBEAT, AclOperation.DESCRIBE, topic))
+                    .map(topic -> PermissionTable.authorizeTopic(
+                            request, CONSUMER_GROUP_HEARTBEAT, AclOperation.DESCRIBE, topic))
                     .filter(refused -> refused != Errors.NONE)
                     .findFirst()
                     .orElse(Errors.NONE);
@@ -111,14 +112,15 @@ final class GroupGuards {
 
     private Admission<FindCoordinatorResponseData> findCoordinator(ApiRequest<FindCoordinatorRequestData> request) {
         return request.version() < SEVERAL_COORDINATORS_SINCE
-                ? PermissionTable.orRefused(coordinator(request, request.body().key()))
+                ? PermissionTable.orRefused(
+                        authorizeCoordinator(request, request.body().key()))
                 : coordinators.admit(request);
     }
 
-    private static Errors coordinator(ApiRequest<FindCoordinatorRequestData> request, String key) {
+    private static Errors authorizeCoordinator(ApiRequest<FindCoordinatorRequestData> request, String key) {
         byte type = request.body().keyType();
         if (type == CoordinatorType.GROUP.id()) {
-            return PermissionTable.group(request, FIND_COORDINATOR, AclOperation.DESCRIBE, key);
+            return PermissionTable.authorizeGroup(request, FIND_COORDINATOR, AclOperation.DESCRIBE, key);
         }
         if (type == CoordinatorType.TRANSACTION.id()) {
             return request.permissions()
@@ -127,27 +129,28 @@ final class GroupGuards {
                     : Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
         }
         return type == CoordinatorType.SHARE.id()
-                ? PermissionTable.cluster(request, FIND_COORDINATOR, AclOperation.CLUSTER_ACTION)
+                ? PermissionTable.authorizeCluster(request, FIND_COORDINATOR, AclOperation.CLUSTER_ACTION)
                 : Errors.NONE;
     }
 
     // offsets
 
     private Admission<OffsetCommitResponseData> commit(ApiRequest<OffsetCommitRequestData> request) {
-        Errors group = PermissionTable.group(
+        Errors group = PermissionTable.authorizeGroup(
                 request, OFFSET_COMMIT, AclOperation.READ, request.body().groupId());
         return group == Errors.NONE ? commit.admit(request) : new Admission.Refused<>(group);
     }
 
     private static Admission<OffsetDeleteResponseData> delete(ApiRequest<OffsetDeleteRequestData> request) {
-        Errors group = PermissionTable.group(
+        Errors group = PermissionTable.authorizeGroup(
                 request, OFFSET_DELETE, AclOperation.DELETE, request.body().groupId());
         if (group != Errors.NONE) {
             return new Admission.Refused<>(group);
         }
         List<OffsetDeleteResponseTopic> refused = new ArrayList<>();
         for (OffsetDeleteRequestTopic topic : List.copyOf(request.body().topics())) {
-            if (PermissionTable.topic(request, OFFSET_DELETE, AclOperation.READ, topic.name()) != Errors.NONE) {
+            if (PermissionTable.authorizeTopic(request, OFFSET_DELETE, AclOperation.READ, topic.name())
+                    != Errors.NONE) {
                 request.body().topics().remove(topic);
                 OffsetDeleteResponsePartitionCollection partitions = new OffsetDeleteResponsePartitionCollection();
                 topic.partitions()
@@ -169,7 +172,7 @@ final class GroupGuards {
 
     private static Admission<OffsetFetchResponseData> fetchOne(ApiRequest<OffsetFetchRequestData> request) {
         OffsetFetchRequestData body = request.body();
-        Errors group = PermissionTable.group(request, OFFSET_FETCH, AclOperation.DESCRIBE, body.groupId());
+        Errors group = PermissionTable.authorizeGroup(request, OFFSET_FETCH, AclOperation.DESCRIBE, body.groupId());
         if (group != Errors.NONE) {
             return new Admission.Refused<>(group);
         }
@@ -177,13 +180,13 @@ final class GroupGuards {
         List<OffsetFetchRequestTopic> topics = body.topics();
         if (topics == null) {
             return new Admission.Amended<>(response -> response.setTopics(response.topics().stream()
-                    .filter(topic -> may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name()))
+                    .filter(topic -> may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name()))
                     .toList()));
         }
         List<OffsetFetchResponseTopic> refused = new ArrayList<>();
         topics.removeIf(topic -> {
-            boolean allowed =
-                    PermissionTable.topic(request, OFFSET_FETCH, AclOperation.DESCRIBE, topic.name()) == Errors.NONE;
+            boolean allowed = PermissionTable.authorizeTopic(request, OFFSET_FETCH, AclOperation.DESCRIBE, topic.name())
+                    == Errors.NONE;
             if (!allowed) {
                 refused.add(new OffsetFetchResponseTopic()
                         .setName(topic.name())
@@ -200,7 +203,7 @@ final class GroupGuards {
         return refused.isEmpty()
                 ? new Admission.Granted<>()
                 : new Admission.Amended<>(
-                        response -> response.setTopics(PermissionTable.joined(response.topics(), refused)));
+                        response -> response.setTopics(PermissionTable.concat(response.topics(), refused)));
     }
 
     private Admission<OffsetFetchResponseData> fetchSeveral(ApiRequest<OffsetFetchRequestData> request) {
@@ -208,7 +211,8 @@ final class GroupGuards {
         List<OffsetFetchResponseGroup> refused = new ArrayList<>();
         Map<String, List<OffsetFetchResponseTopics>> refusedTopics = new HashMap<>();
         request.body().groups().removeIf(group -> {
-            Errors error = PermissionTable.group(request, OFFSET_FETCH, AclOperation.DESCRIBE, group.groupId());
+            Errors error =
+                    PermissionTable.authorizeGroup(request, OFFSET_FETCH, AclOperation.DESCRIBE, group.groupId());
             if (error == Errors.NONE) {
                 refusedTopics.put(group.groupId(), refuseTopics(request, group));
             } else {
@@ -222,12 +226,12 @@ final class GroupGuards {
             for (OffsetFetchResponseGroup group : response.groups()) {
                 Stream<OffsetFetchResponseTopics> seen = group.topics().stream().filter(topic -> {
                     String name = topic.topicId().equals(Uuid.ZERO_UUID) ? topic.name() : table.nameOf(topic.topicId());
-                    return name == null || may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
+                    return name == null || may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
                 });
                 group.setTopics(Stream.concat(seen, refusedTopics.getOrDefault(group.groupId(), List.of()).stream())
                         .toList());
             }
-            response.setGroups(PermissionTable.joined(response.groups(), refused));
+            response.setGroups(PermissionTable.concat(response.groups(), refused));
         });
     }
 
@@ -237,7 +241,8 @@ final class GroupGuards {
         List<OffsetFetchRequestTopics> topics = group.topics();
         if (topics != null) {
             topics.removeIf(topic -> {
-                Errors error = table.topic(request, OFFSET_FETCH, AclOperation.DESCRIBE, topic.name(), topic.topicId());
+                Errors error = table.authorizeTopic(
+                        request, OFFSET_FETCH, AclOperation.DESCRIBE, topic.name(), topic.topicId());
                 if (error != Errors.NONE) {
                     refused.add(new OffsetFetchResponseTopics()
                             .setName(topic.name())
@@ -260,10 +265,10 @@ final class GroupGuards {
 
     private static Admission<ListGroupsResponseData> list(ApiRequest<ListGroupsRequestData> request) {
         Permissions may = request.permissions();
-        return may.show(AclOperation.DESCRIBE, ResourceType.CLUSTER, Permissions.CLUSTER)
+        return may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.CLUSTER, Permissions.CLUSTER)
                 ? new Admission.Granted<>()
                 : new Admission.Amended<>(response -> response.setGroups(response.groups().stream()
-                        .filter(group -> may.show(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))
+                        .filter(group -> may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))
                         .toList()));
     }
 }

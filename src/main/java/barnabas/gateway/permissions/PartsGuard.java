@@ -53,7 +53,7 @@ record PartsGuard<Q extends ApiMessage, A extends ApiMessage, P, R>(
         List<P> granted = new ArrayList<>();
         List<R> refused = new ArrayList<>();
         Iterator<Errors> next = errors.iterator();
-        for (P part : take(parts.apply(request.body()))) {
+        for (P part : drain(parts.apply(request.body()))) {
             Errors error = next.next();
             if (error == Errors.NONE) {
                 granted.add(part);
@@ -86,12 +86,12 @@ record PartsGuard<Q extends ApiMessage, A extends ApiMessage, P, R>(
     private List<R> refusedWith(ApiRequest<Q> request, P part, Errors error) {
         parts.apply(request.body()).add(part);
         A response = (A) ErrorResponses.of(api, request.version(), request.body(), error.exception());
-        take(parts.apply(request.body()));
-        return take(results.apply(response));
+        drain(parts.apply(request.body()));
+        return drain(results.apply(response));
     }
 
     /** Empties a collection. An element of Kafka's own collections must have left one before another takes it. */
-    private static <E> List<E> take(Collection<E> all) {
+    private static <E> List<E> drain(Collection<E> all) {
         List<E> taken = new ArrayList<>(all.size());
         for (Iterator<E> next = all.iterator(); next.hasNext(); ) {
             taken.add(next.next());

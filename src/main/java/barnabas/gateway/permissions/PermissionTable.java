@@ -122,32 +122,32 @@ public final class PermissionTable {
                         LIST_OFFSETS,
                         ListOffsetsRequestData::topics,
                         ListOffsetsResponseData::topics,
-                        (response, refused) -> response.setTopics(joined(response.topics(), refused)),
-                        (request, topic) -> topic(request, LIST_OFFSETS, DESCRIBE, topic.name())),
+                        (response, refused) -> response.setTopics(concat(response.topics(), refused)),
+                        (request, topic) -> authorizeTopic(request, LIST_OFFSETS, DESCRIBE, topic.name())),
                 new PartsGuard<>(
                         OFFSET_FOR_LEADER_EPOCH,
                         OffsetForLeaderEpochRequestData::topics,
                         OffsetForLeaderEpochResponseData::topics,
                         (response, refused) -> response.topics().addAll(refused),
-                        (request, topic) -> topic(request, OFFSET_FOR_LEADER_EPOCH, DESCRIBE, topic.topic())),
+                        (request, topic) -> authorizeTopic(request, OFFSET_FOR_LEADER_EPOCH, DESCRIBE, topic.topic())),
                 new PartsGuard<>(
                         DESCRIBE_PRODUCERS,
                         DescribeProducersRequestData::topics,
                         DescribeProducersResponseData::topics,
-                        (response, refused) -> response.setTopics(joined(response.topics(), refused)),
-                        (request, topic) -> topic(request, DESCRIBE_PRODUCERS, READ, topic.name())),
+                        (response, refused) -> response.setTopics(concat(response.topics(), refused)),
+                        (request, topic) -> authorizeTopic(request, DESCRIBE_PRODUCERS, READ, topic.name())),
                 new PartsGuard<>(
                         CREATE_PARTITIONS,
                         CreatePartitionsRequestData::topics,
                         CreatePartitionsResponseData::results,
-                        (response, refused) -> response.setResults(joined(response.results(), refused)),
-                        (request, topic) -> topic(request, CREATE_PARTITIONS, ALTER, topic.name())),
+                        (response, refused) -> response.setResults(concat(response.results(), refused)),
+                        (request, topic) -> authorizeTopic(request, CREATE_PARTITIONS, ALTER, topic.name())),
                 new PartsGuard<>(
                         DELETE_RECORDS,
                         DeleteRecordsRequestData::topics,
                         DeleteRecordsResponseData::topics,
                         (response, refused) -> response.topics().addAll(refused),
-                        (request, topic) -> topic(request, DELETE_RECORDS, DELETE, topic.name())));
+                        (request, topic) -> authorizeTopic(request, DELETE_RECORDS, DELETE, topic.name())));
     }
 
     private List<Guard<?, ?>> ofGroups() {
@@ -161,11 +161,11 @@ public final class PermissionTable {
                         DeleteGroupsRequestData::groupsNames,
                         DeleteGroupsResponseData::results,
                         (response, refused) -> response.results().addAll(refused),
-                        (request, group) -> group(request, DELETE_GROUPS, DELETE, group)));
+                        (request, group) -> authorizeGroup(request, DELETE_GROUPS, DELETE, group)));
     }
 
     private static <Q extends ApiMessage> Guard<Q, ApiMessage> ofGroup(ApiKeys api, Function<Q, String> group) {
-        return new Check<>(api, request -> orRefused(group(request, api, READ, group.apply(request.body()))));
+        return new Check<>(api, request -> orRefused(authorizeGroup(request, api, READ, group.apply(request.body()))));
     }
 
     private static List<Guard<?, ?>> ofConfigs() {
@@ -174,8 +174,8 @@ public final class PermissionTable {
                         ApiKeys.DESCRIBE_CONFIGS,
                         DescribeConfigsRequestData::resources,
                         DescribeConfigsResponseData::results,
-                        (response, refused) -> response.setResults(joined(response.results(), refused)),
-                        (request, of) -> configs(
+                        (response, refused) -> response.setResults(concat(response.results(), refused)),
+                        (request, of) -> authorizeConfigs(
                                 request,
                                 ApiKeys.DESCRIBE_CONFIGS,
                                 DESCRIBE_CONFIGS,
@@ -185,15 +185,15 @@ public final class PermissionTable {
                         ApiKeys.ALTER_CONFIGS,
                         AlterConfigsRequestData::resources,
                         AlterConfigsResponseData::responses,
-                        (response, refused) -> response.setResponses(joined(response.responses(), refused)),
-                        (request, of) -> configs(
+                        (response, refused) -> response.setResponses(concat(response.responses(), refused)),
+                        (request, of) -> authorizeConfigs(
                                 request, ApiKeys.ALTER_CONFIGS, ALTER_CONFIGS, of.resourceType(), of.resourceName())),
                 new PartsGuard<>(
                         INCREMENTAL_ALTER_CONFIGS,
                         IncrementalAlterConfigsRequestData::resources,
                         IncrementalAlterConfigsResponseData::responses,
-                        (response, refused) -> response.setResponses(joined(response.responses(), refused)),
-                        (request, of) -> configs(
+                        (response, refused) -> response.setResponses(concat(response.responses(), refused)),
+                        (request, of) -> authorizeConfigs(
                                 request,
                                 INCREMENTAL_ALTER_CONFIGS,
                                 ALTER_CONFIGS,
@@ -202,13 +202,14 @@ public final class PermissionTable {
     }
 
     /** Configs of brokers, loggers and client metrics belong to the cluster. */
-    private static Errors configs(ApiRequest<?> request, ApiKeys api, AclOperation operation, byte type, String name) {
+    private static Errors authorizeConfigs(
+            ApiRequest<?> request, ApiKeys api, AclOperation operation, byte type, String name) {
         if (type == ConfigResource.Type.TOPIC.id()) {
-            return topic(request, api, operation, name);
+            return authorizeTopic(request, api, operation, name);
         }
         return type == ConfigResource.Type.GROUP.id()
-                ? group(request, api, operation, name)
-                : cluster(request, api, operation);
+                ? authorizeGroup(request, api, operation, name)
+                : authorizeCluster(request, api, operation);
     }
 
     private static List<Guard<?, ?>> ofTheCluster() {
@@ -245,7 +246,7 @@ public final class PermissionTable {
                 "Request " + api.name + " needs " + operation + " permission.");
         return new Check<>(
                 api,
-                request -> cluster(request, api, operation) == Errors.NONE
+                request -> authorizeCluster(request, api, operation) == Errors.NONE
                         ? new Admission.Granted<>()
                         : new Admission.Refused<>(refusal));
     }
@@ -263,28 +264,28 @@ public final class PermissionTable {
         return error == Errors.NONE ? new Admission.Granted<>() : new Admission.Refused<>(error);
     }
 
-    static Errors cluster(ApiRequest<?> request, ApiKeys api, AclOperation operation) {
+    static Errors authorizeCluster(ApiRequest<?> request, ApiKeys api, AclOperation operation) {
         return request.permissions().allowOnCluster(api.name, operation)
                 ? Errors.NONE
                 : Errors.CLUSTER_AUTHORIZATION_FAILED;
     }
 
-    static Errors group(ApiRequest<?> request, ApiKeys api, AclOperation operation, String group) {
+    static Errors authorizeGroup(ApiRequest<?> request, ApiKeys api, AclOperation operation, String group) {
         return request.permissions().allow(api.name, operation, ResourceType.GROUP, group)
                 ? Errors.NONE
                 : Errors.GROUP_AUTHORIZATION_FAILED;
     }
 
-    static Errors topic(ApiRequest<?> request, ApiKeys api, AclOperation operation, String topic) {
+    static Errors authorizeTopic(ApiRequest<?> request, ApiKeys api, AclOperation operation, String topic) {
         return request.permissions().allow(api.name, operation, ResourceType.TOPIC, topic)
                 ? Errors.NONE
                 : Errors.TOPIC_AUTHORIZATION_FAILED;
     }
 
     /** The same for a topic that is named by its id. If there is none with this id, the handler says so. */
-    Errors topic(ApiRequest<?> request, ApiKeys api, AclOperation operation, @Nullable String name, Uuid id) {
+    Errors authorizeTopic(ApiRequest<?> request, ApiKeys api, AclOperation operation, @Nullable String name, Uuid id) {
         String known = id.equals(Uuid.ZERO_UUID) ? name : nameOf(id);
-        return known == null ? Errors.NONE : topic(request, api, operation, known);
+        return known == null ? Errors.NONE : authorizeTopic(request, api, operation, known);
     }
 
     @Nullable String nameOf(Uuid topic) {
@@ -297,14 +298,14 @@ public final class PermissionTable {
     }
 
     /** Whether the client may create a topic: by a permission on the cluster, or on the topic. */
-    static Errors creation(ApiRequest<?> request, ApiKeys api, String topic) {
-        return request.permissions().include(CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)
+    static Errors authorizeCreation(ApiRequest<?> request, ApiKeys api, String topic) {
+        return request.permissions().rulesAllow(CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)
                 ? Errors.NONE
-                : topic(request, api, CREATE, topic);
+                : authorizeTopic(request, api, CREATE, topic);
     }
 
     /** Lists of responses may be immutable. */
-    static <R> List<R> joined(Collection<R> answered, Collection<R> refused) {
+    static <R> List<R> concat(Collection<R> answered, Collection<R> refused) {
         List<R> all = new ArrayList<>(answered);
         all.addAll(refused);
         return all;

@@ -72,26 +72,27 @@ final class TopicGuards {
                 ProduceRequestData::topicData,
                 ProduceResponseData::responses,
                 (response, refused) -> response.responses().addAll(refused),
-                (request, topic) -> table.topic(request, PRODUCE, AclOperation.WRITE, topic.name(), topic.topicId()));
+                (request, topic) ->
+                        table.authorizeTopic(request, PRODUCE, AclOperation.WRITE, topic.name(), topic.topicId()));
         this.metadata = new PartsGuard<>(
                 METADATA,
                 MetadataRequestData::topics,
                 MetadataResponseData::topics,
                 (response, refused) -> response.topics().addAll(refused),
-                this::metadataOf);
+                this::authorizeMetadata);
         this.partitions = new PartsGuard<>(
                 DESCRIBE_TOPIC_PARTITIONS,
                 DescribeTopicPartitionsRequestData::topics,
                 DescribeTopicPartitionsResponseData::topics,
                 (response, refused) -> response.topics().addAll(refused),
-                (request, topic) ->
-                        PermissionTable.topic(request, DESCRIBE_TOPIC_PARTITIONS, AclOperation.DESCRIBE, topic.name()));
+                (request, topic) -> PermissionTable.authorizeTopic(
+                        request, DESCRIBE_TOPIC_PARTITIONS, AclOperation.DESCRIBE, topic.name()));
         this.creation = new PartsGuard<>(
                 CREATE_TOPICS,
                 CreateTopicsRequestData::topics,
                 CreateTopicsResponseData::topics,
                 (response, refused) -> response.topics().addAll(refused),
-                (request, topic) -> PermissionTable.creation(request, CREATE_TOPICS, topic.name()));
+                (request, topic) -> PermissionTable.authorizeCreation(request, CREATE_TOPICS, topic.name()));
     }
 
     List<Guard<?, ?>> all() {
@@ -109,7 +110,8 @@ final class TopicGuards {
             return produce.admit(request);
         }
         for (TopicProduceData topic : request.body().topicData()) {
-            if (table.topic(request, PRODUCE, AclOperation.WRITE, topic.name(), topic.topicId()) != Errors.NONE) {
+            if (table.authorizeTopic(request, PRODUCE, AclOperation.WRITE, topic.name(), topic.topicId())
+                    != Errors.NONE) {
                 return new Admission.Closed<>("produce with acks=0 to a topic without permission");
             }
         }
@@ -119,15 +121,15 @@ final class TopicGuards {
     // what exists
 
     /** A topic that does not exist may be created by this request, so that needs a permission, too. */
-    private Errors metadataOf(ApiRequest<MetadataRequestData> request, MetadataRequestTopic topic) {
-        Errors seen = table.topic(request, METADATA, AclOperation.DESCRIBE, topic.name(), topic.topicId());
+    private Errors authorizeMetadata(ApiRequest<MetadataRequestData> request, MetadataRequestTopic topic) {
+        Errors seen = table.authorizeTopic(request, METADATA, AclOperation.DESCRIBE, topic.name(), topic.topicId());
         boolean creates = seen == Errors.NONE
                 && autoCreate
                 && request.body().allowAutoTopicCreation()
                 && topic.name() != null
                 && topic.topicId().equals(Uuid.ZERO_UUID)
                 && !table.exists(topic.name());
-        return creates ? PermissionTable.creation(request, METADATA, topic.name()) : seen;
+        return creates ? PermissionTable.authorizeCreation(request, METADATA, topic.name()) : seen;
     }
 
     private Admission<MetadataResponseData> metadata(ApiRequest<MetadataRequestData> request) {
@@ -154,7 +156,7 @@ final class TopicGuards {
     }
 
     private static boolean isHidden(Permissions may, @Nullable String topic) {
-        return topic != null && !may.show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+        return topic != null && !may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
     /** The handler leaves hidden topics out of the list of all, because that must happen BEFORE it is cut into pages. */
@@ -194,7 +196,7 @@ final class TopicGuards {
         if (possible == AuthorizedOperations.NOT_ASKED) {
             return possible;
         }
-        return may.show(AclOperation.DESCRIBE, ResourceType.CLUSTER, Permissions.CLUSTER)
+        return may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.CLUSTER, Permissions.CLUSTER)
                 ? may.operations(possible, ResourceType.CLUSTER, Permissions.CLUSTER)
                 : 0;
     }
@@ -207,7 +209,7 @@ final class TopicGuards {
         return new Admission.Amended<>(response -> {
             for (CreatableTopicResult topic : response.topics()) {
                 if (topic.errorCode() == Errors.NONE.code()
-                        && !may.show(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name())) {
+                        && !may.mayKnowOf(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name())) {
                     topic.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
                             .setNumPartitions(-1)
                             .setReplicationFactor((short) -1)
@@ -253,7 +255,7 @@ final class TopicGuards {
             return false; // the handler says that there is none
         }
         Permissions may = request.permissions();
-        boolean deletes = may.include(AclOperation.DELETE, ResourceType.CLUSTER, Permissions.CLUSTER)
+        boolean deletes = may.rulesAllow(AclOperation.DELETE, ResourceType.CLUSTER, Permissions.CLUSTER)
                 || may.allow(DELETE_TOPICS.name, AclOperation.DELETE, ResourceType.TOPIC, topic);
         if (deletes
                 && (name == null || may.allow(DELETE_TOPICS.name, AclOperation.DESCRIBE, ResourceType.TOPIC, topic))) {

@@ -44,9 +44,9 @@ final class TransactionGuards {
                     TXN_OFFSET_COMMIT,
                     TxnOffsetCommitRequestData::topics,
                     TxnOffsetCommitResponseData::topics,
-                    (response, refused) -> response.setTopics(PermissionTable.joined(response.topics(), refused)),
-                    (request, topic) ->
-                            PermissionTable.topic(request, TXN_OFFSET_COMMIT, AclOperation.READ, topic.name()));
+                    (response, refused) -> response.setTopics(PermissionTable.concat(response.topics(), refused)),
+                    (request, topic) -> PermissionTable.authorizeTopic(
+                            request, TXN_OFFSET_COMMIT, AclOperation.READ, topic.name()));
 
     private TransactionGuards() {}
 
@@ -63,17 +63,20 @@ final class TransactionGuards {
                         DescribeTransactionsRequestData::transactionalIds,
                         DescribeTransactionsResponseData::transactionStates,
                         (response, refused) -> response.setTransactionStates(
-                                PermissionTable.joined(response.transactionStates(), refused)),
-                        (request, id) -> id(request, DESCRIBE_TRANSACTIONS, AclOperation.DESCRIBE, id)));
+                                PermissionTable.concat(response.transactionStates(), refused)),
+                        (request, id) ->
+                                authorizeTransactionalId(request, DESCRIBE_TRANSACTIONS, AclOperation.DESCRIBE, id)));
     }
 
     private static <Q extends ApiMessage> Guard<Q, ApiMessage> ofId(ApiKeys api, Function<Q, String> id) {
         return new Check<>(
                 api,
-                request -> PermissionTable.orRefused(id(request, api, AclOperation.WRITE, id.apply(request.body()))));
+                request -> PermissionTable.orRefused(
+                        authorizeTransactionalId(request, api, AclOperation.WRITE, id.apply(request.body()))));
     }
 
-    private static Errors id(ApiRequest<?> request, ApiKeys api, AclOperation operation, String id) {
+    private static Errors authorizeTransactionalId(
+            ApiRequest<?> request, ApiKeys api, AclOperation operation, String id) {
         return request.permissions().allow(api.name, operation, ResourceType.TRANSACTIONAL_ID, id)
                 ? Errors.NONE
                 : Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
@@ -82,25 +85,26 @@ final class TransactionGuards {
     private static Admission<ApiMessage> producerId(ApiRequest<InitProducerIdRequestData> request) {
         String transactionalId = request.body().transactionalId();
         if (transactionalId != null) {
-            Errors error = id(request, INIT_PRODUCER_ID, AclOperation.WRITE, transactionalId);
+            Errors error = authorizeTransactionalId(request, INIT_PRODUCER_ID, AclOperation.WRITE, transactionalId);
             return PermissionTable.orRefused(
                     error == Errors.NONE && request.body().enable2Pc()
-                            ? id(request, INIT_PRODUCER_ID, AclOperation.TWO_PHASE_COMMIT, transactionalId)
+                            ? authorizeTransactionalId(
+                                    request, INIT_PRODUCER_ID, AclOperation.TWO_PHASE_COMMIT, transactionalId)
                             : error);
         }
         return PermissionTable.orRefused(
                 request.permissions().mayWriteToAnyTopic()
                         ? Errors.NONE
-                        : PermissionTable.cluster(request, INIT_PRODUCER_ID, AclOperation.IDEMPOTENT_WRITE));
+                        : PermissionTable.authorizeCluster(request, INIT_PRODUCER_ID, AclOperation.IDEMPOTENT_WRITE));
     }
 
     private static Admission<ApiMessage> addOffsets(ApiRequest<AddOffsetsToTxnRequestData> request) {
-        Errors error = id(
+        Errors error = authorizeTransactionalId(
                 request, ADD_OFFSETS_TO_TXN, AclOperation.WRITE, request.body().transactionalId());
         return PermissionTable.orRefused(
                 error != Errors.NONE
                         ? error
-                        : PermissionTable.group(
+                        : PermissionTable.authorizeGroup(
                                 request,
                                 ADD_OFFSETS_TO_TXN,
                                 AclOperation.READ,
@@ -110,18 +114,19 @@ final class TransactionGuards {
     private static Admission<TxnOffsetCommitResponseData> commitOffsets(
             ApiRequest<TxnOffsetCommitRequestData> request) {
         TxnOffsetCommitRequestData body = request.body();
-        Errors error = id(request, TXN_OFFSET_COMMIT, AclOperation.WRITE, body.transactionalId());
+        Errors error = authorizeTransactionalId(request, TXN_OFFSET_COMMIT, AclOperation.WRITE, body.transactionalId());
         if (error == Errors.NONE) {
-            error = PermissionTable.group(request, TXN_OFFSET_COMMIT, AclOperation.READ, body.groupId());
+            error = PermissionTable.authorizeGroup(request, TXN_OFFSET_COMMIT, AclOperation.READ, body.groupId());
         }
         return error == Errors.NONE ? OFFSETS.admit(request) : new Admission.Refused<>(error);
     }
 
     private static Admission<ApiMessage> writeMarkers(ApiRequest<ApiMessage> request) {
-        boolean mayAlter = request.permissions().include(AclOperation.ALTER, ResourceType.CLUSTER, Permissions.CLUSTER);
+        boolean mayAlter =
+                request.permissions().rulesAllow(AclOperation.ALTER, ResourceType.CLUSTER, Permissions.CLUSTER);
         return PermissionTable.orRefused(
                 mayAlter
                         ? Errors.NONE
-                        : PermissionTable.cluster(request, WRITE_TXN_MARKERS, AclOperation.CLUSTER_ACTION));
+                        : PermissionTable.authorizeCluster(request, WRITE_TXN_MARKERS, AclOperation.CLUSTER_ACTION));
     }
 }

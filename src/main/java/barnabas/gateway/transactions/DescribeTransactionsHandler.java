@@ -47,7 +47,7 @@ final class DescribeTransactionsHandler
     private static DescribeTransactionsResponseData visible(
             DescribeTransactionsResponseData response, ApiRequest<?> request) {
         response.transactionStates().forEach(state -> state.topics().removeIf(topic -> !request.permissions()
-                .show(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.topic())));
+                .mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.topic())));
         return response;
     }
 }

@@ -44,14 +44,14 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
             return;
         }
         TransactionRequest.List list = new TransactionRequest.List(request.body(), id -> request.permissions()
-                .show(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id));
+                .mayKnowOf(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id));
         Answers.send(
                 context.coordinators().askAll(list, TransactionContext.origin(request)),
-                responses -> joined(responses, pattern),
+                responses -> merge(responses, pattern),
                 reply);
     }
 
-    private static ListTransactionsResponseData joined(List<Object> responses, @Nullable String pattern) {
+    private static ListTransactionsResponseData merge(List<Object> responses, @Nullable String pattern) {
         ListTransactionsResponseData all = new ListTransactionsResponseData();
         List<TransactionState> found = new ArrayList<>();
         for (Object response : responses) {

@@ -69,8 +69,8 @@ class JwksCacheTest {
         pass(Duration.ZERO);
         pass(Duration.ofSeconds(30));
         provider.change();
-        CompletionStage<Void> newer = cache.newer();
-        CompletionStage<Void> same = cache.newer();
+        CompletionStage<Void> newer = cache.awaitNewerKeys();
+        CompletionStage<Void> same = cache.awaitNewerKeys();
         assertThat(newer.toCompletableFuture()).isNotDone();
         pass(Duration.ZERO);
         assertThat(newer.toCompletableFuture()).isDone();
@@ -79,10 +79,10 @@ class JwksCacheTest {
         assertThat(reads).isEqualTo(2);
 
         pass(Duration.ofSeconds(29));
-        assertThat(cache.newer().toCompletableFuture()).isDone();
+        assertThat(cache.awaitNewerKeys().toCompletableFuture()).isDone();
         assertThat(threads).isEmpty();
         pass(Duration.ofSeconds(1));
-        cache.newer();
+        cache.awaitNewerKeys();
         assertThat(threads).hasSize(1);
     }
 
@@ -110,7 +110,7 @@ class JwksCacheTest {
         assertThat(cache.current().isEmpty()).isTrue();
         away = false;
         pass(Duration.ofSeconds(30));
-        cache.newer();
+        cache.awaitNewerKeys();
         pass(Duration.ZERO);
         assertThat(current()).isEqualTo(published());
     }

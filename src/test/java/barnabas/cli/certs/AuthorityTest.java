@@ -67,17 +67,17 @@ class AuthorityTest {
     void aBrokersCertificateIsValidOnlyForItsOwnId() throws Exception {
         BrokerCertificates brokers = certificates(broker);
         X509Certificate certificate = read(broker.resolve("certificate.pem"));
-        assertThat(brokers.areOf(2, certificate)).isTrue();
-        assertThat(brokers.areOf(1, certificate)).isFalse();
-        assertThat(brokers.areOfABroker(certificate)).isTrue();
+        assertThat(brokers.isCertificateOf(2, certificate)).isTrue();
+        assertThat(brokers.isCertificateOf(1, certificate)).isFalse();
+        assertThat(brokers.isBrokerCertificate(certificate)).isTrue();
     }
 
     @Test
     void aUsersCertificateIsNotThatOfABroker() throws Exception {
         X509Certificate certificate = read(user.resolve("certificate.pem"));
         assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=alice");
-        assertThat(certificates(broker).areOfABroker(certificate)).isFalse();
-        assertThat(certificates(broker).areOf(2, null)).isFalse();
+        assertThat(certificates(broker).isBrokerCertificate(certificate)).isFalse();
+        assertThat(certificates(broker).isCertificateOf(2, null)).isFalse();
     }
 
     @Test

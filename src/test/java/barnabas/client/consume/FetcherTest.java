@@ -103,7 +103,7 @@ class FetcherTest {
                         .setPartitionIndex(partition)
                         .setErrorCode(error.code())
                         .setHighWatermark(100)
-                        .setRecords(RecordBatches.wire(records)));
+                        .setRecords(RecordBatches.asRecords(records)));
         response.responses().add(topic);
         return response;
     }

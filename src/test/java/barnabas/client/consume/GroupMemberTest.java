@@ -22,7 +22,7 @@ class GroupMemberTest {
 
     private static GroupMember member(String instanceId) {
         return new GroupMember(
-                new GroupMember.Wishes("g", instanceId, "r1", 300_000, Set.of("orders"), null, null), "m1");
+                new GroupMember.MemberConfig("g", instanceId, "r1", 300_000, Set.of("orders"), null, null), "m1");
     }
 
     private static Part part(int partition) {
@@ -94,7 +94,7 @@ class GroupMemberTest {
     @Test
     void theHeartbeatAfterALostOneHasAllFields() {
         join(0, 1);
-        member.unanswered();
+        member.onHeartbeatLost();
         var heartbeat = member.heartbeat();
         assertThat(heartbeat.subscribedTopicNames()).containsExactly("orders");
         assertThat(told(heartbeat)).containsExactly(0, 1);
@@ -110,7 +110,7 @@ class GroupMemberTest {
         assertThat(member.on(answer(1, 0)).revoke())
                 .as("the revocation is already in progress")
                 .isEmpty();
-        assertThat(member.revoked(Set.of(part(1), part(2))).heartbeatMs()).isZero();
+        assertThat(member.onRevoked(Set.of(part(1), part(2))).heartbeatMs()).isZero();
         assertThat(told(member.heartbeat())).containsExactly(0);
     }
 
@@ -120,7 +120,7 @@ class GroupMemberTest {
         member.on(answer(1, 0));
         Step back = member.on(answer(2, 0, 1));
         assertThat(back.assign()).isEmpty();
-        assertThat(member.revoked(Set.of(part(1))).assign()).containsExactly(part(1));
+        assertThat(member.onRevoked(Set.of(part(1))).assign()).containsExactly(part(1));
     }
 
     @Test

@@ -21,63 +21,63 @@ class PartitionFetchTest {
 
     @Test
     void oneRequestAtATimeAsksForAsMuchAsTheBufferCanHold() {
-        assertThat(fetch.wanted(BUFFER, 0)).isEqualTo(1000);
-        int ticket = fetch.ask();
-        assertThat(fetch.wanted(BUFFER, 0)).isZero();
-        assertThat(fetch.answers(ticket)).isTrue();
-        fetch.fetched(chunk(300), 20, 1);
-        assertThat(fetch.wanted(BUFFER, 0)).isEqualTo(700);
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isEqualTo(1000);
+        int ticket = fetch.beginRequest();
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isZero();
+        assertThat(fetch.acceptResponse(ticket)).isTrue();
+        fetch.onFetched(chunk(300), 20, 1);
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isEqualTo(700);
         assertThat(fetch.offset()).isEqualTo(20);
     }
 
     @Test
     void aTakenChunkUsesTheBufferUntilItIsReleased() {
-        fetch.fetched(chunk(600), 20, 1);
-        assertThat(fetch.wanted(BUFFER, 0)).as("less than half is free").isZero();
+        fetch.onFetched(chunk(600), 20, 1);
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).as("less than half is free").isZero();
         Chunk taken = fetch.take();
-        assertThat(fetch.wanted(BUFFER, 0)).isZero();
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isZero();
         fetch.release(taken.bytes());
-        assertThat(fetch.wanted(BUFFER, 0)).isEqualTo(1000);
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isEqualTo(1000);
     }
 
     @Test
     void afterALeaderChangeTheOffsetIsValidatedBeforeReadingContinues() {
-        fetch.ledBy(1);
-        int ticket = fetch.ask();
-        fetch.answers(ticket);
-        fetch.fetched(chunk(1), 20, 1);
-        int late = fetch.ask();
-        fetch.ledBy(2);
+        fetch.onLeaderEpoch(1);
+        int ticket = fetch.beginRequest();
+        fetch.acceptResponse(ticket);
+        fetch.onFetched(chunk(1), 20, 1);
+        int late = fetch.beginRequest();
+        fetch.onLeaderEpoch(2);
         assertThat(fetch.phase()).isEqualTo(Phase.VALIDATING);
-        assertThat(fetch.answers(late)).as("the old leader's response").isFalse();
-        assertThat(fetch.wanted(BUFFER, 0)).isZero();
-        fetch.validated();
-        assertThat(fetch.wanted(BUFFER, 0)).isPositive();
-        fetch.ledBy(2);
+        assertThat(fetch.acceptResponse(late)).as("the old leader's response").isFalse();
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isZero();
+        fetch.onValidated();
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isPositive();
+        fetch.onLeaderEpoch(2);
         assertThat(fetch.phase()).isEqualTo(Phase.READING);
     }
 
     @Test
     void withoutAKnownEpochThereIsNothingToValidate() {
-        fetch.ledBy(1);
-        fetch.ledBy(2);
+        fetch.onLeaderEpoch(1);
+        fetch.onLeaderEpoch(2);
         assertThat(fetch.phase()).isEqualTo(Phase.READING);
     }
 
     @Test
     void aNewStartInvalidatesPendingResponses() {
-        int ticket = fetch.ask();
+        int ticket = fetch.beginRequest();
         fetch.locate(new Start.ByPolicy());
-        assertThat(fetch.answers(ticket)).isFalse();
+        assertThat(fetch.acceptResponse(ticket)).isFalse();
         assertThat(fetch.phase()).isEqualTo(Phase.LOCATING);
         fetch.readFrom(0, -1);
-        assertThat(fetch.wanted(BUFFER, 0)).isEqualTo(1000);
+        assertThat(fetch.bytesToRequest(BUFFER, 0)).isEqualTo(1000);
     }
 
     @Test
     void aPausedPartitionIsNotRequested() {
-        fetch.restUntil(500);
-        assertThat(fetch.wanted(BUFFER, 499)).isZero();
-        assertThat(fetch.wanted(BUFFER, 500)).isEqualTo(1000);
+        fetch.pauseUntil(500);
+        assertThat(fetch.bytesToRequest(BUFFER, 499)).isZero();
+        assertThat(fetch.bytesToRequest(BUFFER, 500)).isEqualTo(1000);
     }
 }

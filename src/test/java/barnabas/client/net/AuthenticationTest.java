@@ -124,7 +124,7 @@ class AuthenticationTest {
     @Test
     void theClientAuthenticatesBeforeAnyOtherRequest() throws Exception {
         takesScram();
-        client("SCRAM-SHA-256", "pears").want(Set.of("orders"));
+        client("SCRAM-SHA-256", "pears").addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).isEmpty();
         assertThat(asked)
@@ -135,7 +135,7 @@ class AuthenticationTest {
     @Test
     void aWrongPasswordFailsOnceAndIsNotRetried() throws Exception {
         takesScram();
-        client("SCRAM-SHA-256", "plums").want(Set.of("orders"));
+        client("SCRAM-SHA-256", "plums").addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).singleElement().satisfies(failure -> {
             assertThat(failure.remedy()).isEqualTo(Failure.Remedy.GIVE_UP);
@@ -152,7 +152,7 @@ class AuthenticationTest {
         fake.script(ApiKeys.SASL_HANDSHAKE, (port, question) -> new SaslHandshakeResponseData());
         fake.script(ApiKeys.SASL_AUTHENTICATE, (port, question) -> new SaslAuthenticateResponseData()
                 .setAuthBytes("r=mine,s=QSXCR+Q6sek8bf92,i=4096".getBytes(StandardCharsets.UTF_8)));
-        client("SCRAM-SHA-256", "pears").want(Set.of("orders"));
+        client("SCRAM-SHA-256", "pears").addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).hasSize(1);
         assertThat(asked).isEmpty();
@@ -169,16 +169,16 @@ class AuthenticationTest {
 
     @Test
     void plainSendsUserAndPasswordInOneMessage() {
-        List<String> said = new ArrayList<>();
+        List<String> message = new ArrayList<>();
         fake.script(ApiKeys.SASL_HANDSHAKE, (port, question) -> new SaslHandshakeResponseData());
         fake.script(ApiKeys.SASL_AUTHENTICATE, (port, question) -> {
             byte[] bytes = ((SaslAuthenticateRequestData) question.body()).authBytes();
-            said.add(new String(bytes, StandardCharsets.UTF_8));
+            message.add(new String(bytes, StandardCharsets.UTF_8));
             return new SaslAuthenticateResponseData();
         });
-        client("PLAIN", "pears").want(Set.of("orders"));
+        client("PLAIN", "pears").addTopics(Set.of("orders"));
         loop.settle();
-        assertThat(said).isNotEmpty().containsOnly("\0anna\0pears");
+        assertThat(message).isNotEmpty().containsOnly("\0anna\0pears");
         assertThat(asked).contains(ApiKeys.METADATA);
     }
 
@@ -187,7 +187,7 @@ class AuthenticationTest {
         fake.script(ApiKeys.SASL_HANDSHAKE, (port, question) -> new SaslHandshakeResponseData()
                 .setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())
                 .setMechanisms(List.of("SCRAM-SHA-512")));
-        client("PLAIN", "pears").want(Set.of("orders"));
+        client("PLAIN", "pears").addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).singleElement().satisfies(failure -> assertThat(failure.message())
                 .contains("sasl.mechanism=PLAIN", "SCRAM-SHA-512"));
@@ -198,7 +198,7 @@ class AuthenticationTest {
         sessionMs = 10_000;
         takesScram();
         Brokers brokers = client("SCRAM-SHA-256", "pears");
-        brokers.want(Set.of("orders"));
+        brokers.addTopics(Set.of("orders"));
         brokers.send(1, Lane.CONTROL, coordinator());
         loop.settle();
         brokers.send(1, Lane.CONTROL, coordinator());
@@ -218,14 +218,14 @@ class AuthenticationTest {
         fake.script(ApiKeys.SASL_HANDSHAKE, (port, question) -> new SaslHandshakeResponseData());
         fake.script(ApiKeys.SASL_AUTHENTICATE, (port, question) -> {
             asked.add(ApiKeys.SASL_AUTHENTICATE);
-            String said =
+            String message =
                     new String(((SaslAuthenticateRequestData) question.body()).authBytes(), StandardCharsets.UTF_8);
-            if (said.equals("\1")) {
+            if (message.equals("\1")) {
                 return new SaslAuthenticateResponseData()
                         .setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
                         .setErrorMessage("the token has expired");
             }
-            byte[] answer = (said.equals("n,,\1auth=Bearer good\1traceId=7\1\1")
+            byte[] answer = (message.equals("n,,\1auth=Bearer good\1traceId=7\1\1")
                             ? ""
                             : "{\"status\":\"invalid_token\"}")
                     .getBytes(StandardCharsets.UTF_8);
@@ -236,7 +236,7 @@ class AuthenticationTest {
     @Test
     void aTokenIsSentWithItsExtensions() {
         takesTokens();
-        client(() -> CompletableFuture.completedFuture(Tokens.of("good", 0))).want(Set.of("orders"));
+        client(() -> CompletableFuture.completedFuture(Tokens.of("good", 0))).addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).isEmpty();
         assertThat(asked).contains(ApiKeys.METADATA);
@@ -245,7 +245,7 @@ class AuthenticationTest {
     @Test
     void aRefusedTokenIsReportedWithTheReasonOfTheBroker() {
         takesTokens();
-        client(() -> CompletableFuture.completedFuture(Tokens.of("bad", 0))).want(Set.of("orders"));
+        client(() -> CompletableFuture.completedFuture(Tokens.of("bad", 0))).addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).singleElement().satisfies(failure -> {
             assertThat(failure.remedy()).isEqualTo(Failure.Remedy.GIVE_UP);
@@ -263,7 +263,7 @@ class AuthenticationTest {
             provider.add(new CompletableFuture<>());
             return provider.getLast();
         });
-        brokers.want(Set.of("orders"));
+        brokers.addTopics(Set.of("orders"));
         loop.settle();
         assertThat(asked).isEmpty();
         provider.remove().complete(Tokens.of("good", 0));
@@ -290,13 +290,13 @@ class AuthenticationTest {
         Deque<CompletableFuture<Security.Token>> answers = new ArrayDeque<>(List.of(
                 CompletableFuture.failedFuture(new KafkaException("connection refused")),
                 CompletableFuture.completedFuture(Tokens.of("good", 0))));
-        client(answers::remove).want(Set.of("orders"));
+        client(answers::remove).addTopics(Set.of("orders"));
         loop.pass(Duration.ofSeconds(1));
         assertThat(broken).isEmpty();
         assertThat(asked).contains(ApiKeys.METADATA);
 
         client(() -> CompletableFuture.failedFuture(new SaslAuthenticationException("wrong secret")))
-                .want(Set.of("orders"));
+                .addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).singleElement().satisfies(failure -> assertThat(failure.message())
                 .contains("wrong secret"));
@@ -313,7 +313,7 @@ class AuthenticationTest {
                     public void on(ApiMessage response, short version) {}
 
                     @Override
-                    public void failed(RequestFailure failure) {}
+                    public void onFailure(RequestFailure failure) {}
                 });
     }
 }

@@ -58,7 +58,7 @@ class BrokersTest {
                     }
 
                     @Override
-                    public void failed(RequestFailure failure) {
+                    public void onFailure(RequestFailure failure) {
                         heard.add(failure.kind() + " " + failure.getMessage());
                     }
                 });
@@ -66,7 +66,7 @@ class BrokersTest {
 
     private void connect() {
         fake.listen(9001, 9002).script(ApiKeys.METADATA, (port, asked) -> both());
-        brokers.want(Set.of("orders"));
+        brokers.addTopics(Set.of("orders"));
         loop.settle();
         assertThat(heard).containsExactly("metadata");
         heard.clear();
@@ -85,7 +85,7 @@ class BrokersTest {
         fake.listen(9001, 7002)
                 .script(ApiKeys.METADATA, (port, asked) -> both())
                 .script(ApiKeys.FIND_COORDINATOR, (port, asked) -> new FindCoordinatorResponseData());
-        behindATunnel.want(Set.of("orders"));
+        behindATunnel.addTopics(Set.of("orders"));
         loop.settle();
         behindATunnel.send(2, Lane.CONTROL, findCoordinator(1000));
         loop.settle();
@@ -95,7 +95,7 @@ class BrokersTest {
     @Test
     void oneBootstrapAddressThatRespondsIsEnough() {
         fake.listen(9001).script(ApiKeys.METADATA, (port, asked) -> both());
-        brokers.want(Set.of("orders"));
+        brokers.addTopics(Set.of("orders"));
         loop.pass(Duration.ofSeconds(2));
         assertThat(heard).isNotEmpty().containsOnly("metadata");
     }
@@ -110,7 +110,7 @@ class BrokersTest {
     @Test
     void bootstrapAddressesAreUsedAgainWhenAllBrokersHaveMoved() {
         fake.listen(9002, 9011, 9012).script(ApiKeys.METADATA, (port, asked) -> at(9011, 9012));
-        brokers.want(Set.of("orders"));
+        brokers.addTopics(Set.of("orders"));
         loop.pass(Duration.ofSeconds(2));
         fake.listen(9021, 9022).script(ApiKeys.METADATA, (port, asked) -> at(9021, 9022));
         fake.kill(9011);
@@ -142,7 +142,7 @@ class BrokersTest {
 
     @Test
     void theClientFailsWithTheReasonIfNoBrokerEverResponds() {
-        brokers.want(Set.of("orders"));
+        brokers.addTopics(Set.of("orders"));
         loop.pass(Duration.ofSeconds(9));
         assertThat(heard).isEmpty();
         loop.pass(Duration.ofSeconds(3));

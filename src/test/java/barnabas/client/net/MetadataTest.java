@@ -69,7 +69,7 @@ class MetadataTest {
                         .setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
         metadata.update(gone);
         assertThat(metadata.partitions("orders")).isZero();
-        assertThat(metadata.leader(ORDERS).isThere()).isFalse();
+        assertThat(metadata.leader(ORDERS).isKnown()).isFalse();
         assertThat(metadata.error("orders")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 }

@@ -13,10 +13,10 @@ class TlsRefusalTest {
     @Test
     void aRejectedCertificateIsNotRetried() {
         var refusal = new SSLHandshakeException("PKIX path building failed");
-        assertThat(TlsRefusal.in(new CompletionException(refusal))).isSameAs(refusal);
-        assertThat(TlsRefusal.in(new SSLException("Received fatal alert: bad_certificate")))
+        assertThat(TlsRefusal.findIn(new CompletionException(refusal))).isSameAs(refusal);
+        assertThat(TlsRefusal.findIn(new SSLException("Received fatal alert: bad_certificate")))
                 .isNotNull();
-        assertThat(TlsRefusal.in(new SSLException("Unsupported or unrecognized SSL message")))
+        assertThat(TlsRefusal.findIn(new SSLException("Unsupported or unrecognized SSL message")))
                 .isNotNull();
     }
 
@@ -24,9 +24,9 @@ class TlsRefusalTest {
     void aLostConnectionIsRetried() {
         var lost = new SSLHandshakeException("Remote host terminated the handshake");
         lost.initCause(new EOFException("SSL peer shut down incorrectly"));
-        assertThat(TlsRefusal.in(lost)).isNull();
-        assertThat(TlsRefusal.in(new SSLException("closing inbound before receiving peer's close_notify")))
+        assertThat(TlsRefusal.findIn(lost)).isNull();
+        assertThat(TlsRefusal.findIn(new SSLException("closing inbound before receiving peer's close_notify")))
                 .isNull();
-        assertThat(TlsRefusal.in(new IOException("Connection reset"))).isNull();
+        assertThat(TlsRefusal.findIn(new IOException("Connection reset"))).isNull();
     }
 }

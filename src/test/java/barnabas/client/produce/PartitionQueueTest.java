@@ -22,7 +22,7 @@ class PartitionQueueTest {
                 new TopicPartition("orders", 0),
                 new ProduceOptions(
                         "none", 200, lingerMs, 1 << 20, 120_000, false, 30_000, 60_000, (short) -1, true, 5, true));
-        queue.identify(IDENTITY);
+        queue.setIdentity(IDENTITY);
         return queue;
     }
 
@@ -77,32 +77,32 @@ class PartitionQueueTest {
     void aBatchIsSentAgainOnlyWhenAllLaterOnesHaveReturned() {
         List<ProducerBatch> batches = fourInFlight();
         queue.append(record("later"), 0);
-        queue.back(batches.get(1));
+        queue.requeue(batches.get(1));
         assertThat(queue.sendableAtMs(true)).isEqualTo(Long.MAX_VALUE);
-        queue.done(batches.get(0));
-        queue.back(batches.get(3));
+        queue.complete(batches.get(0));
+        queue.requeue(batches.get(3));
         assertThat(queue.sendableAtMs(true)).isEqualTo(Long.MAX_VALUE);
-        queue.back(batches.get(2));
+        queue.requeue(batches.get(2));
         assertThat(sendAll()).containsExactly(List.of(3, 2), List.of(3, 4), List.of(3, 6), List.of(3, 8));
     }
 
     @Test
     void aSequenceGapBehindAnUnwrittenBatchIsExpected() {
         List<ProducerBatch> batches = fourInFlight();
-        queue.back(batches.get(0));
-        assertThat(queue.outOfSequence(batches.get(1))).isFalse();
-        assertThat(queue.outOfSequence(batches.get(2))).isFalse();
-        assertThat(queue.outOfSequence(batches.get(3))).isFalse();
+        queue.requeue(batches.get(0));
+        assertThat(queue.onOutOfSequence(batches.get(1))).isFalse();
+        assertThat(queue.onOutOfSequence(batches.get(2))).isFalse();
+        assertThat(queue.onOutOfSequence(batches.get(3))).isFalse();
         assertThat(sendAll()).containsExactly(List.of(3, 0), List.of(3, 2), List.of(3, 4), List.of(3, 6));
     }
 
     @Test
     void aSequenceGapBeforeTheOldestBatchStartsANewEpoch() {
         List<ProducerBatch> batches = fourInFlight();
-        queue.done(batches.get(0)); // refused for good, so its sequence numbers are never used
-        assertThat(queue.outOfSequence(batches.get(1))).isTrue();
-        assertThat(queue.outOfSequence(batches.get(2))).isFalse();
-        assertThat(queue.outOfSequence(batches.get(3))).isFalse();
+        queue.complete(batches.get(0)); // refused for good, so its sequence numbers are never used
+        assertThat(queue.onOutOfSequence(batches.get(1))).isTrue();
+        assertThat(queue.onOutOfSequence(batches.get(2))).isFalse();
+        assertThat(queue.onOutOfSequence(batches.get(3))).isFalse();
         queue.append(record("later"), 0);
         assertThat(sendAll()).containsExactly(List.of(4, 0), List.of(4, 2), List.of(4, 4), List.of(4, 6));
     }
@@ -111,7 +111,7 @@ class PartitionQueueTest {
     void abandonedBatchesAreSentAgainAndTheirLateResponsesIgnored() {
         List<ProducerBatch> batches = fourInFlight();
         int attempt = batches.get(0).attempts();
-        queue.giveUpInFlight();
+        queue.requeueInFlight();
         assertThat(batches).allMatch(ProducerBatch::isMaybeWritten);
         assertThat(sendAll()).hasSize(4);
         assertThat(queue.isInFlight(batches.get(0), attempt)).isFalse();
@@ -122,7 +122,7 @@ class PartitionQueueTest {
     void aSplitBatchKeepsItsSequenceNumbers() {
         List<ProducerBatch> batches = fourInFlight();
         queue.split(batches.get(0));
-        batches.subList(1, 4).forEach(queue::back);
+        batches.subList(1, 4).forEach(queue::requeue);
         assertThat(sendAll())
                 .containsExactly(List.of(3, 0), List.of(3, 1), List.of(3, 2), List.of(3, 4), List.of(3, 6));
     }

@@ -23,11 +23,11 @@ import barnabas.coordinator.LivingCoordinators;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.events.Events;
 import barnabas.gateway.ApiHandler;
-import barnabas.gateway.Entrance;
 import barnabas.gateway.Features;
 import barnabas.gateway.FirstLeaders;
 import barnabas.gateway.Gateway;
 import barnabas.gateway.GatewayConfig;
+import barnabas.gateway.ListenerSecurity;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.gateway.data.MetadataAnswer;
@@ -166,7 +166,7 @@ public final class AdminBroker implements AutoCloseable {
                 new PartitionLookup(cache, replicas, leaders), new ProduceGate(), new Meters(), Events.NONE));
         gateway = Gateway.start(
                         system,
-                        new GatewayConfig("127.0.0.1", 0, Entrance.OPEN, "pool", TestBroker.LIMITS),
+                        new GatewayConfig("127.0.0.1", 0, ListenerSecurity.OPEN, "pool", TestBroker.LIMITS),
                         new Meters(),
                         Events.NONE,
                         () -> Features.of(cache.image().featureLevel()),

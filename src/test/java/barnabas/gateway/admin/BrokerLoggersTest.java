@@ -31,13 +31,14 @@ class BrokerLoggersTest {
 
     @Test
     void aLoggerWithoutALevelShowsTheLevelOfItsParent() {
-        assertThat(alter("7", set(PARENT, "DEBUG")).done()).isTrue();
+        assertThat(alter("7", set(PARENT, "DEBUG")).succeeded()).isTrue();
         assertThat(described(CHILD.getName())).isEqualTo("DEBUG");
 
-        assertThat(alter("7", set(CHILD, "TRACE")).done()).isTrue();
+        assertThat(alter("7", set(CHILD, "TRACE")).succeeded()).isTrue();
         assertThat(described(CHILD.getName())).isEqualTo("TRACE");
 
-        assertThat(alter("7", op(CHILD.getName(), OpType.DELETE, "")).done()).isTrue();
+        assertThat(alter("7", op(CHILD.getName(), OpType.DELETE, "")).succeeded())
+                .isTrue();
         assertThat(described(CHILD.getName())).isEqualTo("DEBUG");
     }
 
@@ -49,7 +50,7 @@ class BrokerLoggersTest {
 
     @Test
     void fatalMeansError() {
-        assertThat(alter("7", set(PARENT, "FATAL")).done()).isTrue();
+        assertThat(alter("7", set(PARENT, "FATAL")).succeeded()).isTrue();
         assertThat(PARENT.getLevel()).isEqualTo(Level.ERROR);
     }
 
@@ -95,7 +96,7 @@ class BrokerLoggersTest {
 
     @Test
     void validateOnlyChangesNothing() {
-        assertThat(loggers.alter(resource("7", set(CHILD, "TRACE")), true).done())
+        assertThat(loggers.alter(resource("7", set(CHILD, "TRACE")), true).succeeded())
                 .isTrue();
         assertThat(CHILD.getLevel()).isNull();
     }

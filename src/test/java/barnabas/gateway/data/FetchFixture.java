@@ -149,8 +149,8 @@ final class FetchFixture {
     }
 
     Exchange send(FetchRequestData body) {
-        FetchSessions.Turn turn = sessions.begin(body, false);
-        sessionId = turn.sessionId();
+        FetchSessions.SessionUse sessionUse = sessions.begin(body, false);
+        sessionId = sessionUse.sessionId();
         var request = new ApiRequest<>(
                 VERSION,
                 "",
@@ -162,7 +162,7 @@ final class FetchFixture {
                 new CheckedCodecs(),
                 body);
         Exchange exchange = new Exchange();
-        new DelayedFetch(request, turn, reader, coldReads::add, (after, step) -> exchange.timer(step), exchange)
+        new DelayedFetch(request, sessionUse, reader, coldReads::add, (after, step) -> exchange.timer(step), exchange)
                 .begin();
         return exchange;
     }
@@ -209,7 +209,7 @@ final class FetchFixture {
         }
 
         @Override
-        public void later(Runnable step) {
+        public void execute(Runnable step) {
             steps.add(step);
         }
 
@@ -219,7 +219,7 @@ final class FetchFixture {
         }
 
         @Override
-        public int room() {
+        public int recordBytesAvailable() {
             return Integer.MAX_VALUE;
         }
 

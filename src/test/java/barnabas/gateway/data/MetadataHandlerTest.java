@@ -203,7 +203,7 @@ class MetadataHandlerTest {
         }
 
         @Override
-        public void later(Runnable step) {}
+        public void execute(Runnable step) {}
 
         @Override
         public void onDisconnect(Runnable cancel) {}
@@ -212,7 +212,7 @@ class MetadataHandlerTest {
         public void onNext(Runnable answer) {}
 
         @Override
-        public int room() {
+        public int recordBytesAvailable() {
             return 0;
         }
     }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Parses the requests of one connection and passes them to their handlers, as far as the client has authenticated and
  * has the permissions. Used by the connection's thread only.
  */
-final class Reception {
+final class RequestDispatcher {
     /**
      * Limit for the requests of a client that has not authenticated yet, and for what is read of them at a time. So its
      * connection holds 64 KiB at most.
@@ -37,20 +37,20 @@ final class Reception {
     private final Session session;
     private final CheckedCodecs codecs = new CheckedCodecs();
     private String software = "";
-    /** What {@link ListenerContext#strangers} counts for this connection. */
-    private long strangersBytes;
+    /** What {@link ListenerContext#unauthenticatedBytes} counts for this connection. */
+    private long unauthenticatedBytes;
     /** The client's certificate fits no principal rule, and the connection is about to be closed. */
     private boolean nameless;
 
-    Reception(ListenerContext shared, InetAddress address, WireChannel channel) {
-        Entrance entrance = shared.entrance();
+    RequestDispatcher(ListenerContext shared, InetAddress address, WireChannel channel) {
+        ListenerSecurity security = shared.security();
         this.shared = shared;
         this.address = address;
         this.channel = channel;
         this.session = new Session(
-                new Login(entrance.authentication()),
-                entrance.authorizer(),
-                entrance.names(),
+                new Login(security.authentication()),
+                security.authorizer(),
+                security.names(),
                 address,
                 channel::certificate);
     }
@@ -90,16 +90,16 @@ final class Reception {
      */
     boolean mayHold(long received) {
         long bytes = isAuthenticated() ? 0 : received + channel.heldBytes();
-        if (bytes != strangersBytes) {
-            shared.strangers().take(bytes - strangersBytes);
-            strangersBytes = bytes;
+        if (bytes != unauthenticatedBytes) {
+            shared.unauthenticatedBytes().acquire(bytes - unauthenticatedBytes);
+            unauthenticatedBytes = bytes;
         }
-        return bytes <= STRANGERS_SPARED || shared.strangers().left() > 0;
+        return bytes <= STRANGERS_SPARED || shared.unauthenticatedBytes().available() > 0;
     }
 
     /** The connection is closed. */
     void close() {
-        shared.strangers().give(strangersBytes);
+        shared.unauthenticatedBytes().release(unauthenticatedBytes);
     }
 
     /** Limit for the length of the next request. */
@@ -112,16 +112,16 @@ final class Reception {
         return session.login().isRevoked();
     }
 
-    /** Throws {@link BadRequest} if the client may not send this request. Then nothing else of it is parsed. */
+    /** Throws {@link BadRequestException} if the client may not send this request. Then nothing else of it is parsed. */
     RequestParser.Call parse(ByteBuffer frame) {
         Login login = session.login();
-        if (login.isBare()) {
+        if (login.isHeaderless()) {
             return shared.parser().token(frame);
         }
         if (!login.isOpen()
                 && frame.remaining() >= Short.BYTES
                 && !STRANGERS_APIS.contains(frame.getShort(frame.position()))) {
-            throw new BadRequest(
+            throw new BadRequestException(
                     login.isOver()
                             ? "the client has to authenticate again: its session has ended, or user='" + login.user()
                                     + "' has changed"
@@ -132,8 +132,8 @@ final class Reception {
     }
 
     @SuppressWarnings("unchecked")
-    <Q extends ApiMessage, A extends ApiMessage> void call(RequestParser.Call call, PendingRequest exchange) {
-        if (!identify(exchange)) {
+    <Q extends ApiMessage, A extends ApiMessage> void dispatch(RequestParser.Call call, PendingRequest pending) {
+        if (!identify(pending)) {
             return;
         }
         // The parser created the body for the API of this handler, and the guard is for the same API.
@@ -150,10 +150,10 @@ final class Reception {
                 address,
                 shared.listener(),
                 session,
-                shared.entrance().usage(),
+                shared.security().usage(),
                 codecs,
                 body);
-        Reply<A> reply = (Reply<A>) (Reply<?>) exchange;
+        Reply<A> reply = (Reply<A>) (Reply<?>) pending;
         if (request.permissions().areUnlimited()) {
             handler.handle(request, reply);
             return;
@@ -162,19 +162,19 @@ final class Reception {
         Admission<A> admission =
                 guard == null ? new Admission.Refused<>(Errors.CLUSTER_AUTHORIZATION_FAILED) : guard.admit(request);
         if (admission instanceof Admission.Refused<A> refused) {
-            exchange.refuse(refused.error());
+            pending.refuse(refused.error());
         } else if (admission instanceof Admission.Closed<A> closed) {
             reply.disconnect(closed.reason());
         } else {
             if (admission instanceof Admission.Amended<A> amended) {
-                exchange.amend(response -> amended.change().accept((A) response));
+                pending.amend(response -> amended.change().accept((A) response));
             }
             handler.handle(request, reply);
         }
     }
 
     /** Whether the client has a principal. If not, its login has failed. No response has an error for that. */
-    private boolean identify(PendingRequest exchange) {
+    private boolean identify(PendingRequest pending) {
         try {
             session.permissions();
             return true;
@@ -182,7 +182,7 @@ final class Reception {
             nameless = true;
             shared.log().loginFailed(address, "no principal rule fits the certificate");
             SaslAuthenticateHandler.AFTER_FAILURE.execute(
-                    () -> exchange.disconnect(String.valueOf(noRule.getMessage())));
+                    () -> pending.disconnect(String.valueOf(noRule.getMessage())));
             return false;
         }
     }

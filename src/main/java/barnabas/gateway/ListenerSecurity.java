@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param names finds its name in its certificate, if it has not authenticated with SASL
  * @param usage counts what clients have used of their quotas
  */
-public record Entrance(
+public record ListenerSecurity(
         Channels channels,
         @Nullable Authentication authentication,
         CertificateNames names,
         Authorizer authorizer,
         Usage usage) {
     /** Serves everyone, without encryption. */
-    public static final Entrance OPEN =
-            new Entrance(Channels.PLAIN, null, CertificateNames.DEFAULT, Authorizer.OFF, Usage.UNLIMITED);
+    public static final ListenerSecurity OPEN =
+            new ListenerSecurity(Channels.PLAIN, null, CertificateNames.DEFAULT, Authorizer.OFF, Usage.UNLIMITED);
 }

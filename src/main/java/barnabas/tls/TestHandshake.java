@@ -12,11 +12,11 @@ import javax.net.ssl.TrustManager;
  * A handshake in memory. It fails if a certificate and its key do not belong together. It also loads the classes, so
  * that the first client does not wait for them.
  */
-final class Rehearsal {
+final class TestHandshake {
     private static final int STEPS_MAX = 100;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-    private Rehearsal() {}
+    private TestHandshake() {}
 
     static void run(SSLEngine server) throws SSLException {
         SSLEngine client = client();

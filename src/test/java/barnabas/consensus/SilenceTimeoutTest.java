@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class PatienceTest {
-    private final Patience patience = new Patience(1000);
+class SilenceTimeoutTest {
+    private final SilenceTimeout patience = new SilenceTimeout(1000);
 
     private void late(long... times) {
         for (long time : times) {
-            patience.wokeLate(time);
+            patience.onLocalPause(time);
         }
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only one thread at a time may call it. It holds no records, so a broker can have thousands of replicas.
  */
-public final class Replica {
+public final class RaftNode {
     /** The roles of a replica. */
     public enum Kind {
         FOLLOWER,
@@ -54,7 +54,7 @@ public final class Replica {
      * @param serves whether it leads and has a lease. Only then may it acknowledge batches, return the latest offset,
      *     and answer requests for consumer groups
      * @param knowsLatest whether it serves, and has committed everything that its log held at the election (rule C2)
-     * @param inTouch how many voters are in touch, this one included. {@code min.insync.replicas} is compared with it
+     * @param connectedVoters how many voters are in touch, this one included. {@code min.insync.replicas} is compared with it
      *     before a write (rule A4)
      */
     public record Status(
@@ -65,9 +65,9 @@ public final class Replica {
             long leaseEndMs,
             boolean serves,
             boolean knowsLatest,
-            int inTouch,
+            int connectedVoters,
             Membership membership,
-            LogIntegrity standing,
+            LogIntegrity integrity,
             long logStart,
             long highWatermark,
             long logEnd) {}
@@ -76,37 +76,37 @@ public final class Replica {
      * A follower, as its leader sees it.
      *
      * @param match the follower has flushed the leader's log up to here; -1 if it has not reported that in this session
-     * @param inTouch whether it is a voter that follows on a live link
+     * @param connected whether it is a voter that follows on a live link
      */
-    public record FollowerStatus(ReplicaId replica, long match, boolean inTouch) {}
+    public record FollowerStatus(ReplicaId replica, long match, boolean connected) {}
 
     private final ReplicaState state;
     private final Voting voting;
     private Role role;
 
-    public Replica(RestoredState opened, Settings settings) {
-        this(opened, settings, new Rules());
+    public RaftNode(RestoredState restored, Settings settings) {
+        this(restored, settings, new Rules());
     }
 
-    Replica(RestoredState opened, Settings settings, Rules rules) {
-        this.state = new ReplicaState(opened, settings, rules);
+    RaftNode(RestoredState restored, Settings settings, Rules rules) {
+        this.state = new ReplicaState(restored, settings, rules);
         this.voting = new Voting(state);
         this.role = new Follower(state);
     }
 
     /** Processes an input, and returns what the driver has to do. */
-    public Output on(Input input, StepContext moment) {
-        state.at(moment);
+    public Output on(Input input, StepContext context) {
+        state.beginStep(context);
         Role before = role;
-        role = react(input);
+        role = dispatch(input);
         state.watchDisk();
-        Role settled = role.settle();
+        Role settled = role.advance();
         while (settled != role) { // a single voter becomes candidate and leader at once
             role = settled;
-            settled = role.settle();
+            settled = role.advance();
         }
         if (before.kind() == Kind.LEADER && role.kind() == Kind.RESIGNED) {
-            state.takeBack(state.term());
+            state.withdrawLeadership(state.term());
         }
         state.watchDisk(); // again, because the disk now owes answers to new writes
         return state.output();
@@ -117,34 +117,34 @@ public final class Replica {
         return state.rules.order();
     }
 
-    private Role react(Input input) {
+    private Role dispatch(Input input) {
         if (input instanceof Input.Received received) {
             return receive(received.message(), received.session());
         } else if (input instanceof Input.Written written) {
-            return state.log.written(written.generation(), written.endOffset()) ? role.onLogMoved() : role;
+            return state.log.onWritten(written.generation(), written.endOffset()) ? role.onStorageProgress() : role;
         } else if (input instanceof Input.Flushed flushed) {
-            return state.log.flushed(flushed.generation(), flushed.endOffset()) ? role.onLogMoved() : role;
+            return state.log.onFlushed(flushed.generation(), flushed.endOffset()) ? role.onStorageProgress() : role;
         } else if (input instanceof Input.Propose propose) {
             return role.onPropose(propose);
-        } else if (input instanceof Input.Fed fed) {
-            return role.onFed(fed);
+        } else if (input instanceof Input.BatchesSent fed) {
+            return role.onBatchesSent(fed);
         } else if (input instanceof Input.StateStored stored) {
-            state.stored(stored.sequence());
-            return role.onLogMoved();
+            state.onStored(stored.sequence());
+            return role.onStorageProgress();
         } else if (input instanceof Input.CutDone done) {
-            state.log.rebuilt(done.generation());
-            return role.onLogMoved();
+            state.log.onRebuilt(done.generation());
+            return role.onStorageProgress();
         } else if (input instanceof Input.ResetDone done) {
-            state.beganAnew(done.generation());
-            return role.onLogMoved();
+            state.onResetDone(done.generation());
+            return role.onStorageProgress();
         } else if (input instanceof Input.LeaderAnnounced announced) {
-            return announced(announced);
+            return onLeaderAnnounced(announced);
         } else {
-            return command(input);
+            return onCommand(input);
         }
     }
 
-    private Role command(Input input) {
+    private Role onCommand(Input input) {
         if (input instanceof Input.StorageFailed) {
             return state.rules.resignsOnFailure() ? new Resigned(state) : role;
         } else if (input instanceof Input.Target target) {
@@ -161,7 +161,7 @@ public final class Replica {
         return role; // the rest happens when the role settles
     }
 
-    private Role announced(Input.LeaderAnnounced announced) {
+    private Role onLeaderAnnounced(Input.LeaderAnnounced announced) {
         if (role.kind() == Kind.RESIGNED || announced.leader().equals(state.self)) {
             return role;
         }
@@ -176,11 +176,11 @@ public final class Replica {
     /** Makes this replica a follower of this leader in this epoch. */
     private Role follow(int epoch, ReplicaId leader) {
         if (epoch > state.term()) {
-            boolean led = role.kind() == Kind.LEADER;
+            boolean wasLeader = role.kind() == Kind.LEADER;
             int before = state.term();
             state.adopt(epoch, leader);
-            if (led) {
-                state.takeBack(before);
+            if (wasLeader) {
+                state.withdrawLeadership(before);
             }
             return role.toFollower();
         }
@@ -194,33 +194,33 @@ public final class Replica {
     private Role receive(Message message, long session) {
         long newest = state.links().session(message.from().broker());
         if (role.kind() == Kind.RESIGNED
-                || !state.rules.addressed(message.to(), state.self)
-                || !state.rules.ofThisSession(session, newest)) {
+                || !state.rules.isAddressedTo(message.to(), state.self)
+                || !state.rules.isCurrentSession(session, newest)) {
             return role;
         }
         if (message instanceof Message.VoteRequest request) {
             int before = state.term();
-            boolean led = role.kind() == Kind.LEADER;
+            boolean wasLeader = role.kind() == Kind.LEADER;
             Role next = voting.onVoteRequest(role, request);
-            if (led && state.term() > before) {
-                state.takeBack(before);
+            if (wasLeader && state.term() > before) {
+                state.withdrawLeadership(before);
             }
             return next;
         }
         if (message instanceof Message.Append
                 || message instanceof Message.Reset
                 || message instanceof Message.TakeOver) {
-            return fromLeader(message);
+            return onLeaderMessage(message);
         }
         if (message.term() > state.term()) {
-            boolean led = role.kind() == Kind.LEADER;
+            boolean wasLeader = role.kind() == Kind.LEADER;
             int before = state.term();
             state.adopt(message.term(), null);
             Role follower = role.toFollower();
-            if (led) {
-                state.takeBack(before);
+            if (wasLeader) {
+                state.withdrawLeadership(before);
                 // The sender may be about to win. The leader that it replaces must not overtake it.
-                follower.heldBack(message.from());
+                follower.deferElectionFor(message.from());
             }
             return follower;
         }
@@ -233,7 +233,7 @@ public final class Replica {
                 : role;
     }
 
-    private Role fromLeader(Message message) {
+    private Role onLeaderMessage(Message message) {
         if (message.term() < state.term()) {
             state.send(new Message.NewerEpoch(state.self, message.from(), state.term()));
             return role;
@@ -253,25 +253,25 @@ public final class Replica {
     }
 
     /** Whether the replica would accept a proposal at this moment. */
-    public Admission admission(StepContext moment) {
-        state.at(moment);
+    public Admission admission(StepContext context) {
+        state.beginStep(context);
         return role instanceof Leader leader ? leader.admission() : Admission.CLOSED;
     }
 
     /** The condition of the lease; empty if this replica does not lead. */
-    public Optional<LeaseCondition> leaseTerms() {
-        return role instanceof Leader leader ? Optional.of(leader.leaseTerms()) : Optional.empty();
+    public Optional<LeaseCondition> leaseCondition() {
+        return role instanceof Leader leader ? Optional.of(leader.leaseCondition()) : Optional.empty();
     }
 
     /** The followers of a leader; empty on other replicas. */
-    public List<FollowerStatus> followers(StepContext moment) {
-        state.at(moment);
+    public List<FollowerStatus> followers(StepContext context) {
+        state.beginStep(context);
         return role instanceof Leader leader ? leader.followerStatus() : List.of();
     }
 
     /** Whether this replica leads, and has committed everything that its log held at the election (rule C2). */
-    public boolean coversElection() {
-        return role instanceof Leader leader && leader.coversElection();
+    public boolean hasCommittedInheritedLog() {
+        return role instanceof Leader leader && leader.hasCommittedInheritedLog();
     }
 
     /** Whether a disk of this broker hangs, so that this replica does not lead if others can (rule T1). */
@@ -316,11 +316,11 @@ public final class Replica {
     }
 
     /** The current status. Reads the links and changes nothing. */
-    public Status status(StepContext moment) {
-        state.at(moment);
+    public Status status(StepContext context) {
+        state.beginStep(context);
         Leader leader = role instanceof Leader leads ? leads : null;
         boolean serves = leader != null && leader.hasLease();
-        boolean leaderMayServe = leader != null || (role.kind() == Kind.FOLLOWER && state.inTouch());
+        boolean leaderMayServe = leader != null || (role.kind() == Kind.FOLLOWER && state.hasLiveLeader());
         return new Status(
                 role.kind(),
                 state.term(),
@@ -328,10 +328,10 @@ public final class Replica {
                 state.leaderEpoch(),
                 leader == null ? Links.NEVER : leader.leaseEndMs(),
                 serves,
-                leader != null && serves && leader.coversElection(),
-                leader == null ? 0 : leader.inTouch(),
+                leader != null && serves && leader.hasCommittedInheritedLog(),
+                leader == null ? 0 : leader.connectedVoters(),
                 state.membership(),
-                state.standing(),
+                state.integrity(),
                 state.log.start(),
                 state.log.highWatermark(),
                 state.log.end());

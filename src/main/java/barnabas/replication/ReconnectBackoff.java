@@ -4,7 +4,7 @@ package barnabas.replication;
  * Decides when to connect again: at once after a session that has lasted for a while, and after growing pauses when
  * attempts fail. Soon after a session, the pauses stay so short that a leader does not lose its lease.
  */
-final class Retry {
+final class ReconnectBackoff {
     static final long DELAY_MIN_MS = 50;
     static final long DELAY_MAX_MS = 1000;
     /** The longest pause soon after a session. Connections that are reset again and again must not look like silence. */
@@ -18,28 +18,28 @@ final class Retry {
     private long openedMs = Long.MIN_VALUE / 2;
     private long lostMs = Long.MIN_VALUE / 2;
 
-    void opened(long nowMs) {
+    void onOpened(long nowMs) {
         openedMs = nowMs;
     }
 
     /** A session has ended. A short one counts as a failed attempt. */
-    void lost(long nowMs) {
+    void onLost(long nowMs) {
         lostMs = nowMs;
         if (nowMs - openedMs < SHORT_SESSION_MS) {
-            failed(nowMs);
+            onFailed(nowMs);
         } else {
-            now();
+            reset();
         }
     }
 
-    void failed(long nowMs) {
+    void onFailed(long nowMs) {
         long maxMs = nowMs - lostMs < DELAY_MAX_MS ? DELAY_AFTER_SESSION_MAX_MS : DELAY_MAX_MS;
         delayMs = delayMs == 0 ? DELAY_MIN_MS : Math.min(maxMs, 2 * delayMs);
         notBeforeMs = nowMs + delayMs;
     }
 
     /** Allows the next attempt at once. */
-    void now() {
+    void reset() {
         delayMs = 0;
         notBeforeMs = Long.MIN_VALUE;
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The futures that a client's actor has given to its callers and not completed yet. When the actor ends, they
  * fail, so that no caller waits for ever. Thread-safe.
  */
-final class OpenAnswers {
+final class PendingResults {
     private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
     private volatile @Nullable ClientException over;
 
@@ -33,9 +33,9 @@ final class OpenAnswers {
     }
 
     /** Adds an answer, and runs the question in the loop. */
-    <T> CompletableFuture<T> ask(Loop loop, Consumer<Reply<T>> question) {
+    <T> CompletableFuture<T> ask(Loop loop, Consumer<Reply<T>> query) {
         CompletableFuture<T> answer = open();
-        loop.execute(() -> question.accept(new Reply<>() {
+        loop.execute(() -> query.accept(new Reply<>() {
             @Override
             public void done(T result) {
                 answer.complete(result);

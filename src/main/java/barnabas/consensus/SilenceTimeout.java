@@ -8,37 +8,37 @@ import java.util.Arrays;
  * again, and then it waits longer. Otherwise, brokers on overloaded machines would replace living leaders without end,
  * and the elections and the clients' retries would add to the load. Thread-safe.
  */
-public final class Patience {
-    /** A broker gets too little processor time if its timer was late so often within {@link #LATELY_MS}. */
-    private static final int LATE_OFTEN = 3;
+public final class SilenceTimeout {
+    /** A broker gets too little processor time if its timer was late so often within {@link #OVERLOAD_WINDOW_MS}. */
+    private static final int PAUSES_OF_OVERLOAD = 3;
 
-    private static final long LATELY_MS = 10_000;
+    private static final long OVERLOAD_WINDOW_MS = 10_000;
     /** The number of election timeouts for which such a broker waits. */
-    private static final int LONGER = 5;
+    private static final int OVERLOAD_FACTOR = 5;
 
     private final long electionTimeoutMs;
     /** The last times at which the timer was late, in a ring. */
-    private final long[] lateMs = new long[LATE_OFTEN];
+    private final long[] pausesMs = new long[PAUSES_OF_OVERLOAD];
 
     private int next;
-    private volatile long longerUntilMs = Links.NEVER;
+    private volatile long overloadedUntilMs = Links.NEVER;
 
-    public Patience(long electionTimeoutMs) {
+    public SilenceTimeout(long electionTimeoutMs) {
         this.electionTimeoutMs = electionTimeoutMs;
-        Arrays.fill(lateMs, Links.NEVER);
+        Arrays.fill(pausesMs, Links.NEVER);
     }
 
     /** This broker's timer fired late. */
-    public synchronized void wokeLate(long nowMs) {
-        lateMs[next] = nowMs;
-        next = (next + 1) % LATE_OFTEN;
-        if (nowMs - lateMs[next] < LATELY_MS) { // the oldest of them
-            longerUntilMs = nowMs + LATELY_MS;
+    public synchronized void onLocalPause(long nowMs) {
+        pausesMs[next] = nowMs;
+        next = (next + 1) % PAUSES_OF_OVERLOAD;
+        if (nowMs - pausesMs[next] < OVERLOAD_WINDOW_MS) { // the oldest of them
+            overloadedUntilMs = nowMs + OVERLOAD_WINDOW_MS;
         }
     }
 
     /** The longest silence of a broker that still counts as alive, at this moment. */
     public long ms(long nowMs) {
-        return nowMs < longerUntilMs ? LONGER * electionTimeoutMs : electionTimeoutMs;
+        return nowMs < overloadedUntilMs ? OVERLOAD_FACTOR * electionTimeoutMs : electionTimeoutMs;
     }
 }

@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-class UnsentTest {
+class SendQueueTest {
     /** Accepts some bytes at a time, and sometimes none. */
     private static final class Socket extends FakeChannel {
         final ByteArrayOutputStream taken = new ByteArrayOutputStream();
@@ -69,7 +69,7 @@ class UnsentTest {
     void allBytesAreWrittenOnceAndInOrder(@ForAll long seed, @ForAll @IntRange(max = 40) int pieces)
             throws IOException {
         Random random = new Random(seed);
-        Unsent unsent = new Unsent();
+        SendQueue unsent = new SendQueue();
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (int i = 0; i < pieces; i++) {
             byte[] bytes = new byte[random.nextInt(random.nextBoolean() ? 50 : 400_000)];
@@ -96,7 +96,7 @@ class UnsentTest {
 
     @Test
     void aWriteExceedsItsLimitOnlySlightly() throws IOException {
-        Unsent unsent = new Unsent();
+        SendQueue unsent = new SendQueue();
         List<WireBytes> pieces = new ArrayList<>();
         for (int i = 0; i < 64; i++) {
             pieces.add(new WireBytes.InMemory(ByteBuffer.allocate(64 << 10)));

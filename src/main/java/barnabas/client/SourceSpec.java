@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offsets null unless the application stores the offsets itself
  */
-record SourceRecipe<K, V>(
+record SourceSpec<K, V>(
         ConsumerSettings<K, V> settings,
         Subscription subscription,
         Elements<K, V, ?> elements,
@@ -34,8 +34,8 @@ record SourceRecipe<K, V>(
         return Subscriptions.subscribed(subscription);
     }
 
-    SourceRecipe<K, V> with(ConsumerSettings<K, V> enriched) {
-        return new SourceRecipe<>(enriched, subscription, elements, offsets);
+    SourceSpec<K, V> with(ConsumerSettings<K, V> enriched) {
+        return new SourceSpec<>(enriched, subscription, elements, offsets);
     }
 
     /** @throws ClientException if a setting is invalid, or is missing for this source */

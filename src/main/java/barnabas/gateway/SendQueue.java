@@ -11,7 +11,7 @@ import java.util.List;
  * The encoded responses that the socket has not taken yet, in order. Records can be parts of files, which are sent from
  * there.
  */
-final class Unsent {
+final class SendQueue {
     /** Bytes written from the heap at a time. Java first copies everything that it is given out of the heap. */
     private static final int MEMORY_MAX = 128 << 10;
 

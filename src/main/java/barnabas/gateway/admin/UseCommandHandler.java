@@ -16,11 +16,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Refuses requests of Kafka's tools for which Barnabas has a command instead. The error message names the command. */
-final class ElsewhereHandler<Q extends ApiMessage, A extends ApiMessage> implements ApiHandler<Q, A> {
+final class UseCommandHandler<Q extends ApiMessage, A extends ApiMessage> implements ApiHandler<Q, A> {
     private final ApiKeys api;
     private final Function<Q, A> refusal;
 
-    private ElsewhereHandler(ApiKeys api, Function<Q, A> refusal) {
+    private UseCommandHandler(ApiKeys api, Function<Q, A> refusal) {
         this.api = api;
         this.refusal = refusal;
     }
@@ -28,17 +28,17 @@ final class ElsewhereHandler<Q extends ApiMessage, A extends ApiMessage> impleme
     static List<ApiHandler<?, ?>> all() {
         short refused = Errors.INVALID_REQUEST.code();
         return List.of(
-                new ElsewhereHandler<UnregisterBrokerRequestData, UnregisterBrokerResponseData>(
+                new UseCommandHandler<UnregisterBrokerRequestData, UnregisterBrokerResponseData>(
                         ApiKeys.UNREGISTER_BROKER, request -> new UnregisterBrokerResponseData()
                                 .setErrorCode(refused)
                                 .setErrorMessage(
                                         "To remove a broker, run: barnabas cluster drain " + request.brokerId())),
-                new ElsewhereHandler<AddRaftVoterRequestData, AddRaftVoterResponseData>(
+                new UseCommandHandler<AddRaftVoterRequestData, AddRaftVoterResponseData>(
                         ApiKeys.ADD_RAFT_VOTER, request -> new AddRaftVoterResponseData()
                                 .setErrorCode(refused)
                                 .setErrorMessage(
                                         "To add a voter, run: barnabas cluster voters add " + request.voterId())),
-                new ElsewhereHandler<RemoveRaftVoterRequestData, RemoveRaftVoterResponseData>(
+                new UseCommandHandler<RemoveRaftVoterRequestData, RemoveRaftVoterResponseData>(
                         ApiKeys.REMOVE_RAFT_VOTER, request -> new RemoveRaftVoterResponseData()
                                 .setErrorCode(refused)
                                 .setErrorMessage("To remove a voter, run: barnabas cluster voters remove "

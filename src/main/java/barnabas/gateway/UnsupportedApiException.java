@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  * Thrown for a request whose API or version this broker does not serve. The client repeats it on each new connection
  * for as long as it runs, so it is logged only once for each address.
  */
-final class NotServed extends BadRequest {
+final class UnsupportedApiException extends BadRequestException {
     private static final long serialVersionUID = 1;
 
     /** The client id follows the API key, version and correlation id, except in the first version of the header. */
@@ -17,7 +17,7 @@ final class NotServed extends BadRequest {
 
     private final String clientId;
 
-    NotServed(String message, ByteBuffer frame) {
+    UnsupportedApiException(String message, ByteBuffer frame) {
         super(message);
         this.clientId = clientId(frame);
     }
