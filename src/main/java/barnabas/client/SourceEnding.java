@@ -7,7 +7,7 @@ import java.time.Duration;
  * fails these commits, and leaving too late keeps the partitions from the next member. No clock, no I/O.
  */
 final class SourceEnding {
-    /** What the source waits for, besides commits in progress. In descending order of patience. */
+    /** What the source waits for, besides commits in progress. The longest wait comes first. */
     enum Wait {
         /** The source has not been asked to leave. */
         FOR_SHUTDOWN,

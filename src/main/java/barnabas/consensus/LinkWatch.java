@@ -11,11 +11,11 @@ import java.util.Map;
  * with a new list, its process is known to be dead, or it has been silent for an election timeout. A leader's lease
  * relies on this.
  *
- * @param <G> identifies a partition
+ * @param <P> identifies a partition
  */
-public final class LinkWatch<G> {
+public final class LinkWatch<P> {
     private final SilenceTimeout patience;
-    private final Map<G, Integer> leaderEpochs = new HashMap<>();
+    private final Map<P, Integer> leaderEpochs = new HashMap<>();
     private long session;
     private long lastReceivedMs;
     private long echoedMs = Links.NEVER;
@@ -23,7 +23,7 @@ public final class LinkWatch<G> {
     /** Whether the broker's silence has been excused since it was last heard from. That happens only once. */
     private boolean graceGiven;
 
-    /** @param patience when a silent broker counts as dead */
+    /** @param silenceTimeout when a silent broker counts as dead */
     public LinkWatch(SilenceTimeout patience) {
         this.patience = patience;
         this.dead = true;
@@ -39,7 +39,7 @@ public final class LinkWatch<G> {
     }
 
     /** The list with which a session begins: all partitions that the broker leads, and no others. */
-    public void onLeaderList(Map<G, Integer> partitions) {
+    public void onLeaderList(Map<P, Integer> partitions) {
         leaderEpochs.clear();
         leaderEpochs.putAll(partitions);
     }
@@ -48,12 +48,12 @@ public final class LinkWatch<G> {
      * The broker announces that it leads a partition. If it has announced a later epoch before, this message is late
      * and changes nothing.
      */
-    public void onAnnounced(G partition, int epoch) {
+    public void onAnnounced(P partition, int epoch) {
         leaderEpochs.merge(partition, epoch, Math::max);
     }
 
     /** The broker withdraws its announcement for this epoch and all earlier ones. */
-    public void onWithdrawn(G partition, int epoch) {
+    public void onWithdrawn(P partition, int epoch) {
         leaderEpochs.computeIfPresent(partition, (same, announced) -> announced <= epoch ? null : announced);
     }
 
@@ -128,7 +128,7 @@ public final class LinkWatch<G> {
     }
 
     /** See {@link Links#announcedEpoch}. */
-    public int announcedEpoch(G partition) {
+    public int announcedEpoch(P partition) {
         return leaderEpochs.getOrDefault(partition, Links.NO_EPOCH);
     }
 }

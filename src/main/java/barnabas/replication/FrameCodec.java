@@ -17,29 +17,31 @@ import org.apache.kafka.common.Uuid;
  * Encodes and decodes the frames of a link. Numbers are big-endian:
  *
  * <pre>
- * frame     int32 length of the body · int8 type · body
- *  1 hello    int32 magic "BARN" · int16 version · text cluster id or "" · int32 broker · uuid directory
- *             · int64 incarnation · int64 window
- *  2 listed   int8 last · int32 count · count × in sync
- *  3 lead     group · int32 epoch
- *  4 takeBack group · int32 epoch
- *  5 in sync  group · int32 epoch · int16 count · count × int32 broker
- *  6 ping     int64 milliseconds
- *  7 echo     int64 milliseconds
- *  8 credit   int64 bytes
- *  9 said     group · int32 length of the records · message, see {@link MessageCodec}
- * 10 records  the next bytes of the records that the last frame 9 announced; frames 6 to 8, 14 and 15 may come in
- *             between
- * 11 missing  int16 count · count × int32 broker
- * 12 relayed  int32 broker · int8 type, 2 to 5 · body of that type
- * 13 silent   int32 broker
- * 14 request  int64 number · int8 kind · int32 length · bytes
- * 15 response int64 number · int8 kind of the request, or 0 for a refusal · int32 length · bytes, or UTF-8 that says why
- * group     uuid topic · int32 partition
- * text      int16 length · UTF-8
+  * frame            int32 length of the body · int8 type · body
+ *  1 hello         int32 magic "BARN" · int16 version · text cluster id or "" · int32 broker · uuid directory
+ *                  · int64 incarnation · int64 window
+ *  2 leader list   int8 last · int32 count · count × in sync
+ *  3 lead          partition · int32 epoch
+ *  4 withdraw      partition · int32 epoch
+ *  5 in sync       partition · int32 epoch · int16 count · count × int32 broker
+ *  6 ping          int64 milliseconds
+ *  7 echo          int64 milliseconds
+ *  8 credit        int64 bytes
+ *  9 raft message  partition · int32 length of the records · message, see {@link MessageCodec}
+ * 10 records       the next bytes of the records that the last frame 9 announced; frames 6 to 8, 14 and 15 may come in
+ *                  between
+ * 11 unreachable   int16 count · count × int32 broker
+ * 12 relayed       int32 broker · int8 type, 2 to 5 · body of that type
+ * 13 relay ended   int32 broker
+ * 14 request       int64 number · int8 kind · int32 length · bytes
+ * 15 response      int64 number · int8 kind of the request, or 0 for a refusal · int32 length · bytes, or UTF-8 that
+ *                  says why
+ * partition        uuid topic · int32 index
+ * text             int16 length · UTF-8
  * </pre>
  *
- * <p>A frame is bad if its version is not known, if its body is too short or too long, or if it has impossible values. Frames 14 and 15 exist since feature level 2.
+ * <p>A frame is bad if its version is not known, if its body is too short or too long, or if it has impossible values.
+ * Frames 14 and 15 exist since feature level 2.
  */
 final class FrameCodec {
     static final int MAGIC = 0x4241524e;

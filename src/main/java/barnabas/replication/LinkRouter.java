@@ -315,7 +315,7 @@ final class LinkRouter {
             try {
                 listener.accept(partition);
             } catch (RuntimeException e) {
-                LOG.error("group=" + partition + ": a listener for leaders has failed", e);
+                LOG.error("partition=" + partition + ": a listener for leaders has failed", e);
             }
         }
     }

@@ -169,7 +169,7 @@ final class RaftEndpoint implements RaftLink {
                 what.run();
             }
         } catch (RuntimeException e) {
-            LOG.error("group=" + partition + " could not be notified by its links", e);
+            LOG.error("partition=" + partition + " could not be notified by its links", e);
         }
     }
 

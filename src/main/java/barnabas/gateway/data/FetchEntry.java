@@ -100,7 +100,7 @@ final class FetchEntry {
         }
     }
 
-    /** Whether a response must contain {@code result}. The first result of an entry is always news. */
+    /** Whether a response must contain {@code result}. The first result of an entry is always returned. */
     boolean mustBeReturned(PartitionResult result) {
         PartitionData data = result.data();
         return data.errorCode() != Errors.NONE.code()

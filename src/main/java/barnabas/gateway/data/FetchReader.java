@@ -43,7 +43,7 @@ final class FetchReader {
     /**
      * The result of one read.
      *
-     * @param answerNow whether a partition has an error or other news that the client should get without waiting
+     * @param answerNow whether a partition has an error or another change that the client should get without waiting
      */
     record Found(List<PartitionResult> results, long bytes, boolean answerNow) {}
 

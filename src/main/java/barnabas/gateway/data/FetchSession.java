@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * The partitions that one client fetches repeatedly (KIP-227). The client sends only changes to them, and responses
- * contain only partitions with news. Thread-safe, because a client may wrongly use it on two connections.
+ * contain only partitions with changes. Thread-safe, because a client may wrongly use it on two connections.
  */
 final class FetchSession {
     private final int id;

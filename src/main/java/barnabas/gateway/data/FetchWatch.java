@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows which partitions of a session a fetch must read, so that a fetch costs in proportion to what has changed. A
- * partition is <i>idle</i> once a read has found the client at its end, with no news. All others are <i>due</i>. An
+ * partition is <i>idle</i> once a read has found the client at its end, with no change. All others are <i>due</i>. An
  * idle partition becomes due when its replica reports a change, or when a request names it. All become due when the
  * metadata (with topics and ACLs) or the {@link Viewer} changes, and after {@link #IDLE_MAX_NANOS}.
  *
