@@ -1,5 +1,23 @@
 package barnabas.cli;
 
+import barnabas.cli.access.AclCommand;
+import barnabas.cli.access.HashPasswordCommand;
+import barnabas.cli.access.QuotaCommand;
+import barnabas.cli.access.UserCommand;
+import barnabas.cli.bench.BenchCommand;
+import barnabas.cli.certs.CertsCommand;
+import barnabas.cli.cluster.ClusterCommand;
+import barnabas.cli.common.Terminal;
+import barnabas.cli.group.GroupCommand;
+import barnabas.cli.monitor.DoctorCommand;
+import barnabas.cli.monitor.EventsCommand;
+import barnabas.cli.monitor.TopCommand;
+import barnabas.cli.monitor.WhyCommand;
+import barnabas.cli.records.ConsumeCommand;
+import barnabas.cli.records.ProduceCommand;
+import barnabas.cli.records.VerifyCommand;
+import barnabas.cli.topic.TopicCommand;
+import barnabas.cli.transaction.TransactionCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -10,112 +28,38 @@ import picocli.CommandLine;
  * of them as one command takes to run.
  */
 final class ClientCommands {
-    private final Terminal terminal;
-    private final Map<String, Supplier<CommandLine>> makers = new LinkedHashMap<>();
+    private final Map<String, Supplier<CommandLine>> factories = new LinkedHashMap<>();
 
     ClientCommands(Terminal terminal) {
-        this.terminal = terminal;
-        makers.put("topic", this::topic);
-        makers.put("group", this::group);
-        makers.put("transaction", this::transaction);
-        makers.put("cluster", this::cluster);
-        makers.put("produce", () -> new CommandLine(new ProduceCommand(terminal)));
-        makers.put("consume", () -> new CommandLine(new ConsumeCommand(terminal)));
-        makers.put("verify", () -> new CommandLine(new VerifyCommand(terminal)));
-        makers.put("bench", this::bench);
-        makers.put("events", () -> new CommandLine(new EventsCommand(terminal)));
-        makers.put("why", () -> new CommandLine(new WhyCommand(terminal)));
-        makers.put("top", () -> new CommandLine(new TopCommand(terminal)));
-        makers.put("doctor", () -> new CommandLine(new DoctorCommand(terminal)));
-        makers.put("user", this::user);
-        makers.put("acl", this::acl);
-        makers.put("quota", this::quota);
-        makers.put("certs", this::certs);
-        makers.put("hash-password", () -> new CommandLine(new HashPasswordCommand(terminal)));
-        makers.put("completion", () -> new CommandLine(new CompletionCommand(terminal)));
+        factories.put("topic", () -> TopicCommand.create(terminal));
+        factories.put("group", () -> GroupCommand.create(terminal));
+        factories.put("transaction", () -> TransactionCommand.create(terminal));
+        factories.put("cluster", () -> ClusterCommand.create(terminal));
+        factories.put("produce", () -> new CommandLine(new ProduceCommand(terminal)));
+        factories.put("consume", () -> new CommandLine(new ConsumeCommand(terminal)));
+        factories.put("verify", () -> new CommandLine(new VerifyCommand(terminal)));
+        factories.put("bench", () -> BenchCommand.create(terminal));
+        factories.put("events", () -> new CommandLine(new EventsCommand(terminal)));
+        factories.put("why", () -> new CommandLine(new WhyCommand(terminal)));
+        factories.put("top", () -> new CommandLine(new TopCommand(terminal)));
+        factories.put("doctor", () -> new CommandLine(new DoctorCommand(terminal)));
+        factories.put("user", () -> UserCommand.create(terminal));
+        factories.put("acl", () -> AclCommand.create(terminal));
+        factories.put("quota", () -> QuotaCommand.create(terminal));
+        factories.put("certs", () -> CertsCommand.create(terminal));
+        factories.put("hash-password", () -> new CommandLine(new HashPasswordCommand(terminal)));
+        factories.put("completion", () -> new CommandLine(new CompletionCommand(terminal)));
     }
 
     /**
      * Adds the command with this name. If there is none, adds all, because the user wants help or has mistyped a name.
      */
     void addTo(CommandLine barnabas, String name) {
-        Supplier<CommandLine> one = makers.get(name);
+        Supplier<CommandLine> one = factories.get(name);
         if (one == null) {
-            makers.values().forEach(maker -> barnabas.addSubcommand(maker.get()));
+            factories.values().forEach(factory -> barnabas.addSubcommand(factory.get()));
         } else {
             barnabas.addSubcommand(one.get());
         }
-    }
-
-    private CommandLine topic() {
-        return new CommandLine(new TopicCommand())
-                .addSubcommand(new TopicCreateCommand(terminal))
-                .addSubcommand(new TopicListCommand(terminal))
-                .addSubcommand(new TopicDescribeCommand(terminal))
-                .addSubcommand(new TopicDeleteCommand(terminal));
-    }
-
-    private CommandLine group() {
-        return new CommandLine(new GroupCommand())
-                .addSubcommand(new GroupListCommand(terminal))
-                .addSubcommand(new GroupDescribeCommand(terminal))
-                .addSubcommand(new GroupLagCommand(terminal))
-                .addSubcommand(new GroupSeekCommand(terminal))
-                .addSubcommand(new GroupDeleteCommand(terminal));
-    }
-
-    private CommandLine transaction() {
-        return new CommandLine(new TransactionCommand())
-                .addSubcommand(new TransactionListCommand(terminal))
-                .addSubcommand(new TransactionDescribeCommand(terminal))
-                .addSubcommand(new TransactionAbortCommand(terminal));
-    }
-
-    private CommandLine cluster() {
-        return new CommandLine(new ClusterCommand())
-                .addSubcommand(new ClusterStatusCommand(terminal))
-                .addSubcommand(new ClusterTransferCommand(terminal))
-                .addSubcommand(new ClusterDrainCommand(terminal))
-                .addSubcommand(new ClusterFinalizeCommand(terminal))
-                .addSubcommand(new CommandLine(new ClusterVotersCommand())
-                        .addSubcommand(new ClusterVotersCommand.ListCommand(terminal))
-                        .addSubcommand(new ClusterVotersCommand.AddCommand(terminal))
-                        .addSubcommand(new ClusterVotersCommand.RemoveCommand(terminal)))
-                .addSubcommand(new ClusterRecoverCommand(terminal));
-    }
-
-    private CommandLine user() {
-        return new CommandLine(new UserCommand())
-                .addSubcommand(new UserCommand.CreateCommand(terminal))
-                .addSubcommand(new UserCommand.ListCommand(terminal))
-                .addSubcommand(new UserCommand.DeleteCommand(terminal));
-    }
-
-    private CommandLine quota() {
-        return new CommandLine(new QuotaCommand())
-                .addSubcommand(new QuotaCommand.SetCommand(terminal))
-                .addSubcommand(new QuotaCommand.ListCommand(terminal))
-                .addSubcommand(new QuotaCommand.DeleteCommand(terminal));
-    }
-
-    private CommandLine acl() {
-        return new CommandLine(new AclCommand())
-                .addSubcommand(new AclCommand.CreateCommand(terminal))
-                .addSubcommand(new AclCommand.ListCommand(terminal))
-                .addSubcommand(new AclCommand.DeleteCommand(terminal));
-    }
-
-    private CommandLine certs() {
-        return new CommandLine(new CertsCommand(terminal))
-                .addSubcommand(new CertsCommand.BrokerCommand(terminal))
-                .addSubcommand(new CertsCommand.UserCommand(terminal))
-                .addSubcommand(new CertsRenewCommand(terminal));
-    }
-
-    private CommandLine bench() {
-        return new CommandLine(new BenchCommand())
-                .addSubcommand(new BenchProduceCommand(terminal))
-                .addSubcommand(new BenchConsumeCommand(terminal))
-                .addSubcommand(new BenchRoundtripCommand(terminal));
     }
 }

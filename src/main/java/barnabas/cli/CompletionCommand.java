@@ -1,5 +1,6 @@
 package barnabas.cli;
 
+import barnabas.cli.common.Terminal;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;

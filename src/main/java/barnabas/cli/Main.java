@@ -1,5 +1,9 @@
 package barnabas.cli;
 
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.MissingAcl;
+import barnabas.cli.common.Terminal;
 import barnabas.server.Launcher;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
@@ -51,7 +55,7 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Runs one command in this process. Returns its exit code: 0 done, 1 failed, 2 wrong usage. */
-    static int run(Terminal terminal, String... args) {
+    public static int run(Terminal terminal, String... args) {
         StartCommand plain = StartCommand.plain(terminal, args);
         if (plain != null) {
             try {

@@ -1,5 +1,6 @@
 package barnabas.cli;
 
+import barnabas.cli.common.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

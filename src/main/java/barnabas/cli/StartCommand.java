@@ -1,5 +1,6 @@
 package barnabas.cli;
 
+import barnabas.cli.common.Terminal;
 import barnabas.server.Launcher;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

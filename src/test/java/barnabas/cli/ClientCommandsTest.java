@@ -2,6 +2,7 @@ package barnabas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.cli.common.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -1,5 +1,6 @@
 package barnabas.cli;
 
+import barnabas.cli.common.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -3,6 +3,7 @@ package barnabas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.cli.common.Terminal;
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
 import java.io.ByteArrayOutputStream;

@@ -1,5 +1,6 @@
 package barnabas.cli;
 
+import barnabas.cli.common.Terminal;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,4 +1,4 @@
-/** Creates the certificates of a cluster, for {@code barnabas certs}. */
+/** {@code barnabas certs}: creates and renews the certificates of a cluster. */
 @NullMarked
 package barnabas.cli.certs;
 

@@ -1,0 +1,46 @@
+package barnabas.cli.access;
+
+import barnabas.access.Credentials;
+import barnabas.cli.common.Terminal;
+import barnabas.management.PasswordHash;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code barnabas hash-password}: prints the hash of a password for {@code barnabas.management.password}. */
+@Command(
+        name = "hash-password",
+        mixinStandardHelpOptions = true,
+        description =
+                "Read a password from the first line of the standard input, and print its hash for the configuration.",
+        footer = {"", "Example:", "  barnabas hash-password < secret.txt"})
+public final class HashPasswordCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Option(
+            names = "--scram",
+            description =
+                    "Print the credentials of a Kafka client for barnabas.security.users, instead of the hash for the"
+                            + " management port")
+    private boolean scram;
+
+    public HashPasswordCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        String password = Passwords.read(terminal);
+        terminal.print((scram ? credentials(password) : PasswordHash.of(password)) + "\n");
+        return 0;
+    }
+
+    private static String credentials(String password) {
+        return Credentials.MECHANISMS.stream()
+                .map(mechanism -> mechanism.mechanismName() + "="
+                        + Credentials.write(Credentials.create(mechanism, password))
+                                .value())
+                .collect(Collectors.joining(","));
+    }
+}

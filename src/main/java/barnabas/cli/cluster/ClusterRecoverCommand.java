@@ -1,0 +1,181 @@
+package barnabas.cli.cluster;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.Table;
+import barnabas.cli.common.Terminal;
+import barnabas.config.ConfigException;
+import barnabas.model.BrokerId;
+import barnabas.server.NodeConfig;
+import barnabas.server.Recovery;
+import barnabas.server.Recovery.Group;
+import barnabas.server.Recovery.Verdict;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code barnabas cluster recover}: recovers partitions that have lost their majority for good. It changes the data
+ * directory of a stopped broker, because these partitions have no leader that could be asked.
+ */
+@Command(
+        name = "recover",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Recover partitions that have lost their majority for good, and replicas whose committed records differ"
+                    + " from the leader's.",
+            "Stop a surviving broker and run this there, with the numbers of the brokers whose data is lost for good."
+                    + " Without --unsafe it only shows what it would do. Acknowledged records that only the lost"
+                    + " brokers had are lost, and consumers that have read them will find other records at these"
+                    + " offsets. If a lost broker returns with its old data, delete the data before it starts."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas cluster recover --config conf/node.conf --lost 2,3",
+            "  barnabas cluster recover --config conf/node.conf --lost 2,3 --unsafe"
+        })
+final class ClusterRecoverCommand implements Callable<Integer> {
+    /** A partition in JSON; {@code end} is the end offset of this broker's log. */
+    record Shown(String partition, String verdict, List<Integer> voters, int epoch, long end, String why) {}
+
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            required = true,
+            description = "The configuration of the broker whose data directory this is")
+    private Path config = Path.of("");
+
+    @Option(
+            names = "--lost",
+            paramLabel = "N",
+            split = ",",
+            description =
+                    "The numbers of the brokers that are lost for good; leave it out if only this broker's state.log is"
+                            + " lost")
+    private Set<Integer> lost = new TreeSet<>();
+
+    @Option(names = "--unsafe", description = "Carry out the recovery")
+    private boolean unsafe;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation")
+    private boolean yes;
+
+    @Mixin
+    private final FormatOption format = new FormatOption();
+
+    @SuppressWarnings("UnusedVariable") // Main reads it from the parsed command line.
+    @Option(names = "--debug", description = "On failure, print the stack trace too")
+    private boolean debug;
+
+    ClusterRecoverCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Set<BrokerId> gone = lost.stream().map(BrokerId::new).collect(Collectors.toSet());
+        try (Recovery recovery = Recovery.open(ofThisUser(NodeConfig.load(config)), gone)) {
+            List<Group> groups = recovery.groups();
+            terminal.print(
+                    format.of(groups.stream().map(ClusterRecoverCommand::shown).toList(), () -> text(groups)));
+            long wanted = groups.stream().filter(Group::isWanted).count();
+            if (wanted == 0) {
+                terminal.err().println("Nothing to recover.");
+                return 0;
+            }
+            if (!unsafe) {
+                terminal.err().println("Nothing was changed. Add --unsafe to recover " + wanted + " partitions.");
+                return 0;
+            }
+            warn(groups);
+            if (!yes && !confirmed()) {
+                throw CommandFailure.failed("Nothing was changed.");
+            }
+            recovery.carryOut();
+            terminal.err()
+                    .println("Recovered " + wanted
+                            + " partitions. Start this broker, and new brokers in place of the lost ones.");
+            return 0;
+        } catch (ConfigException refused) {
+            throw CommandFailure.failed("Nothing was changed: " + refused.getMessage() + ".", refused);
+        }
+    }
+
+    private NodeConfig ofThisUser(NodeConfig node) {
+        Recovery.otherOwner(node).ifPresent(owner -> {
+            String line = command.root().commandLine().getParseResult().originalArgs().stream()
+                    .map(word -> word.matches("[\\w./=,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                    .collect(Collectors.joining(" "));
+            throw CommandFailure.failed("Nothing was changed: '" + node.dataDir() + "' belongs to the user " + owner
+                    + ", whose broker could not use files of another user. Run: sudo -u " + owner + " barnabas "
+                    + line);
+        });
+        return node;
+    }
+
+    private void warn(List<Group> groups) {
+        long replaced = groups.stream()
+                .filter(group -> group.verdict() == Verdict.REPLACE)
+                .count();
+        long recovered = groups.stream().filter(Group::isWanted).count() - replaced;
+        if (replaced > 0) {
+            terminal.err()
+                    .println(replaced
+                            + " partitions are copied again from their leaders. This broker's old files are kept in"
+                            + " folders called damaged-...");
+        }
+        if (recovered == 0) {
+            return;
+        }
+        terminal.err()
+                .println(recovered
+                        + " partitions continue with this broker's replica alone. Acknowledged records that are missing"
+                        + " in it are LOST, and all records in it count as committed. Brokers " + new TreeSet<>(lost)
+                        + " must never return with their old data.");
+    }
+
+    private boolean confirmed() throws IOException {
+        terminal.err().print("Type 'recover' to continue: ");
+        terminal.err().flush();
+        String line = new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8)).readLine();
+        return line != null && line.trim().equals("recover");
+    }
+
+    private static Shown shown(Group group) {
+        return new Shown(
+                group.partition().toString(),
+                group.verdict().name().toLowerCase(Locale.ROOT),
+                BrokerId.numbers(group.voters()),
+                group.end().epoch(),
+                group.end().endOffset(),
+                group.why());
+    }
+
+    static String text(List<Group> groups) {
+        var table = new Table("PARTITION", "VERDICT", "VOTERS", "EPOCH", "END", "WHY");
+        for (Group group : groups) {
+            Shown row = shown(group);
+            table.row(row.partition(), row.verdict(), row.voters(), row.epoch(), row.end(), row.why());
+        }
+        return table.toString();
+    }
+}

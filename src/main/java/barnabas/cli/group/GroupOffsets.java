@@ -1,0 +1,36 @@
+package barnabas.cli.group;
+
+import barnabas.cli.common.CommandFailure;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads the committed offsets of consumer groups. */
+final class GroupOffsets {
+    private GroupOffsets() {}
+
+    /** The committed offsets; empty if the group does not exist or has committed none. */
+    static Map<TopicPartition, Long> committed(Admin admin, String group)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .forEach((partition, offset) -> {
+                    if (offset != null) {
+                        offsets.put(partition, offset.offset());
+                    }
+                });
+        return offsets;
+    }
+
+    /** @throws CommandFailure if there are none */
+    static void requireSome(String group, Map<TopicPartition, Long> offsets) {
+        if (offsets.isEmpty()) {
+            throw CommandFailure.failed(
+                    "Group '" + group + "' has committed no offsets: `barnabas group list` shows the groups.");
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package barnabas.cli.monitor;
+
+import barnabas.cli.common.BootstrapAddress;
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.ManagementAddress;
+import barnabas.cli.common.Terminal;
+import barnabas.cli.common.Topics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code barnabas doctor}: checks each step that a client takes to reach the cluster, and names those that fail. */
+@Command(
+        name = "doctor",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Check from this machine: the bootstrap address, the metadata, each broker's advertised address, the"
+                    + " clocks, free disk space, open ports, expiring certificates, doubtful times in the"
+                    + " configuration, and partitions without a leader or with missing replicas.",
+            "The exit code is 1 if there is a problem."
+        },
+        footer = {"", "Examples:", "  barnabas doctor", "  barnabas doctor --bootstrap log-1.example.org:9092"})
+public final class DoctorCommand implements Callable<Integer> {
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+
+    /**
+     * How often the clocks are read. The first response is the slowest, and the fastest one gives the most exact
+     * result.
+     */
+    private static final int CLOCKS_ASKED = 3;
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final ManagementAddress management = new ManagementAddress();
+
+    @Mixin
+    private final FormatOption format = new FormatOption();
+
+    public DoctorCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        DoctorReport findings = new DoctorReport();
+        boolean reached = false;
+        for (BootstrapAddress address : BootstrapAddress.parse(connection.bootstrap())) {
+            reached |= findings.hop("bootstrap", address, "start the broker, or name another with --bootstrap");
+        }
+        if (reached) {
+            try (Admin admin = connection.admin()) {
+                examine(admin, findings);
+            } catch (CommandFailure explained) {
+                findings.bad("metadata", ErrorMessages.sentence(explained), "correct the settings of the client");
+            } catch (ExecutionException broken) {
+                findings.bad(
+                        "metadata",
+                        ErrorMessages.sentence(broken),
+                        "the address belongs to another program, or to a broker that does not serve yet: see its log");
+            }
+        }
+        if (reached) {
+            clocks(findings);
+            security(findings);
+        } else {
+            start(findings);
+        }
+        terminal.print(format.of(findings.all(), findings::text));
+        return findings.isWell() ? 0 : CommandFailure.FAILED;
+    }
+
+    /**
+     * Finds out why a broker has not started. While it waits for others, its Kafka port is closed, but its management
+     * port responds.
+     */
+    private void start(DoctorReport findings) throws InterruptedException {
+        try {
+            findings.start(management.get("/api/cluster").body());
+        } catch (CommandFailure unreachable) {
+            findings.unchecked("start", ErrorMessages.sentence(unreachable));
+        }
+    }
+
+    /** Kafka's protocol does not contain the broker's time, so only this check needs the management port. */
+    private void clocks(DoctorReport findings) throws InterruptedException {
+        try {
+            Clocks best = clocks();
+            for (int again = 1; again < CLOCKS_ASKED; again++) {
+                best = best.orBetter(clocks());
+            }
+            findings.clocks(best);
+        } catch (CommandFailure unreachable) {
+            findings.unchecked("clocks", ErrorMessages.sentence(unreachable));
+        }
+    }
+
+    private void security(DoctorReport findings) throws InterruptedException {
+        try {
+            ManagementAddress.Answer answer = management.get("/api/security");
+            if (answer.error() == null) {
+                findings.security(answer.body());
+            } else {
+                findings.unchecked("security", answer.error());
+            }
+        } catch (CommandFailure unreachable) {
+            findings.unchecked("security", ErrorMessages.sentence(unreachable));
+        }
+    }
+
+    private Clocks clocks() throws InterruptedException {
+        long askedMs = System.currentTimeMillis();
+        ManagementAddress.Answer answer = management.get("/api/load");
+        long answeredMs = System.currentTimeMillis();
+        if (answer.error() != null) {
+            throw CommandFailure.failed(answer.error());
+        }
+        return Clocks.of(answer.body(), askedMs, answeredMs);
+    }
+
+    private static void examine(Admin admin, DoctorReport findings) throws ExecutionException, InterruptedException {
+        DescribeClusterResult cluster =
+                admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) ANSWER_MAX.toMillis()));
+        Collection<Node> brokers = cluster.nodes().get();
+        Node controller = cluster.controller().get();
+        findings.ok("metadata", "cluster " + cluster.clusterId().get() + ", " + brokers.size() + " brokers");
+        if (controller == null || controller.isEmpty()) {
+            findings.bad(
+                    "controller",
+                    "there is none",
+                    "start a majority of the metadata's voters: see barnabas cluster status");
+        } else {
+            findings.ok("controller", "broker " + controller.id());
+        }
+        List<Integer> reachable = new ArrayList<>();
+        for (Node broker : brokers) {
+            boolean answers = findings.hop(
+                    "broker " + broker.id(),
+                    new BootstrapAddress(broker.host(), broker.port()),
+                    "it advertises an address that this machine cannot reach: set its kafka.advertised-host, or add a"
+                            + " listener for clients in this network");
+            if (answers) {
+                reachable.add(broker.id());
+            }
+        }
+        Map<Integer, Set<TopicPartition>> open = disks(admin, reachable, findings);
+        Collection<TopicDescription> topics = Topics.all(admin, true);
+        findings.partitions(topics);
+        open.forEach((broker, replicas) -> findings.offline(broker, topics, replicas));
+    }
+
+    /** Returns the replicas that each broker has open. */
+    private static Map<Integer, Set<TopicPartition>> disks(Admin admin, List<Integer> brokers, DoctorReport findings)
+            throws InterruptedException {
+        Map<Integer, Set<TopicPartition>> open = new TreeMap<>();
+        for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> broker :
+                admin.describeLogDirs(brokers).descriptions().entrySet()) {
+            String name = "disk of broker " + broker.getKey();
+            try {
+                Set<TopicPartition> replicas = new HashSet<>();
+                broker.getValue().get().forEach((path, disk) -> {
+                    findings.disk(
+                            name,
+                            path,
+                            disk.totalBytes().orElse(-1),
+                            disk.usableBytes().orElse(-1));
+                    replicas.addAll(disk.replicaInfos().keySet());
+                });
+                open.put(broker.getKey(), replicas);
+            } catch (ExecutionException unknown) {
+                findings.bad(name, ErrorMessages.sentence(unknown), "see the broker's log");
+            }
+        }
+        return open;
+    }
+}

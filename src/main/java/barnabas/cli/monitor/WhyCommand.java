@@ -1,0 +1,142 @@
+package barnabas.cli.monitor;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.EventLines;
+import barnabas.cli.common.ManagementAddress;
+import barnabas.cli.common.ManagementOptions;
+import barnabas.cli.common.PartitionName;
+import barnabas.cli.common.Terminal;
+import barnabas.events.KeptEvent;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code barnabas why}: shows the history of a partition or a group, from the events of all brokers. */
+@Command(
+        name = "why",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Show the history of a partition: its current leader, and the events of all brokers with their causes.",
+            "If consumers with read_committed wait for a transaction, it is named.",
+            "Brokers that started or stopped meanwhile are included. --group shows the history of a consumer group."
+        },
+        footer = {"", "Examples:", "  barnabas why orders-3", "  barnabas why --group billing"})
+public final class WhyCommand implements Callable<Integer> {
+    private static final String OF_BROKERS =
+            "broker-started,broker-stopping,broker-joined,broker-doubted,broker-back,broker-left";
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ManagementOptions management = new ManagementOptions();
+
+    @Parameters(arity = "0..1", paramLabel = "TOPIC-PARTITION", description = "The partition, such as orders-3")
+    private String partition = "";
+
+    @Option(names = "--group", paramLabel = "GROUP", description = "The consumer group, instead of a partition")
+    private String group = "";
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "30",
+            description = "Number of latest events to show, 1000 at most. Default: 30")
+    private int limit;
+
+    public WhyCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (partition.isEmpty() == group.isEmpty()) {
+            throw CommandFailure.usage("Give a partition, such as orders-3, or a group with --group.");
+        }
+        return group.isEmpty() ? ofPartition() : ofGroup();
+    }
+
+    private int ofGroup() throws IOException, InterruptedException {
+        EventQuery.Answer story =
+                new EventQuery().with("group", group).with("limit", limit).ask(management);
+        tell("group " + group, story.events(), story.silent());
+        return 0;
+    }
+
+    private int ofPartition() throws IOException, InterruptedException {
+        PartitionName target = PartitionName.parse(partition);
+        terminal.print(now(target));
+        EventQuery.Answer story = new EventQuery()
+                .with("topic", target.topic())
+                .with("partition", target.partition())
+                .with("limit", limit)
+                .ask(management);
+        List<KeptEvent> all = new ArrayList<>(story.events());
+        if (!all.isEmpty()) {
+            Instant first = Instant.ofEpochMilli(all.get(0).event().timeMs());
+            all.addAll(new EventQuery()
+                    .with("kind", OF_BROKERS)
+                    .with("since", first)
+                    .with("limit", limit)
+                    .ask(management)
+                    .events());
+            all.sort(Comparator.comparingLong(kept -> kept.event().timeMs()));
+        }
+        tell(partition, all, story.silent());
+        return 0;
+    }
+
+    /** Describes the current state of the partition. If the topic was deleted, there may still be events. */
+    private String now(PartitionName target) throws InterruptedException {
+        String after = target.partition() == 0 ? "" : "&after=" + (target.partition() - 1);
+        ManagementAddress.Answer topic = management.get(
+                "/api/topics/" + URLEncoder.encode(target.topic(), StandardCharsets.UTF_8) + "?limit=1" + after);
+        JsonNode now = topic.body().path("partitions").path(0);
+        if (topic.error() != null || now.path("partition").asInt(-1) != target.partition()) {
+            return partition + " does not exist" + (topic.error() == null ? ".\n" : ": " + topic.error() + "\n");
+        }
+        boolean led = now.path("leader").isInt();
+        String leader = led
+                ? "is led by broker " + now.path("leader").asInt() + " in epoch "
+                        + now.path("leaderEpoch").asInt()
+                : "has no known leader";
+        return partition + " " + leader + "; replicas " + now.path("replicas")
+                + (led ? ", in sync " : ", in sync last ")
+                + now.path("inSync")
+                + (now.path("offline").isEmpty() ? "" : ", offline " + now.path("offline")) + ".\n"
+                + (led ? openTransactions(target) : "");
+    }
+
+    private String openTransactions(PartitionName target) throws InterruptedException {
+        ManagementAddress.Answer open =
+                management.get("/api/topics/" + URLEncoder.encode(target.topic(), StandardCharsets.UTF_8)
+                        + "/partitions/" + target.partition() + "/transactions");
+        return open.error() == null
+                ? BlockingTransaction.text(target, open.body(), System.currentTimeMillis(), ZoneId.systemDefault())
+                : "Its open transactions are unknown: " + open.error() + "\n";
+    }
+
+    private void tell(String of, List<KeptEvent> events, List<Integer> silent) throws IOException {
+        EventLines lines = new EventLines(ZoneId.systemDefault());
+        for (KeptEvent kept : events) {
+            terminal.print(lines.lineOfStory(kept));
+        }
+        if (events.isEmpty()) {
+            terminal.print("There are no events of " + of + ".\n");
+        }
+        String missing = EventQuery.missing(silent);
+        if (!missing.isEmpty()) {
+            terminal.err().println(missing);
+        }
+    }
+}

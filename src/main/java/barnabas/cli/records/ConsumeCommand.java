@@ -1,0 +1,215 @@
+package barnabas.cli.records;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.Format;
+import barnabas.cli.common.Progress;
+import barnabas.cli.common.Streams;
+import barnabas.cli.common.Terminal;
+import barnabas.cli.common.TopicMetadata;
+import barnabas.client.AutoSubscription;
+import barnabas.client.Subscriptions;
+import barnabas.model.StartPosition;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** {@code barnabas consume}: prints the value of each record byte for byte, followed by a newline. */
+@Command(
+        name = "consume",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Write the value of each record as a line to the standard output.",
+            "Values are written byte for byte, each followed by a newline. Records of a partition keep their order. The"
+                    + " command runs until Ctrl-C unless an option ends it."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas consume orders --exit-at-end",
+            "  barnabas consume orders --from end",
+            "  barnabas consume orders --group billing",
+            "  barnabas consume orders --from @2026-01-31T12:00:00Z --max 10 --format json"
+        })
+public final class ConsumeCommand implements Callable<Integer> {
+    private static final int BUFFER_BYTES = 64 * 1024;
+    private static final StartPosition BEGINNING = new StartPosition.Beginning();
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Parameters(paramLabel = "TOPIC", description = "The name of the topic")
+    private String topic = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "beginning|end|OFFSET|@TIMESTAMP",
+            converter = FromConverter.class,
+            description = "Where to start, in every partition that is read; a timestamp is an ISO instant, seconds or"
+                    + " milliseconds. Default: beginning, or with --group the client's auto.offset.reset")
+    private @Nullable StartPosition from;
+
+    @Option(names = "--max", paramLabel = "N", description = "End after N records")
+    private @Nullable Long max;
+
+    @Option(names = "--partition", paramLabel = "P", description = "Read this partition only")
+    private @Nullable Integer partition;
+
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            description = "Read as a member of this group, from its committed offsets; --from beginning or end applies"
+                    + " to partitions without a committed offset")
+    private @Nullable String group;
+
+    @Option(names = "--exit-at-end", description = "End after the records that exist when the command starts")
+    private boolean exitAtEnd;
+
+    @Option(
+            names = "--format",
+            paramLabel = "text|json",
+            defaultValue = "text",
+            description =
+                    "Only the values, or one JSON object per line with key, offset and timestamp." + " Default: text")
+    private Format format = Format.TEXT;
+
+    public ConsumeCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (partition != null && partition < 0) {
+            throw CommandFailure.usage("--partition " + partition + " is negative: partitions count from 0.");
+        }
+        if (max != null && max < 0) {
+            throw CommandFailure.usage("--max " + max + " is negative: give the number of records to read.");
+        }
+        if (group != null) {
+            return readInGroup();
+        }
+        try (Streams streams = connection.streams(settings());
+                var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
+            TopicMetadata metadata = streams.metadata(Map.of());
+            Set<TopicPartition> partitions = metadata.require(topic, partition);
+            if (max == null || max > 0) {
+                var sink = new Printing(terminal.out(), progress);
+                var reader = new TopicReader(streams, topic, metadata.starts(partitions, start()));
+                if (exitAtEnd) {
+                    reader.readTo(metadata.ends(partitions), sink);
+                } else {
+                    reader.readOn(sink);
+                }
+            }
+            return 0;
+        }
+    }
+
+    private StartPosition start() {
+        return from == null ? BEGINNING : from;
+    }
+
+    /** The settings of the consumer for the options that the user has given. */
+    private Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>();
+        if (group != null) {
+            settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
+        }
+        if (from != null) {
+            // Without a group, this applies if records are deleted before they are read.
+            boolean latest = group != null && from instanceof StartPosition.End;
+            settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, latest ? "latest" : "earliest");
+        }
+        return settings;
+    }
+
+    private int readInGroup() throws InterruptedException {
+        boolean anywhere = start() instanceof StartPosition.Beginning || start() instanceof StartPosition.End;
+        if (partition != null || !anywhere) {
+            throw CommandFailure.usage("With --group, the group determines the partitions and offsets: leave out"
+                    + " --partition, and use `barnabas group seek` in place of --from OFFSET.");
+        }
+        try (Streams streams = connection.streams(settings());
+                var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
+            TopicMetadata metadata = streams.metadata(Map.of());
+            Set<TopicPartition> partitions = metadata.require(topic, null);
+            if (max == null || max > 0) {
+                AutoSubscription all = Subscriptions.topics(topic);
+                GroupReader.read(
+                        streams,
+                        exitAtEnd ? all.until(metadata.ends(partitions)) : all,
+                        new Printing(terminal.out(), progress));
+            }
+            return 0;
+        }
+    }
+
+    /** Writes each record as soon as it arrives. */
+    private final class Printing implements RecordSink {
+        private final OutputStream out;
+        private final Progress progress;
+        private long count;
+
+        Printing(OutputStream out, Progress progress) {
+            this.out = new BufferedOutputStream(out, BUFFER_BYTES);
+            this.progress = progress;
+        }
+
+        @Override
+        public boolean wants(ConsumerRecord<byte[], byte[]> record) {
+            return start().includes(record.offset());
+        }
+
+        @Override
+        public long max() {
+            return max == null ? Long.MAX_VALUE : max;
+        }
+
+        @Override
+        public void take(ConsumerRecord<byte[], byte[]> record) throws IOException {
+            if (format == Format.JSON) {
+                out.write(RecordJson.of(record));
+            } else {
+                // A record without a value (a tombstone) becomes an empty line. Only JSON distinguishes it from an
+                // empty value.
+                if (record.value() != null) {
+                    out.write(record.value());
+                }
+                out.write('\n');
+            }
+            progress.at(++count);
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+    }
+
+    static final class FromConverter implements ITypeConverter<StartPosition> {
+        @Override
+        public StartPosition convert(String text) {
+            try {
+                return StartPosition.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
+}

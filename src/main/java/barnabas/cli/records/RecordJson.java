@@ -1,0 +1,60 @@
+package barnabas.cli.records;
+
+import barnabas.cli.common.Format;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+
+/**
+ * Formats a record as one line of JSON. Valid UTF-8 becomes a string. Other bytes are encoded as Base64, and
+ * {@code Base64} is appended to the name of the field, so that nothing is lost.
+ */
+final class RecordJson {
+    private RecordJson() {}
+
+    static byte[] of(ConsumerRecord<byte[], byte[]> record) {
+        var json = new LinkedHashMap<String, Object>();
+        json.put("topic", record.topic());
+        json.put("partition", record.partition());
+        json.put("offset", record.offset());
+        json.put("timestamp", record.timestamp());
+        putBytes(json, "key", record.key());
+        putBytes(json, "value", record.value());
+        List<Map<String, Object>> headers = new ArrayList<>();
+        for (Header header : record.headers()) {
+            var one = new LinkedHashMap<String, Object>();
+            one.put("key", header.key());
+            putBytes(one, "value", header.value());
+            headers.add(one);
+        }
+        if (!headers.isEmpty()) {
+            json.put("headers", headers);
+        }
+        return Format.json(json).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @SuppressWarnings("NullAway") // A null in the map becomes a null in JSON.
+    private static void putBytes(Map<String, Object> json, String name, byte[] bytes) {
+        if (bytes == null) {
+            json.put(name, null);
+            return;
+        }
+        try {
+            json.put(
+                    name,
+                    StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(bytes))
+                            .toString());
+        } catch (CharacterCodingException e) {
+            json.put(name + "Base64", Base64.getEncoder().encodeToString(bytes));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code barnabas topic}: the commands for topics. */
+@NullMarked
+package barnabas.cli.topic;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package barnabas.cli.transaction;
+
+import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.EventLines;
+import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.Terminal;
+import java.util.concurrent.Callable;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code barnabas transaction describe}. */
+@Command(
+        name = "describe",
+        mixinStandardHelpOptions = true,
+        description = "Show the producer of a transactional id, and the partitions in which its transaction is open.",
+        footer = {"", "Example:", "  barnabas transaction describe copy-1"})
+final class TransactionDescribeCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Parameters(paramLabel = "ID", description = "The transactional id")
+    private String id = "";
+
+    @Mixin
+    private final FormatOption format = new FormatOption();
+
+    TransactionDescribeCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        try (Admin admin = connection.admin()) {
+            TransactionStates.Transaction found = TransactionStates.read(admin, id);
+            terminal.print(format.of(found, () -> text(found, System.currentTimeMillis())));
+            return 0;
+        }
+    }
+
+    static String text(TransactionStates.Transaction transaction, long nowMs) {
+        String timeout = transaction.awaitsCoordinator()
+                ? " and no transaction timeout, because it takes part in two-phase commits.\n"
+                : " and a transaction timeout of " + EventLines.duration(transaction.timeoutMs()) + ".\n";
+        String head = "Transactional id '" + transaction.id() + "' is " + transaction.state()
+                + ", coordinated by broker " + transaction.coordinator() + ".\nIts producer " + transaction.producerId()
+                + " has epoch " + transaction.producerEpoch() + timeout;
+        Long startedMs = transaction.startedMs();
+        return startedMs == null
+                ? head + "No transaction is open.\n"
+                : head + "The transaction has been open for " + EventLines.duration(Math.max(0, nowMs - startedMs))
+                        + " in " + String.join(" ", transaction.partitions()) + ".\n";
+    }
+}
