@@ -14,7 +14,7 @@ import java.util.Map;
  * @param <P> identifies a partition
  */
 public final class LinkWatch<P> {
-    private final SilenceTimeout patience;
+    private final SilenceTimeout silenceTimeout;
     private final Map<P, Integer> leaderEpochs = new HashMap<>();
     private long session;
     private long lastReceivedMs;
@@ -24,8 +24,8 @@ public final class LinkWatch<P> {
     private boolean graceGiven;
 
     /** @param silenceTimeout when a silent broker counts as dead */
-    public LinkWatch(SilenceTimeout patience) {
-        this.patience = patience;
+    public LinkWatch(SilenceTimeout silenceTimeout) {
+        this.silenceTimeout = silenceTimeout;
         this.dead = true;
     }
 
@@ -109,7 +109,7 @@ public final class LinkWatch<P> {
 
     /** Whether the broker has not been silent for too long, and is not known to be dead. */
     public boolean isAlive(long nowMs) {
-        return receivedWithin(patience.ms(nowMs), nowMs);
+        return receivedWithin(silenceTimeout.ms(nowMs), nowMs);
     }
 
     /** Whether the broker was heard from within this many milliseconds, and is not known to be dead. */

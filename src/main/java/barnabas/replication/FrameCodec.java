@@ -17,7 +17,7 @@ import org.apache.kafka.common.Uuid;
  * Encodes and decodes the frames of a link. Numbers are big-endian:
  *
  * <pre>
-  * frame            int32 length of the body · int8 type · body
+ * frame            int32 length of the body · int8 type · body
  *  1 hello         int32 magic "BARN" · int16 version · text cluster id or "" · int32 broker · uuid directory
  *                  · int64 incarnation · int64 window
  *  2 leader list   int8 last · int32 count · count × in sync
