@@ -4,6 +4,7 @@ import akka.persistence.SelectedSnapshot;
 import akka.persistence.SnapshotMetadata;
 import akka.persistence.SnapshotSelectionCriteria;
 import akka.serialization.Serialization;
+import barnabas.log.Crc;
 import barnabas.log.DurableFiles;
 import barnabas.log.StorageException;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
@@ -111,12 +111,12 @@ final class SnapshotFiles {
             extra.encode(content);
         }
         content.flip();
-        return content.putInt(0, crc(content));
+        return content.putInt(0, Crc.of(content, Integer.BYTES, content.limit()));
     }
 
     private SelectedSnapshot read(Found found) throws IOException {
         ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(found.file()));
-        if (content.limit() < FIXED || content.getInt() != crc(content)) {
+        if (content.limit() < FIXED || content.getInt() != Crc.of(content, Integer.BYTES, content.limit())) {
             throw new StorageException("snapshot=" + found.file() + " is damaged", null);
         }
         byte version = content.get();
@@ -133,12 +133,6 @@ final class SnapshotFiles {
                     new SnapshotMetadata(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp(), extra);
         }
         return SelectedSnapshot.create(metadata, snapshot);
-    }
-
-    private static int crc(ByteBuffer content) {
-        CRC32C crc = new CRC32C();
-        crc.update(content.slice(Integer.BYTES, content.limit() - Integer.BYTES));
-        return (int) crc.getValue();
     }
 
     private Path folder(String persistenceId) {

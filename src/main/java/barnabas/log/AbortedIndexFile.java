@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * The file {@code txnindex-checkpoint}, which says what the {@code .txnindex} files of a log contain. Without it, a
@@ -37,7 +36,7 @@ final class AbortedIndexFile {
         }
         ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
         int end = content.limit() - CRC;
-        if (end < FIXED || content.getInt() != MAGIC || content.getInt(end) != crc(content, end)) {
+        if (end < FIXED || content.getInt() != MAGIC || content.getInt(end) != Crc.of(content, 0, end)) {
             return segments;
         }
         for (int left = content.getInt(); left > 0; left--) {
@@ -55,13 +54,7 @@ final class AbortedIndexFile {
                 .putInt(written.rows())
                 .putInt(written.crc())
                 .putLong(written.lastOffset()));
-        content.putInt(crc(content, end)).flip();
+        content.putInt(Crc.of(content, 0, end)).flip();
         DurableFiles.replace(directory.resolve(NAME), content);
-    }
-
-    private static int crc(ByteBuffer content, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(content.slice(0, end));
-        return (int) crc.getValue();
     }
 }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The file {@code checkpoint} in a log's folder, which contains a {@link Checkpoint}. If it is missing or damaged, the
@@ -66,7 +65,7 @@ public final class CheckpointFile {
 
     /** Decodes the result of {@link #encode}. Empty if it is damaged or of another version. */
     public static Optional<Checkpoint> parse(ByteBuffer content) {
-        if (content.remaining() < FIXED || content.getInt() != crc(content.duplicate())) {
+        if (content.remaining() < FIXED || content.getInt() != Crc.of(content, content.position(), content.limit())) {
             return Optional.empty();
         }
         short version = content.getShort();
@@ -91,7 +90,7 @@ public final class CheckpointFile {
         producers.forEach((id, producer) -> producer.encode(content.putLong(id), withTransactions));
         content.putInt(checkpoint.voterOffsets().size());
         checkpoint.voterOffsets().forEach(content::putLong);
-        content.putInt(0, crc(content.duplicate().flip().position(Integer.BYTES)));
+        content.putInt(0, Crc.of(content, Integer.BYTES, content.position()));
         return content.flip();
     }
 
@@ -109,11 +108,5 @@ public final class CheckpointFile {
             voterOffsets.add(content.getLong());
         }
         return new Checkpoint(position, sequenceNr, new ProducerStates.Snapshot(producers), voterOffsets);
-    }
-
-    private static int crc(ByteBuffer content) {
-        CRC32C crc = new CRC32C();
-        crc.update(content);
-        return (int) crc.getValue();
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 
 /**
  * The file {@code cleaner-checkpoint}, which holds a {@link CleanerCheckpoint}. It exists once the log has been
@@ -30,7 +29,9 @@ final class CleanerCheckpointFile {
             return CleanerCheckpoint.NONE;
         }
         ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
-        if (content.limit() != SIZE || content.getInt(0) != MAGIC || content.getInt(CRC_AT) != crc(content)) {
+        if (content.limit() != SIZE
+                || content.getInt(0) != MAGIC
+                || content.getInt(CRC_AT) != Crc.of(content, 0, CRC_AT)) {
             // The file is replaced with a rename, so a crash cannot tear it.
             throw new DamagedLogException("file=" + file + " does not match its CRC");
         }
@@ -44,13 +45,7 @@ final class CleanerCheckpointFile {
                 .putLong(checkpoint.firstDirtyOffset())
                 .putLong(checkpoint.gapsBelow())
                 .putLong(checkpoint.tombstonesBelow());
-        content.putInt(crc(content)).flip();
+        content.putInt(Crc.of(content, 0, CRC_AT)).flip();
         DurableFiles.replace(directory.resolve(NAME), content);
-    }
-
-    private static int crc(ByteBuffer content) {
-        CRC32C crc = new CRC32C();
-        crc.update(content.slice(0, CRC_AT));
-        return (int) crc.getValue();
     }
 }

@@ -40,9 +40,7 @@ final class FlushLogFormat {
 
     static ByteBuffer header(long salt) {
         ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES).putInt(MAGIC).putLong(salt);
-        CRC32C crc = new CRC32C();
-        crc.update(block.array(), 0, HEADER_CRC_AT);
-        return block.putInt((int) crc.getValue()).clear();
+        return block.putInt(Crc.of(block, 0, HEADER_CRC_AT)).clear();
     }
 
     static long salt(ByteBuffer header) {

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -61,7 +60,7 @@ final class StartFile {
         return voters >= 0
                 && voters <= VOTERS_MAX
                 && content.limit() == length + CRC
-                && content.getInt(length) == crc(content, length);
+                && content.getInt(length) == Crc.of(content, 0, length);
     }
 
     /** Returns when the file is on disk. */
@@ -81,13 +80,7 @@ final class StartFile {
             content.putLong(voter.directoryId().getMostSignificantBits());
             content.putLong(voter.directoryId().getLeastSignificantBits());
         }
-        content.putInt(crc(content, length)).flip();
+        content.putInt(Crc.of(content, 0, length)).flip();
         DurableFiles.replace(directory.resolve(name), content);
-    }
-
-    private static int crc(ByteBuffer content, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(content.slice(0, length));
-        return (int) crc.getValue();
     }
 }

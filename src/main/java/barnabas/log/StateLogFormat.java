@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,7 @@ final class StateLogFormat {
             putEntry(frame, entry.getKey(), entry.getValue().orElse(null));
         }
         frame.flip();
-        return frame.putInt(0, crc(frame, 0, frame.limit()));
+        return frame.putInt(0, Crc.of(frame, Integer.BYTES, frame.limit()));
     }
 
     private static void putEntry(ByteBuffer target, TopicIdPartition group, @Nullable ReplicaRecord state) {
@@ -119,7 +118,9 @@ final class StateLogFormat {
             return -1;
         }
         int length = FRAME_HEADER + count * ENTRY;
-        return length <= left && file.getInt(position) == crc(file, position, length) ? count : -1;
+        return length <= left && file.getInt(position) == Crc.of(file, position + Integer.BYTES, position + length)
+                ? count
+                : -1;
     }
 
     /** Reads an entry at the buffer's position into the map. */
@@ -174,11 +175,5 @@ final class StateLogFormat {
 
     private static Uuid getId(ByteBuffer source) {
         return new Uuid(source.getLong(), source.getLong());
-    }
-
-    private static int crc(ByteBuffer buffer, int position, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(buffer.slice(position + 4, length - 4));
-        return (int) crc.getValue();
     }
 }

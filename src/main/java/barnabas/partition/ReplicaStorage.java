@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * Changes the files of one replica: its log, and its record in {@code state.log}. Each method is one change of several
@@ -104,16 +106,10 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     void soundAgain() {
         shared.stateLog()
                 .update(id.topicIdPartition(), state -> state.sound(BootId.current()))
-                .exceptionally(failed -> {
-                    shared.system()
-                            .log()
-                            .warn(
-                                    "partition={} has a complete log again and could not record it, so its vote does not count after a"
-                                            + " restart: {}",
-                                    id,
-                                    failed.toString());
-                    return ReplicaRecord.NEW;
-                });
+                .whenComplete(logFailure(
+                        Level.WARN,
+                        "has a complete log again and could not record it, "
+                                + "so its vote does not count after a restart"));
     }
 
     /** Records whether acknowledgements rely on the disk or on the page cache (rule M5). */
@@ -128,31 +124,15 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     void committed(long highWatermark) {
         shared.stateLog()
                 .update(id.topicIdPartition(), state -> state.committed(highWatermark))
-                .exceptionally(failed -> {
-                    shared.system()
-                            .log()
-                            .warn(
-                                    "partition={} could not record its high watermark, so a crash would set it back: {}",
-                                    id,
-                                    failed.toString());
-                    return ReplicaRecord.NEW;
-                });
+                .whenComplete(
+                        logFailure(Level.WARN, "could not record its high watermark, so a crash would set it back"));
     }
 
     /** Records that a leader has contradicted committed records, so that a restart does not forget it (rule A1). */
     CompletionStage<ReplicaRecord> contradicted() {
         return shared.stateLog()
                 .update(id.topicIdPartition(), ReplicaRecord::asContradicted)
-                .whenComplete((recorded, failed) -> {
-                    if (failed != null) {
-                        shared.system()
-                                .log()
-                                .error(
-                                        "partition={} could not record that the leader's log contradicts it: {}",
-                                        id,
-                                        failed.toString());
-                    }
-                });
+                .whenComplete(logFailure(Level.ERROR, "could not record that the leader's log contradicts it"));
     }
 
     /** Whether an operator has to decide which records are right (rule A1). */
@@ -192,10 +172,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
                                 id.topicIdPartition(),
                                 state -> state.withFlushed(due.position().endOffset())))
                 .thenCompose(recorded -> open.checkpoint(due))
-                .exceptionally(failed -> {
-                    shared.system().log().warn("partition={} could not write a checkpoint: {}", id, failed.toString());
-                    return null;
-                });
+                .whenComplete(logFailure(Level.WARN, "could not write a checkpoint"));
     }
 
     /** Allows missing offsets below this one, because the leader's log is compacted (rule M7). */
@@ -204,15 +181,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
                     log.allowGapsBelow(belowOffset);
                     return belowOffset;
                 })
-                .exceptionally(failed -> {
-                    shared.system()
-                            .log()
-                            .warn(
-                                    "partition={} could not prepare its log for batches of a compacted leader: {}",
-                                    id,
-                                    failed.toString());
-                    return -1L;
-                });
+                .whenComplete(logFailure(Level.WARN, "could not prepare its log for batches of a compacted leader"));
     }
 
     /**
@@ -243,15 +212,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
                     log.reconfigure(logOptions(settings));
                     return log.endOffset();
                 })
-                .exceptionally(closed -> {
-                    shared.system()
-                            .log()
-                            .info(
-                                    "partition={} is closed, and gets its new settings when it is opened again: {}",
-                                    id,
-                                    closed.toString());
-                    return -1L;
-                });
+                .whenComplete(logFailure(Level.INFO, "is closed, and gets its new settings when it is opened again"));
     }
 
     // closing and deleting
@@ -329,5 +290,13 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
         PartitionFolder folder = PartitionFolder.of(id);
         return shared.directory().delete(folder, shared.blocking()).thenRun(() -> shared.files()
                 .deleted(shared.directory().folder(folder)));
+    }
+
+    private BiConsumer<Object, @Nullable Throwable> logFailure(Level level, String what) {
+        return (result, failure) -> {
+            if (failure != null) {
+                shared.system().log().atLevel(level).log("partition={} {}: {}", id, what, failure.toString());
+            }
+        };
     }
 }
