@@ -96,7 +96,7 @@ public final class DataDirectory implements AutoCloseable {
             throw new DataDirectoryException("data-dir=" + root + " holds partitions but no file meta: restore it");
         }
         DurableFiles.createFolders(partitions);
-        StateLog.create(root);
+        StateFile.create(root);
         DirectoryMeta meta = new DirectoryMeta(FeatureLevel.FIRST, clusterId, brokerId, Uuid.randomUuid(), List.of());
         meta.write(root);
         return meta;
@@ -135,7 +135,7 @@ public final class DataDirectory implements AutoCloseable {
             // The new id comes first: with the old id and an empty file, the broker would have forgotten its votes.
             stranger.write(root);
             meta = stranger;
-            return StateLog.setAside(root, nowMs);
+            return StateFile.setAside(root, nowMs);
         } catch (IOException e) {
             throw new StorageException("data-dir=" + root + " cannot replace its damaged state.log: " + e, e);
         }
@@ -158,13 +158,7 @@ public final class DataDirectory implements AutoCloseable {
         if (meta.clusterId().isPresent()) {
             return;
         }
-        DirectoryMeta joined = meta.inCluster(clusterId, voters);
-        try {
-            joined.write(root);
-        } catch (IOException e) {
-            throw new StorageException("data-dir=" + root + " cannot record cluster=" + clusterId + ": " + e, e);
-        }
-        meta = joined;
+        store(meta.inCluster(clusterId, voters), "cluster=" + clusterId);
     }
 
     /**
@@ -173,16 +167,18 @@ public final class DataDirectory implements AutoCloseable {
      * recorded one changes nothing. Blocks.
      */
     public synchronized void raiseFormat(int featureLevel) {
-        if (featureLevel <= meta.formatVersion()) {
-            return;
+        if (featureLevel > meta.formatVersion()) {
+            store(meta.inFormat(featureLevel), "format=" + featureLevel);
         }
-        DirectoryMeta raised = meta.inFormat(featureLevel);
+    }
+
+    private void store(DirectoryMeta changed, String change) {
         try {
-            raised.write(root);
+            changed.write(root);
         } catch (IOException e) {
-            throw new StorageException("data-dir=" + root + " cannot record format=" + featureLevel + ": " + e, e);
+            throw new StorageException("data-dir=" + root + " cannot record " + change + ": " + e, e);
         }
-        meta = raised;
+        meta = changed;
     }
 
     /** The folder of a partition, whether it exists or not. */

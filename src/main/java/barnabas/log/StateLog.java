@@ -3,16 +3,11 @@ package barnabas.log;
 import barnabas.model.Backoff;
 import barnabas.model.TopicIdPartition;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores the {@link ReplicaRecord} of every replica of a broker in one file, {@code state.log}: above all its epoch and
  * its vote (rule L4). Changes that arrive during a flush share the next one, so ten thousand elections need only a
- * handful of flushes.
+ * handful of flushes. {@link StateFile} reads and writes the file.
  *
  * <p>No change is answered before it is flushed. What the file contains when it is opened counts only after it was
  * written and flushed again. After a failed write or flush, every change fails until the file has been written and
@@ -53,11 +48,6 @@ public final class StateLog implements AutoCloseable {
     public static final int PENDING_MAX = 200_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(StateLog.class);
-    private static final String FILE = "state.log";
-    private static final String SPARE = FILE + ".spare";
-    private static final long REWRITE_BYTES_MIN = 1 << 20;
-    private static final int REWRITE_GARBAGE_FACTOR = 4;
-
     /** Pause before the file is written again after a failure. It doubles with each attempt. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -72,24 +62,10 @@ public final class StateLog implements AutoCloseable {
 
     private record Answer(CompletableFuture<ReplicaRecord> to, ReplicaRecord state) {}
 
-    private record Rewrite(FileChannel channel, long frames) {}
-
-    /** The content of the file. A damaged file has none that can be used. */
-    private record Found(
-            Map<TopicIdPartition, ReplicaRecord> groups,
-            long frames,
-            @Nullable FileChannel channel,
-            Optional<String> damage) {
-        static Found damaged(String how) {
-            return new Found(Map.of(), 0, null, Optional.of(how));
-        }
-    }
-
     private final Path file;
     private final Executor flushing;
-    private final UnaryOperator<FileChannel> disk;
+    private final StateFile content;
     private final BiConsumer<Duration, Runnable> later;
-    private final SpareRoom spare;
     private volatile CompletableFuture<String> lost = new CompletableFuture<>();
     private volatile Map<TopicIdPartition, ReplicaRecord> groups;
 
@@ -100,50 +76,18 @@ public final class StateLog implements AutoCloseable {
     private boolean closed;
 
     private final Optional<String> damage;
-    private @Nullable FileChannel channel;
-    private long frameNumber;
-    /** If a rewrite has failed, it is tried again when the file has reached this size. */
-    private long rewriteAgainAt;
 
     private StateLog(
             Path root, Executor flushing, UnaryOperator<FileChannel> disk, BiConsumer<Duration, Runnable> later)
             throws IOException {
-        this.file = root.resolve(FILE);
+        this.file = root.resolve(StateFile.NAME);
         this.flushing = flushing;
-        this.disk = disk;
+        this.content = new StateFile(root, disk);
         this.later = later;
-        this.spare = new SpareRoom(root, SPARE);
-        Found found = load();
-        this.groups = new ConcurrentHashMap<>(found.groups());
-        this.frameNumber = found.frames();
-        this.channel = found.channel();
+        StateFile.Found found = content.load();
+        this.groups = new ConcurrentHashMap<>(found.states());
         this.damage = found.damage();
         damage.ifPresent(reason -> failure = new StorageException("file=" + file + " is damaged: " + reason, null));
-    }
-
-    /** Creates an empty file in a new data directory. Does not change an existing file. */
-    static void create(Path root) throws IOException {
-        Path file = root.resolve(FILE);
-        if (!DurableFiles.exists(file)) {
-            DurableFiles.replace(
-                    file,
-                    StateLogFormat.frame(
-                            0,
-                            Map.<TopicIdPartition, Optional<ReplicaRecord>>of()
-                                    .entrySet()
-                                    .iterator(),
-                            0));
-        }
-    }
-
-    /** Renames the file, and creates an empty one in its place. Returns the new path. */
-    static Path setAside(Path root, long nowMs) throws IOException {
-        Path aside = root.resolve(FILE + ".damaged-" + nowMs);
-        if (DurableFiles.exists(root.resolve(FILE))) {
-            DurableFiles.rename(root.resolve(FILE), aside);
-        }
-        create(root);
-        return aside;
     }
 
     /**
@@ -171,7 +115,7 @@ public final class StateLog implements AutoCloseable {
         try {
             return new StateLog(root, flushing, disk, later);
         } catch (IOException e) {
-            throw new StorageException("file=" + root.resolve(FILE) + " cannot be opened: " + e, e);
+            throw new StorageException("file=" + root.resolve(StateFile.NAME) + " cannot be opened: " + e, e);
         }
     }
 
@@ -284,38 +228,12 @@ public final class StateLog implements AutoCloseable {
             }
         }
         if (!changed.isEmpty()) {
-            // Each flush writes one frame, so only the last frame can be torn.
-            append(StateLogFormat.frame(frameNumber, changed.entrySet().iterator(), changed.size()));
+            content.append(changed);
             changed.forEach(
                     (group, state) -> state.ifPresentOrElse(s -> groups.put(group, s), () -> groups.remove(group)));
         }
         answers.forEach(answer -> answer.to().complete(answer.state()));
-        rewriteIfMostlyGarbage();
-    }
-
-    /**
-     * This must work on a full disk too. Otherwise no log start could be recorded, and without that nothing is deleted.
-     */
-    private void append(ByteBuffer frame) throws IOException {
-        spare.use(() -> write(frame.duplicate()));
-        frameNumber++;
-        spare.keep();
-    }
-
-    private void write(ByteBuffer frame) throws IOException {
-        FileChannel open = requireOpen();
-        long end = open.position();
-        try {
-            DurableFiles.writeFully(open, frame);
-            open.force(false);
-        } catch (IOException e) {
-            if (!DiskFullException.isReason(e, file.toFile(), frame.limit())) {
-                throw e;
-            }
-            open.truncate(end);
-            open.position(end);
-            throw new DiskFullException("file=" + file + " is on a full disk", e);
-        }
+        content.rewriteIfMostlyGarbage(groups);
     }
 
     private void writeAgainLater(Backoff pauses, int attempt) {
@@ -328,14 +246,11 @@ public final class StateLog implements AutoCloseable {
             return;
         }
         try {
-            Found found = load();
+            StateFile.Found found = content.load();
             if (found.damage().isPresent()) {
                 throw new IOException(found.damage().get());
             }
-            FileChannel old = channel;
-            groups = new ConcurrentHashMap<>(found.groups());
-            frameNumber = found.frames();
-            channel = found.channel();
+            groups = new ConcurrentHashMap<>(found.states());
             synchronized (queueLock) {
                 failure = null;
             }
@@ -343,9 +258,6 @@ public final class StateLog implements AutoCloseable {
                 lost = new CompletableFuture<>();
             }
             LOG.info("file={} can be written again", file);
-            if (old != null) {
-                closeFailed(old);
-            }
         } catch (IOException e) {
             LOG.error("file={} cannot be written: {}", file, e.toString());
             if (attempt == TRIES) {
@@ -353,107 +265,6 @@ public final class StateLog implements AutoCloseable {
             }
             writeAgainLater(pauses, attempt + 1);
         }
-    }
-
-    /** An error here belongs to the failure that is over: the new channel works. */
-    private void closeFailed(FileChannel old) {
-        try {
-            old.close();
-        } catch (IOException e) {
-            LOG.warn("file={} could not be closed after its failure: {}", file, e.toString());
-        }
-    }
-
-    private void rewriteIfMostlyGarbage() throws IOException {
-        FileChannel old = requireOpen();
-        long live = (long) groups.size() * StateLogFormat.ENTRY;
-        if (old.position() < Math.max(rewriteAgainAt, Math.max(REWRITE_BYTES_MIN, REWRITE_GARBAGE_FACTOR * live))) {
-            return;
-        }
-        Path rewritten = file.resolveSibling(FILE + ".new");
-        Rewrite next;
-        try {
-            next = rewrite(rewritten);
-        } catch (IOException e) {
-            // The old file is still complete.
-            LOG.warn("file={} cannot be compacted and continues to grow: {}", file, e.toString());
-            rewriteAgainAt = old.position() + REWRITE_BYTES_MIN;
-            Files.deleteIfExists(rewritten);
-            return;
-        }
-        try {
-            DurableFiles.rename(rewritten, file);
-        } catch (IOException e) {
-            next.channel().close();
-            throw e;
-        }
-        rewriteAgainAt = 0;
-        frameNumber = next.frames();
-        channel = next.channel();
-        old.close();
-    }
-
-    private Rewrite rewrite(Path to) throws IOException {
-        FileChannel next = disk.apply(DurableFiles.open(
-                to, Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)));
-        try {
-            long frames = writeAll(next);
-            next.force(true);
-            return new Rewrite(next, frames);
-        } catch (IOException e) {
-            next.close();
-            throw e;
-        }
-    }
-
-    private long writeAll(FileChannel target) throws IOException {
-        long number = 0;
-        int left = groups.size();
-        Iterator<Map.Entry<TopicIdPartition, Optional<ReplicaRecord>>> entries = groups.entrySet().stream()
-                .map(entry -> Map.entry(entry.getKey(), Optional.of(entry.getValue())))
-                .iterator();
-        do {
-            int count = Math.min(left, StateLogFormat.ENTRIES_MAX);
-            DurableFiles.writeFully(target, StateLogFormat.frame(number++, entries, count));
-            left -= count;
-        } while (left > 0);
-        return number;
-    }
-
-    /**
-     * Reads the file, then writes and flushes the same content in its place. There are two reasons: the previous
-     * process may have ended between a write and its flush, and after a failed flush the page cache has content that is
-     * not on disk.
-     */
-    private Found load() throws IOException {
-        Files.deleteIfExists(file.resolveSibling(FILE + ".new"));
-        if (!DurableFiles.exists(file)) {
-            return Found.damaged("it is missing");
-        }
-        ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
-        Map<TopicIdPartition, ReplicaRecord> states = new HashMap<>();
-        long frames = StateLogFormat.replayFrames(content, states);
-        int end = content.position();
-        if (end == 0) {
-            return Found.damaged("its first frame is incomplete");
-        }
-        if (end < content.limit() && StateLogFormat.hasFrameBehind(content, end, frames)) {
-            return Found.damaged(
-                    "there is no valid frame at position=" + end + ", but there are valid frames after it");
-        }
-        FileChannel opened = disk.apply(FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
-        try {
-            if (end < content.limit()) {
-                opened.truncate(end);
-            }
-            opened.position(0);
-            DurableFiles.writeFully(opened, content.slice(0, end));
-            opened.force(true);
-        } catch (IOException e) {
-            opened.close();
-            throw e;
-        }
-        return new Found(states, frames, opened, Optional.empty());
     }
 
     private void fail(StorageException cause) {
@@ -468,25 +279,14 @@ public final class StateLog implements AutoCloseable {
         lost.forEach(pending -> pending.answer().completeExceptionally(cause));
     }
 
-    private FileChannel requireOpen() throws IOException {
-        if (channel == null) {
-            throw new IOException("file is closed");
-        }
-        return channel;
-    }
-
     /** Flushes the queued changes and closes the file. Blocks. Later changes fail. */
     @Override
     public synchronized void close() {
         flushPending();
         closed = true;
         fail(new StorageException("file=" + file + " is closed", null));
-        FileChannel open = channel;
-        channel = null;
         try {
-            if (open != null) {
-                open.close();
-            }
+            content.close();
         } catch (IOException e) {
             throw new StorageException("file=" + file + " cannot be closed: " + e, e);
         }

@@ -41,7 +41,7 @@ class StateLogTest {
 
     @BeforeEach
     void makeFile() throws IOException {
-        StateLog.create(root);
+        StateFile.create(root);
     }
 
     @Test
@@ -244,7 +244,7 @@ class StateLogTest {
     @Property(tries = 40)
     void aTornLastFrameIsRemoved(@ForAll @IntRange(min = 1, max = 100) int kept) throws IOException {
         Path folder = Files.createTempDirectory("state");
-        StateLog.create(folder);
+        StateFile.create(folder);
         long whole = writeTerm(folder, 1);
         writeTerm(folder, 2);
         assertThat(Files.size(folder.resolve("state.log"))).isEqualTo(whole + 101);
@@ -265,7 +265,7 @@ class StateLogTest {
     void aFlippedBitBeforeTheLastFrameIsDamage(@ForAll @IntRange(min = 0, max = 8 * 117 - 1) int bit)
             throws IOException {
         Path folder = Files.createTempDirectory("state");
-        StateLog.create(folder);
+        StateFile.create(folder);
         writeTerm(folder, 1);
         writeTerm(folder, 2);
         Path file = folder.resolve("state.log");
