@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,10 +55,9 @@ public final class Checkpoints {
     private static Checkpoint withoutEmptyTransactions(Checkpoint stored, LogView log) throws IOException {
         ProducerStates.Snapshot producers = stored.producers();
         Set<Long> empty = new HashSet<>();
-        for (Map.Entry<Long, ProducerEntry> producer : producers.producers().entrySet()) {
-            if (producer.getValue().hasTransaction()
-                    && isGone(producer.getValue().lastOffset(), log)) {
-                empty.add(producer.getKey());
+        for (ProducerStates.Active producer : producers.inTransaction()) {
+            if (isGone(producer.lastOffset(), log)) {
+                empty.add(producer.producerId());
             }
         }
         return empty.isEmpty()

@@ -92,6 +92,14 @@ public final class ProducerStates {
             return new Snapshot(before);
         }
 
+        /** The producers that have an open transaction. */
+        public List<Active> inTransaction() {
+            return producers.entrySet().stream()
+                    .filter(known -> known.getValue().hasTransaction())
+                    .map(known -> active(known.getKey(), known.getValue()))
+                    .toList();
+        }
+
         /** The same producers, of which the given ones have no open transaction. */
         Snapshot ending(Set<Long> producerIds) {
             Map<Long, ProducerEntry> after = new LinkedHashMap<>(producers);

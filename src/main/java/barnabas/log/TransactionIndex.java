@@ -47,11 +47,9 @@ final class TransactionIndex {
             loaded = true;
         }
         open.clear();
-        checkpoint.producers().producers().forEach((producerId, producer) -> {
-            if (producer.hasTransaction()) {
-                open.put(producerId, producer.transactionStart());
-            }
-        });
+        for (ProducerStates.Active producer : checkpoint.producers().inTransaction()) {
+            open.put(producer.producerId(), producer.transactionStart());
+        }
     }
 
     private void load(LogView log, long endOffset) throws IOException {
