@@ -6,13 +6,51 @@ import java.nio.file.NoSuchFileException;
 
 /**
  * Chooses the segments to delete, as in Kafka: the oldest ones, as a whole, and none that reaches above the high
- * watermark. The active segment is deleted too when its turn comes.
+ * watermark. The active segment is deleted too when its turn comes. Used by the thread that changes the log.
  */
 final class Retention {
-    private Retention() {}
+    private final LogSegments log;
+    private final LogFlushes flushes;
+    private final SegmentAppender appender;
+    private final CleanerState cleaner;
+    private long endAtLastRetention = -1;
+
+    Retention(LogSegments log, LogFlushes flushes, SegmentAppender appender, CleanerState cleaner) {
+        this.log = log;
+        this.flushes = flushes;
+        this.appender = appender;
+        this.cleaner = cleaner;
+    }
+
+    long dueStart(long nowMs, long highWatermark) throws IOException {
+        log.files().toFreeRoom(() -> appender.rollIfOld(nowMs));
+        cleaner.deleteReplaced(nowMs);
+        return dueStart(segmentsToDrop(log.view(), log.options(), nowMs, highWatermark));
+    }
+
+    long dueStartBySize(long highWatermark) throws IOException {
+        LogOptions ageless = log.options().withRetention(log.options().retentionBytes(), -1);
+        return dueStart(segmentsToDrop(log.view(), ageless, 0, highWatermark));
+    }
+
+    private long dueStart(int drop) throws IOException {
+        LogView now = log.view();
+        if (drop == now.segments().length) {
+            LogView full = now;
+            log.files().toFreeRoom(() -> appender.roll(full));
+            now = log.view();
+        }
+        if (drop == 0 && endAtLastRetention == now.endOffset()) {
+            flushes.leaveFlushLog();
+            log.rest();
+        }
+        endAtLastRetention = now.endOffset();
+        return drop == 0 ? now.startOffset() : Math.max(now.startOffset(), now.segments()[drop].baseOffset());
+    }
 
     /** The number of segments to delete, from the oldest on. */
-    static int segmentsToDrop(LogView view, LogOptions options, long nowMs, long highWatermark) throws IOException {
+    private static int segmentsToDrop(LogView view, LogOptions options, long nowMs, long highWatermark)
+            throws IOException {
         int closed = view.segments().length - 1;
         int count = view.active().bytes() > 0 ? closed + 1 : closed;
         long left = view.sizeBytes();

@@ -32,7 +32,7 @@ class AbortedTransactionsTest {
 
     @BeforeEach
     void open() throws IOException {
-        log = PartitionLog.open(folder, LogOptions.DEFAULT, 0);
+        log = Logs.open(folder, LogOptions.DEFAULT, 0);
         producers = Transactional.recover(log, folder);
     }
 
@@ -65,7 +65,7 @@ class AbortedTransactionsTest {
     private void reopen() throws IOException {
         long flushed = log.flushedOffset();
         log.close();
-        log = PartitionLog.open(folder, LogOptions.DEFAULT, flushed);
+        log = Logs.open(folder, LogOptions.DEFAULT, flushed);
         producers = Transactional.recover(log, folder);
     }
 

@@ -363,7 +363,7 @@ class CompactionPropertiesTest {
         void feedFollower() throws IOException {
             Path other = home.resolve("follower");
             LogView view = log.view();
-            PartitionLog follower = PartitionLog.open(other, options, 0);
+            PartitionLog follower = Logs.open(other, options, 0);
             follower.allowGapsBelow(view.endOffset());
             while (follower.endOffset() < view.endOffset()) {
                 ByteBuffer read =
@@ -371,7 +371,7 @@ class CompactionPropertiesTest {
                 follower.append(new ByteBuffer[] {read}, follower.endOffset());
             }
             follower.close();
-            PartitionLog again = PartitionLog.open(other, options, 0);
+            PartitionLog again = Logs.open(other, options, 0);
             assertThat(Compaction.batches(again.view())).isEqualTo(Compaction.batches(view));
             assertThat(again.position()).isEqualTo(log.position());
             assertThat(again.view().epochStarts()).isEqualTo(epochStarts);

@@ -506,11 +506,11 @@ class CompactionTest {
                 },
                 1);
         log.close();
-        log = PartitionLog.open(folder.resolve("p"), LogOptions.DEFAULT, 0);
+        log = Logs.open(folder.resolve("p"), LogOptions.DEFAULT, 0);
         assertThat(Compaction.records(log.view())).containsExactly("0 a=1", "5 b=1", "6 c=1");
         log.close();
         Files.delete(folder.resolve("p").resolve(CleanerCheckpointFile.NAME));
-        assertThatThrownBy(() -> PartitionLog.open(folder.resolve("p"), LogOptions.DEFAULT, 0))
+        assertThatThrownBy(() -> Logs.open(folder.resolve("p"), LogOptions.DEFAULT, 0))
                 .isInstanceOf(DamagedLogException.class);
     }
 }

@@ -186,7 +186,7 @@ class DamagedBatchesTest {
         LogOptions options = LogOptions.DEFAULT.withSegmentBytes(2_000).withIndexIntervalBytes(200);
         List<String> records;
         long end;
-        try (PartitionLog log = PartitionLog.open(compacted, options, 0)) {
+        try (PartitionLog log = Logs.open(compacted, options, 0)) {
             for (int i = 0; i < 300; i++) {
                 Compaction.append(log, 1 + i / 100, 1_000, "k" + i * i % 37, "v" + i, "only " + i % 50, "w" + i);
             }
@@ -196,7 +196,7 @@ class DamagedBatchesTest {
             assertThat(log.sizeBytes()).isLessThan(before / 2);
             records = Compaction.records(log.view());
         }
-        try (PartitionLog log = PartitionLog.open(compacted, options, end)) {
+        try (PartitionLog log = Logs.open(compacted, options, end)) {
             assertThat(log.view().isHot(0)).isFalse();
             assertThat(Compaction.records(log.view())).isEqualTo(records);
             for (long offset = 0; offset < end; offset++) {

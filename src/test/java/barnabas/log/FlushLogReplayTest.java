@@ -204,7 +204,7 @@ class FlushLogReplayTest extends FlushLogFixture {
         }
         kill();
         flipBit(first, IN_FIRST_FRAME);
-        StateLog.create(root);
+        StateFile.create(root);
         try (StateLog stateLog = stateLog(root)) {
             stateLog.update(group, state -> state.opened(before, AckedFrom.DISK));
             stateLog.update(group, state -> clean ? state.closed(0, 0) : state);

@@ -61,7 +61,7 @@ class FlusherTest {
         PartitionLog slow = open("slow");
         CompletableFuture<Long> stuck = flush(slow, append(slow));
         disk.awaitBegun();
-        PartitionLog other = PartitionLog.open(folder.resolve("other"), LogOptions.DEFAULT, 0);
+        PartitionLog other = Logs.open(folder.resolve("other"), LogOptions.DEFAULT, 0);
         assertThat(flush(other, append(other)).get(10, TimeUnit.SECONDS)).isEqualTo(1);
         assertThat(stuck).isNotDone();
     }

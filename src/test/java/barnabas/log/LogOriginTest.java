@@ -25,7 +25,7 @@ class LogOriginTest {
     Path folder;
 
     private PartitionLog open() throws IOException {
-        return PartitionLog.open(folder.resolve("t-0"), SMALL, 0);
+        return Logs.open(folder.resolve("t-0"), SMALL, 0);
     }
 
     private static void fill(PartitionLog log, int batches, int epoch) throws IOException {

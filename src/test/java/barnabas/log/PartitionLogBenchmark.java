@@ -41,7 +41,7 @@ public class PartitionLogBenchmark {
     @Setup(Level.Iteration)
     public void open() throws IOException {
         folder = Files.createTempDirectory("barnabas-benchmark-");
-        log = PartitionLog.open(folder.resolve("t-0"), LogOptions.DEFAULT, 0);
+        log = Logs.open(folder.resolve("t-0"), LogOptions.DEFAULT, 0);
         batches[0] = Batches.batch(0, 1, RECORDS, recordBytes);
     }
 
