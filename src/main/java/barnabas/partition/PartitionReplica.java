@@ -1,8 +1,6 @@
 package barnabas.partition;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.ChildFailed;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
 import akka.actor.typed.Terminated;
@@ -31,25 +29,22 @@ import barnabas.partition.ReplicaCommand.Leave;
 import barnabas.partition.ReplicaCommand.Reconfigure;
 import barnabas.partition.ReplicaCommand.Retarget;
 import barnabas.partition.ReplicaCommand.Stop;
-import barnabas.partition.ReplicaEvent.Failed;
 import barnabas.partition.ReplicaEvent.Ready;
 import barnabas.partition.ReplicaEvent.Rebuilt;
 import barnabas.partition.ReplicaEvent.Recovered;
 import barnabas.partition.ReplicaEvent.WriterStopped;
 import barnabas.partition.ReplicaEvent.Written;
-import barnabas.replication.RaftLink;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one partition's replica on this broker through the phases of its life. While the log is open, a
  * {@link RaftDriver} carries out what consensus decides, and a {@link LogWriter} persists it.
+ * {@link ReplicaPresence} keeps what readers and other brokers see from one opening of the log to the next.
  *
  * <pre>
  * releasing --former log is closed--> opening, or waiting after a failure
@@ -114,6 +109,8 @@ public final class PartitionReplica {
     private final PartitionId id;
     private final ReopenBackoff outage;
     private final Repair repair;
+    private final CurrentWriter writer;
+    private final ReplicaPresence presence;
     private TopicSettings settings;
     /** Whether the log has lost something that it once held (rule L8). */
     private boolean damaged;
@@ -123,14 +120,8 @@ public final class PartitionReplica {
     private final Backoff markPause = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
     private int marks;
 
-    private @Nullable ActorRef<LogWriter.Write> writer;
-    private @Nullable RaftDriver driver;
-    /** Continues to announce that this replica leads while its log is not open. */
-    private @Nullable RaftLink keptLink;
-
     private Phase phase = Phase.SERVING;
     private Retarget target = new Retarget(List.of(), Set.of());
-    private @Nullable LocalReplica local;
 
     private PartitionReplica(
             ActorContext<ReplicaCommand> context,
@@ -147,6 +138,8 @@ public final class PartitionReplica {
         this.id = id;
         this.outage = new ReopenBackoff(context, shared, id);
         this.repair = new Repair(context, shared, id);
+        this.writer = new CurrentWriter(context, storage);
+        this.presence = new ReplicaPresence(shared, id, context.getSelf());
         this.settings = settings;
     }
 
@@ -168,20 +161,10 @@ public final class PartitionReplica {
      */
     private BehaviorBuilder<ReplicaCommand> phase() {
         return Behaviors.receive(ReplicaCommand.class)
-                .onMessage(Happened.class, this::isFormer, former -> Behaviors.same())
-                .onSignal(Terminated.class, this::onWriterEnded)
+                .onMessage(Happened.class, writer::isStale, stale -> Behaviors.same())
+                .onSignal(Terminated.class, writer::onTerminated)
                 .onSignal(PreRestart.class, crashed -> onCrashed())
                 .onSignal(PostStop.class, stopped -> onStopped());
-    }
-
-    private Behavior<ReplicaCommand> onWriterEnded(Terminated ended) {
-        Throwable cause = ended instanceof ChildFailed failed ? failed.getCause() : null;
-        context.getSelf().tell(new Happened(ended.getRef(), new WriterStopped(cause)));
-        return Behaviors.same();
-    }
-
-    private boolean isFormer(Happened happened) {
-        return !happened.writer().equals(writer);
     }
 
     private BehaviorBuilder<ReplicaCommand> refusing(Errors error, String message) {
@@ -251,14 +234,7 @@ public final class PartitionReplica {
         if (contradicted || storage.isContradicted()) {
             return awaitDecision();
         }
-        return damaged && isLedElsewhere() ? setAside() : open();
-    }
-
-    private boolean isLedElsewhere() {
-        return shared.links()
-                .leader(id.topicIdPartition())
-                .filter(led -> !led.broker().equals(shared.brokerId()))
-                .isPresent();
+        return damaged && repair.isLedElsewhere() ? setAside() : open();
     }
 
     /**
@@ -266,8 +242,7 @@ public final class PartitionReplica {
      * is changed.
      */
     private Behavior<ReplicaCommand> awaitDecision() {
-        closeToReaders();
-        local = null;
+        presence.discard();
         outage.undecided();
         return storage.isContradicted() ? offline(undecided()) : mark();
     }
@@ -310,8 +285,7 @@ public final class PartitionReplica {
     // setting aside: the files stay where they are until another replica can provide the log (rule L8)
 
     private Behavior<ReplicaCommand> setAside() {
-        closeToReaders();
-        local = null;
+        presence.discard();
         context.pipeToSelf(storage.setAside(), (done, failure) -> new SetAside(failure));
         return busy().onMessage(SetAside.class, this::onSetAside)
                 .onAnyMessage(late -> Behaviors.same())
@@ -332,118 +306,62 @@ public final class PartitionReplica {
 
     private Behavior<ReplicaCommand> open() {
         TopicSettings openedWith = settings;
-        ActorRef<LogWriter.Write> opening = startWriter();
-        return busy().onMessage(Happened.class, now -> whileOpening(opening, openedWith, now.event()))
+        writer.start(settings);
+        return busy().onMessage(Happened.class, now -> whileOpening(openedWith, now.event()))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
-    private ActorRef<LogWriter.Write> startWriter() {
-        ActorRef<LogWriter.Write> started = context.spawnAnonymous(storage.writer(settings, context.getSelf()));
-        context.watch(started);
-        writer = started;
-        return started;
-    }
-
-    private Behavior<ReplicaCommand> whileOpening(
-            ActorRef<LogWriter.Write> opening, TopicSettings openedWith, ReplicaEvent event) {
+    private Behavior<ReplicaCommand> whileOpening(TopicSettings openedWith, ReplicaEvent event) {
         String failure = event.failure();
         if (failure != null) {
             damaged |= event.isDamage();
             return goOffline(failure);
         }
         if (event instanceof Recovered recovered) {
-            pipe(new ReplicaOpening(shared, id).ready(storage.opened(), recovered, openedWith.flush()), ready -> ready);
+            writer.pipe(
+                    new ReplicaOpening(shared, id).ready(storage.opened(), recovered, openedWith.flush()),
+                    ready -> ready);
         }
         return event instanceof Ready ready
-                ? serve(new RaftDriver(context, timers, shared, id, this::pipe, opening, ready, openedWith))
+                ? serve(new RaftDriver(context, timers, shared, id, writer, writer.ref(), ready, openedWith))
                 : Behaviors.same();
     }
 
-    /** Turns the result of asynchronous work into an event of the writer for which the work was begun. */
-    private <T> void pipe(CompletionStage<T> work, Function<T, ReplicaEvent> done) {
-        ActorRef<LogWriter.Write> of = writer;
-        if (of != null) {
-            context.pipeToSelf(
-                    work, (result, cause) -> new Happened(of, cause == null ? done.apply(result) : new Failed(cause)));
-        }
-    }
-
-    private Behavior<ReplicaCommand> serve(RaftDriver drives) {
-        LocalReplica replica = local;
-        if (replica == null) {
-            replica = new LocalReplica(id, context.getSelf(), shared, drives.published());
-            local = replica;
-        }
-        driver = drives;
-        keptLink = null; // the driver's link has taken its place
+    private Behavior<ReplicaCommand> serve(RaftDriver driver) {
+        LocalReplica replica = presence.attach(driver);
         outage.over();
         damaged = false;
-        drives.show(replica);
-        drives.reconfigure(settings);
-        drives.retarget(target);
+        driver.show(replica);
+        driver.reconfigure(settings);
+        driver.retarget(target);
         shared.registry().opened(replica);
         if (repair.damage() != null) {
             lookAtDamageLater();
         }
-        return stash.unstashAll(serving(drives));
+        return stash.unstashAll(serving(driver));
     }
 
     private Behavior<ReplicaCommand> goOffline(String why) {
         Duration pause = outage.failed(why, damaged);
-        endDriverForNow(why);
-        stopWriter();
+        presence.endDriverForNow(why);
+        writer.stop();
         return release(pause);
-    }
-
-    private void endDriver(Errors error, String message) {
-        RaftDriver ending = driver;
-        driver = null;
-        if (ending != null) {
-            ending.link().leave();
-            ending.end(error, message);
-            if (local != null) {
-                local.publish(ending.published().withoutLead());
-            }
-        }
-    }
-
-    /**
-     * Ends the driver while the log is opened again. A single voter continues to serve its committed records, because
-     * nobody else can lead or change them.
-     */
-    private void endDriverForNow(String why) {
-        RaftDriver ending = driver;
-        if (ending != null && local != null && ending.leadsAlone()) {
-            driver = null;
-            ending.end(Errors.KAFKA_STORAGE_ERROR, why);
-            local.publish(ending.published());
-            keptLink = ending.link();
-        } else {
-            endDriver(Errors.KAFKA_STORAGE_ERROR, why);
-        }
-    }
-
-    private void stopWriter() {
-        if (writer != null) {
-            context.stop(writer);
-            writer = null;
-        }
     }
 
     // serving
 
-    private Behavior<ReplicaCommand> serving(RaftDriver drives) {
-        return driving(drives)
-                .onMessage(Produce.class, produce -> onProduce(drives, produce))
-                .onMessage(Stop.class, stop -> handOver(drives))
-                .onMessage(Unreadable.class, found -> onUnreadable(drives, found))
-                .onMessage(LookAtDamage.class, look -> repair(drives))
+    private Behavior<ReplicaCommand> serving(RaftDriver driver) {
+        return driving(driver)
+                .onMessage(Produce.class, produce -> onProduce(driver, produce))
+                .onMessage(Stop.class, stop -> handOver(driver))
+                .onMessage(Unreadable.class, found -> onUnreadable(driver, found))
+                .onMessage(LookAtDamage.class, look -> repair(driver))
                 .build();
     }
 
-    private Behavior<ReplicaCommand> onUnreadable(RaftDriver drives, Unreadable found) {
-        if (found.by() != local) {
+    private Behavior<ReplicaCommand> onUnreadable(RaftDriver driver, Unreadable found) {
+        if (!presence.isCurrent(found.by())) {
             return Behaviors.same(); // that log has been replaced since
         }
         if (found.cause() instanceof DamagedIndexException index) {
@@ -451,24 +369,24 @@ public final class PartitionReplica {
         }
         boolean known = repair.damage() != null;
         repair.found(found.cause());
-        return known ? Behaviors.same() : repair(drives);
+        return known ? Behaviors.same() : repair(driver);
     }
 
     /** Rule L8: clients read from another replica, and this one copies the log from there. */
-    private Behavior<ReplicaCommand> repair(RaftDriver drives) {
-        Repair.Step next = repair.next(drives.voters());
+    private Behavior<ReplicaCommand> repair(RaftDriver driver) {
+        Repair.Step next = repair.next(driver.voters());
         String damage = repair.damage();
         if (next == Repair.Step.SET_ASIDE && damage != null) {
             damaged = true;
             return goOffline(damage);
         }
         if (next == Repair.Step.HAND_OVER) {
-            drives.handOver(new CompletableFuture<>());
+            driver.handOver(new CompletableFuture<>());
         }
         if (damage != null) {
             lookAtDamageLater();
         }
-        return after(drives);
+        return after(driver);
     }
 
     private void lookAtDamageLater() {
@@ -476,28 +394,28 @@ public final class PartitionReplica {
     }
 
     /** What all phases with an open log do. */
-    private BehaviorBuilder<ReplicaCommand> driving(RaftDriver drives) {
+    private BehaviorBuilder<ReplicaCommand> driving(RaftDriver driver) {
         return phase().onMessage(RaftCommand.class, command -> {
-                    drives.take(command);
-                    return after(drives);
+                    driver.take(command);
+                    return after(driver);
                 })
-                .onMessage(Happened.class, now -> whileServing(drives, now.event()))
+                .onMessage(Happened.class, now -> whileServing(driver, now.event()))
                 .onMessage(Retarget.class, changed -> {
                     target = changed;
-                    drives.retarget(changed);
-                    return after(drives);
+                    driver.retarget(changed);
+                    return after(driver);
                 })
                 .onMessage(Reconfigure.class, changed -> {
                     settings = changed.settings();
-                    drives.reconfigure(settings);
-                    return after(drives);
+                    driver.reconfigure(settings);
+                    return after(driver);
                 })
                 .onMessage(ApplyRetention.class, apply -> {
-                    drives.applyRetention();
+                    driver.applyRetention();
                     return Behaviors.same();
                 })
                 .onMessage(Compact.class, compact -> {
-                    drives.compact();
+                    driver.compact();
                     return Behaviors.same();
                 })
                 .onMessage(Delete.class, delete -> remove(Removal.DELETED))
@@ -505,21 +423,21 @@ public final class PartitionReplica {
     }
 
     /** Checks whether the last event ends the phase. A replica that has resigned is discarded and opened again. */
-    private Behavior<ReplicaCommand> after(RaftDriver drives) {
-        String failure = drives.failure();
+    private Behavior<ReplicaCommand> after(RaftDriver driver) {
+        String failure = driver.failure();
         if (failure != null) {
-            return failed(drives, failure);
-        } else if (phase == Phase.HANDING_OVER && !drives.leads()) {
-            return drain(drives);
+            return failed(driver, failure);
+        } else if (phase == Phase.HANDING_OVER && !driver.leads()) {
+            return drain(driver);
         }
-        return phase == Phase.DRAINING && drives.isIdle() ? close(drives) : Behaviors.same();
+        return phase == Phase.DRAINING && driver.isIdle() ? close(driver) : Behaviors.same();
     }
 
-    private Behavior<ReplicaCommand> failed(RaftDriver drives, String why) {
-        contradicted |= drives.isContradicted();
+    private Behavior<ReplicaCommand> failed(RaftDriver driver, String why) {
+        contradicted |= driver.isContradicted();
         if (phase == Phase.SERVING && contradicted) {
-            endDriver(Errors.KAFKA_STORAGE_ERROR, why);
-            stopWriter();
+            presence.endDriver(Errors.KAFKA_STORAGE_ERROR, why);
+            writer.stop();
             return release(Duration.ZERO);
         } else if (phase == Phase.SERVING) {
             return goOffline(why);
@@ -528,80 +446,79 @@ public final class PartitionReplica {
         return Behaviors.stopped();
     }
 
-    private Behavior<ReplicaCommand> onProduce(RaftDriver drives, Produce produce) {
-        drives.produce(produce);
-        return after(drives);
+    private Behavior<ReplicaCommand> onProduce(RaftDriver driver, Produce produce) {
+        driver.produce(produce);
+        return after(driver);
     }
 
     /**
      * Rule L7: a write that failed, or whose result is unknown, is never repeated. Its records are not acknowledged,
      * and the log is recovered again.
      */
-    private Behavior<ReplicaCommand> whileServing(RaftDriver drives, ReplicaEvent event) {
+    private Behavior<ReplicaCommand> whileServing(RaftDriver driver, ReplicaEvent event) {
         String failure = event.failure();
         if (failure != null) {
-            return failed(drives, failure);
+            return failed(driver, failure);
         }
         if (event instanceof Rebuilt) {
-            stopWriter();
-            startWriter();
+            writer.stop();
+            writer.start(settings);
             return Behaviors.same();
         }
-        ActorRef<LogWriter.Write> recovering = writer;
-        if (event instanceof Recovered recovered && recovering != null) {
-            drives.resume(recovering, recovered);
-            return after(drives);
+        if (event instanceof Recovered recovered) {
+            driver.resume(writer.ref(), recovered);
+            return after(driver);
         }
-        drives.on(event);
+        driver.on(event);
         if (event instanceof Written) {
             outage.written();
         }
-        return after(drives);
+        return after(driver);
     }
 
     // stopping: another replica leads, new requests are refused, accepted ones are answered, then the log is marked as
     // clean
 
-    private Behavior<ReplicaCommand> handOver(RaftDriver drives) {
-        if (!drives.handOver()) {
-            return drain(drives);
+    private Behavior<ReplicaCommand> handOver(RaftDriver driver) {
+        if (!driver.handOver()) {
+            return drain(driver);
         }
         phase = Phase.HANDING_OVER;
         timers.startSingleTimer(new TimeOut(), HAND_OVER_MAX);
-        return driving(drives)
-                .onMessage(Produce.class, produce -> onProduce(drives, produce))
-                .onMessage(TimeOut.class, late -> drain(drives))
+        return driving(driver)
+                .onMessage(Produce.class, produce -> onProduce(driver, produce))
+                .onMessage(TimeOut.class, late -> drain(driver))
                 .build();
     }
 
-    private Behavior<ReplicaCommand> drain(RaftDriver drives) {
+    private Behavior<ReplicaCommand> drain(RaftDriver driver) {
         phase = Phase.DRAINING;
-        if (!drives.leads()) {
+        if (!driver.leads()) {
             // Otherwise the leader's appends would keep this replica busy for ever.
-            drives.link().leave();
+            driver.link().leave();
         }
-        if (drives.isIdle()) {
-            return close(drives);
+        if (driver.isIdle()) {
+            return close(driver);
         }
         timers.startSingleTimer(new TimeOut(), DRAIN_MAX);
-        return driving(drives)
+        return driving(driver)
                 .onMessage(Produce.class, produce -> {
                     ClientRequests.refuse(produce, Errors.NOT_LEADER_OR_FOLLOWER, STOPPING);
                     return Behaviors.same();
                 })
-                .onMessage(TimeOut.class, late -> close(drives))
+                .onMessage(TimeOut.class, late -> close(driver))
                 .build();
     }
 
-    private Behavior<ReplicaCommand> close(RaftDriver drives) {
+    private Behavior<ReplicaCommand> close(RaftDriver driver) {
         timers.cancel(new TimeOut());
-        boolean whole = drives.isFlushed();
-        endDriver(Errors.NOT_LEADER_OR_FOLLOWER, STOPPING);
-        stopWriter();
-        closeToReaders();
+        boolean whole = driver.isFlushed();
+        presence.endDriver(Errors.NOT_LEADER_OR_FOLLOWER, STOPPING);
+        writer.stop();
+        presence.closeToReaders();
         // The next start scans a log that is not marked as clean, so this one does not hold up the stop.
         CompletionStage<?> ending = whole
-                ? storage.closeClean(drives.open(), drives.finalCheckpoint(), drives.highWatermark())
+                ? storage.closeClean(driver.open(), driver.finalCheckpoint(), driver.highWatermark())
                 : storage.release();
         context.pipeToSelf(
                 ending,
@@ -611,18 +528,6 @@ public final class PartitionReplica {
                                 : "closed after a timeout, without marking its log as clean",
                         failure));
         return closing(Errors.NOT_LEADER_OR_FOLLOWER, STOPPING);
-    }
-
-    private void closeToReaders() {
-        if (keptLink != null) {
-            keptLink.leave();
-            keptLink = null;
-        }
-        if (local != null) {
-            // In this order: the second call wakes waiting readers, which then look for another replica.
-            shared.registry().closed(local);
-            local.close();
-        }
     }
 
     private Behavior<ReplicaCommand> closing(Errors error, String message) {
@@ -649,13 +554,9 @@ public final class PartitionReplica {
     // deleting
 
     private Behavior<ReplicaCommand> remove(Removal why) {
-        ActorRef<LogWriter.Write> stopping = writer;
-        endDriver(why.error, why.message);
-        closeToReaders();
-        if (stopping == null) {
-            return removeFiles(why);
-        }
-        context.stop(stopping);
+        presence.endDriver(why.error, why.message);
+        presence.closeToReaders();
+        context.stop(writer.ref()); // it stays the current writer, so that its end is not ignored
         return refusing(why.error, why.message)
                 .onMessage(
                         Happened.class,
@@ -665,7 +566,7 @@ public final class PartitionReplica {
     }
 
     private Behavior<ReplicaCommand> removeFiles(Removal why) {
-        closeToReaders();
+        presence.closeToReaders();
         CompletionStage<?> removed = why == Removal.DELETED ? storage.remove() : storage.leave();
         context.pipeToSelf(removed, (done, failure) -> new Closed("removed: " + why.message, failure));
         return closing(why.error, why.message);
@@ -686,7 +587,7 @@ public final class PartitionReplica {
     }
 
     private void refuseAllRequests() {
-        closeToReaders();
-        endDriver(Errors.KAFKA_STORAGE_ERROR, "the replica has stopped");
+        presence.closeToReaders();
+        presence.endDriver(Errors.KAFKA_STORAGE_ERROR, "the replica has stopped");
     }
 }

@@ -77,6 +77,14 @@ final class Repair {
         return pause.next();
     }
 
+    /** Whether another broker leads, from which the log could be copied. */
+    boolean isLedElsewhere() {
+        return shared.links()
+                .leader(id.group())
+                .filter(led -> !led.broker().equals(shared.brokerId()))
+                .isPresent();
+    }
+
     Step next(int voters) {
         return next(shared.brokerId(), shared.links().leader(id.topicIdPartition()), voters, damage != null);
     }
