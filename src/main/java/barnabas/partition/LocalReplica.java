@@ -116,11 +116,6 @@ final class LocalReplica implements Replica {
     }
 
     @Override
-    public Waiting awaitChange(Runnable wake) {
-        return readers.add(wake);
-    }
-
-    @Override
     public Waiting awaitChange(Runnable wake, IsolationLevel isolation) {
         return (isolation == IsolationLevel.READ_COMMITTED ? stableReaders : readers).add(wake);
     }

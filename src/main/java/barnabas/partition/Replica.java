@@ -8,7 +8,6 @@ import barnabas.transaction.EndRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
@@ -63,9 +62,7 @@ public interface Replica {
     Snapshot snapshot();
 
     /** When a producer last sent a batch, in milliseconds of the broker's clock; 0 if none has. */
-    default long producedMs() {
-        return 0;
-    }
+    long producedMs();
 
     /**
      * Appends a client's batch.
@@ -94,9 +91,7 @@ public interface Replica {
      * and it is no duplicate of an earlier batch. If the coordinator then ends the transaction, the marker follows the
      * batch.
      */
-    default CompletionStage<ProduceResult> append(ByteBuffer batch, int timeoutMs) {
-        return produce(batch, (short) -1, timeoutMs);
-    }
+    CompletionStage<ProduceResult> append(ByteBuffer batch, int timeoutMs);
 
     /**
      * Ends a producer's transaction in this partition (rule X14). The stage never fails, and completes with one of
@@ -109,9 +104,7 @@ public interface Replica {
      *   <li>INVALID_PRODUCER_EPOCH: a later epoch of the producer has written the open transaction.
      * </ul>
      */
-    default CompletionStage<Errors> endTransaction(EndRequest request) {
-        return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
-    }
+    CompletionStage<Errors> endTransaction(EndRequest request);
 
     /**
      * Reads whole batches below the high watermark, {@code maxBytes} at most. With {@code minOneBatch}, the first batch
@@ -125,26 +118,18 @@ public interface Replica {
      * Whether this replica follows a live leader and is in sync with it, so that it soon has what the leader commits.
      * At the high watermark of any other follower, a client could wait for records that never arrive (rule T2).
      */
-    default boolean inStep() {
-        return false;
-    }
+    boolean inStep();
 
     /** Whether this replica leads, but may not answer as the leader at this moment (rule T2). */
-    default boolean lacksLease() {
-        return false;
-    }
+    boolean lacksLease();
 
     /** The epoch of the partition's first leader, if this replica has seen its election; otherwise -1. */
-    default int firstLeaderEpoch() {
-        return -1;
-    }
+    int firstLeaderEpoch();
 
     /**
      * Whether a fetch from this offset probably needs no disk access. Other fetches belong on a thread that may block.
      */
-    default boolean isHot(long offset, IsolationLevel isolation) {
-        return true;
-    }
+    boolean isHot(long offset, IsolationLevel isolation);
 
     /**
      * Like {@link #fetch}, but for clients. Control batches of elections and membership changes at the end of the log
@@ -152,25 +137,23 @@ public interface Replica {
      * callers that send them on unchanged. With {@code READ_COMMITTED}, only batches below the last stable offset are
      * read, and the result names the aborted transactions among them (rules X26, X28).
      */
-    default FetchResult fetchToSend(
-            long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch, IsolationLevel isolation) {
-        return fetch(offset, currentLeaderEpoch, maxBytes, minOneBatch);
-    }
+    FetchResult fetchToSend(
+            long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch, IsolationLevel isolation);
 
     /**
      * Calls {@code wake} once, soon after the high watermark, the last stable offset, the log start or the state of the
      * replica has changed since the beginning of this call. So register first, and then look at the replica.
      * {@code wake} runs on the replica's thread, and must do no more than send a message.
      */
-    Waiting awaitChange(Runnable wake);
+    default Waiting awaitChange(Runnable wake) {
+        return awaitChange(wake, IsolationLevel.READ_UNCOMMITTED);
+    }
 
     /**
      * Does the same for a reader with this isolation level. With {@code READ_COMMITTED}, the last stable offset is the
      * only offset that counts (rule X27).
      */
-    default Waiting awaitChange(Runnable wake, IsolationLevel isolation) {
-        return awaitChange(wake);
-    }
+    Waiting awaitChange(Runnable wake, IsolationLevel isolation);
 
     /** A registration of {@link #awaitChange}. */
     interface Waiting {
@@ -220,22 +203,16 @@ public interface Replica {
      * The brokers whose replicas vote. Empty unless this replica leads and no change of the membership is under way
      * (rule M4). Never fails.
      */
-    default CompletionStage<Set<BrokerId>> committedVoters() {
-        return CompletableFuture.completedFuture(Set.of());
-    }
+    CompletionStage<Set<BrokerId>> committedVoters();
 
     /**
      * The idempotent producers that this replica remembers, or NOT_LEADER_OR_FOLLOWER while its log is closed. Never
      * fails.
      */
-    default CompletionStage<Producers> producers() {
-        return CompletableFuture.completedFuture(new Producers(Errors.NONE, List.of()));
-    }
+    CompletionStage<Producers> producers();
 
     /** Whether a reader has found damage in the log. The readable part is still served (rule L8). */
-    default boolean damaged() {
-        return false;
-    }
+    boolean damaged();
 
     /**
      * Checks all committed batches: their checksums, and their places in the log. Damage is repaired as if a consumer
@@ -243,7 +220,7 @@ public interface Replica {
      *
      * @param progress can end the check early
      */
-    default void scrub(LogScrub.Progress progress) {}
+    void scrub(LogScrub.Progress progress);
 
     /** The size of the log on disk. */
     long sizeBytes();

@@ -2,10 +2,10 @@ package barnabas.management;
 
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
+import barnabas.partition.FakeReplica;
 import barnabas.partition.FetchResult;
 import barnabas.partition.OffsetAndTimestamp;
 import barnabas.partition.ProduceResult;
-import barnabas.partition.Replica;
 import barnabas.partition.TransactionalSender;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +17,8 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.jspecify.annotations.Nullable;
 
 /** A replica with fixed state. It cannot be written to or read from. The timestamp of each record equals its offset. */
-record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapshot, long sizeBytes) implements Replica {
+record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapshot, long sizeBytes)
+        implements FakeReplica {
     @Override
     public CompletionStage<ProduceResult> produce(
             ByteBuffer records, short acks, int timeoutMs, @Nullable TransactionalSender by) {
@@ -30,7 +31,7 @@ record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapsh
     }
 
     @Override
-    public Waiting awaitChange(Runnable wake) {
+    public Waiting awaitChange(Runnable wake, IsolationLevel isolation) {
         throw new UnsupportedOperationException();
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A replica with its log in memory, which leads and commits at once until the test changes that. Readers get the same
  * errors as from a real replica.
  */
-public class MemoryReplica implements Replica {
+public class MemoryReplica implements FakeReplica {
     /** The outcome of the next appends. */
     public enum Mode {
         COMMIT,
@@ -290,11 +290,6 @@ public class MemoryReplica implements Replica {
             readers.clear();
         }
         woken.forEach(Runnable::run);
-    }
-
-    @Override
-    public Waiting awaitChange(Runnable wake) {
-        return awaitChange(wake, IsolationLevel.READ_UNCOMMITTED);
     }
 
     @Override
