@@ -1,6 +1,6 @@
 package barnabas.broker;
 
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import barnabas.transaction.EndRequest;

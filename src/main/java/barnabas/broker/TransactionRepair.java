@@ -8,7 +8,7 @@ import barnabas.broker.BlockedPartitions.Blocked;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.Replica;

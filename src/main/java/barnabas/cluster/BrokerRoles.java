@@ -2,7 +2,7 @@ package barnabas.cluster;
 
 import akka.cluster.Member;
 import barnabas.broker.Shards;
-import barnabas.log.KnownPeers.Place;
+import barnabas.log.directory.KnownPeers.Place;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package barnabas.cluster;
 
-import barnabas.log.DirectoryMeta.Voter;
+import barnabas.log.directory.DirectoryMeta.Voter;
 import barnabas.model.BrokerId;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
 import akka.http.javadsl.HttpsConnectionContext;
-import barnabas.log.KnownPeers;
+import barnabas.log.directory.KnownPeers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -7,7 +7,7 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.japi.AsyncWriteJournal;
 import akka.serialization.SerializationExtension;
 import barnabas.log.SegmentFiles;
-import barnabas.log.SpareRoom;
+import barnabas.log.file.SpareRoom;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package barnabas.journal;
 
-import barnabas.log.FolderLock;
+import barnabas.log.file.FolderLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ final class EventFolder {
     }
 
     /**
-     * The folder of a persistence id. Throws {@link barnabas.log.DataDirectoryException} if another plugin or process
+     * The folder of a persistence id. Throws {@link barnabas.log.file.DataDirectoryException} if another plugin or process
      * has locked {@code dir/events}.
      */
     synchronized Path of(String persistenceId) throws IOException {

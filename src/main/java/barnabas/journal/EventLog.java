@@ -7,7 +7,7 @@ import barnabas.log.LogStart;
 import barnabas.log.PartitionLog;
 import barnabas.log.ReadResult;
 import barnabas.log.SegmentFiles;
-import barnabas.log.StorageException;
+import barnabas.log.file.StorageException;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
 import barnabas.records.LogRecord;

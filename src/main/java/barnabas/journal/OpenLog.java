@@ -1,12 +1,12 @@
 package barnabas.journal;
 
 import akka.actor.ActorRef;
-import barnabas.log.Checkpoint;
 import barnabas.log.LogOrigin;
 import barnabas.log.PartitionLog;
-import barnabas.log.ProducerLimits;
-import barnabas.log.ProducerStates;
-import barnabas.log.ReplicaRecord.Vote;
+import barnabas.log.directory.ReplicaRecord.Vote;
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.ProducerLimits;
+import barnabas.log.producer.ProducerStates;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

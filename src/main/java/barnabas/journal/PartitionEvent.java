@@ -1,7 +1,7 @@
 package barnabas.journal;
 
 import akka.actor.NoSerializationVerificationNeeded;
-import barnabas.log.Checkpoint;
+import barnabas.log.producer.Checkpoint;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches.EndMarker;
 import java.nio.ByteBuffer;

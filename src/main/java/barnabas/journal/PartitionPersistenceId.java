@@ -1,6 +1,6 @@
 package barnabas.journal;
 
-import barnabas.log.PartitionFolder;
+import barnabas.log.directory.PartitionFolder;
 import barnabas.model.BrokerId;
 import java.util.List;
 import java.util.Optional;

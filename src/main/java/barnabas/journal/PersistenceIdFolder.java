@@ -1,6 +1,6 @@
 package barnabas.journal;
 
-import barnabas.log.FolderLock;
+import barnabas.log.file.FolderLock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

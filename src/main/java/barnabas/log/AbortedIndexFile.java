@@ -1,6 +1,8 @@
 package barnabas.log;
 
 import barnabas.log.AbortedIndex.Written;
+import barnabas.log.file.Crc;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,6 +1,10 @@
 package barnabas.log;
 
-import barnabas.log.ReplicaRecord.Vote;
+import barnabas.log.directory.ReplicaRecord.Vote;
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.CheckpointFile;
+import barnabas.log.producer.ProducerLimits;
+import barnabas.log.producer.ProducerStates;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches;

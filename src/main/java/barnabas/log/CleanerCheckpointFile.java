@@ -1,5 +1,7 @@
 package barnabas.log;
 
+import barnabas.log.file.Crc;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

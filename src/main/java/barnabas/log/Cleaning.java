@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.producer.ProducerStates;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches;
 import barnabas.records.ControlBatches.EndMarker;

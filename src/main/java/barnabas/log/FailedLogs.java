@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

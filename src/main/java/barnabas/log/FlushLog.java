@@ -1,6 +1,10 @@
 package barnabas.log;
 
 import barnabas.log.FlushCounters.OwnFlush;
+import barnabas.log.directory.BootId;
+import barnabas.log.directory.DataDirectory;
+import barnabas.log.directory.StateLog;
+import barnabas.log.file.DurableFiles;
 import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package barnabas.log;
 
 import barnabas.log.FlushLogFormat.Entry;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

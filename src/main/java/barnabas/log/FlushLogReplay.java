@@ -1,6 +1,10 @@
 package barnabas.log;
 
 import barnabas.log.FlushLogFormat.Entry;
+import barnabas.log.directory.PartitionFolder;
+import barnabas.log.file.DamageFile;
+import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

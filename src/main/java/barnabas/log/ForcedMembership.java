@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.directory.ReplicaRecord;
 import barnabas.records.ControlBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.producer.ProducerLimits;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.NoSuchFileException;
@@ -27,7 +28,7 @@ public final class LogCleaner implements AutoCloseable {
      * A log to compact.
      *
      * @param lastStableOffset batches at or above it are not touched (rule X33)
-     * @param producers as in the log's {@link ProducerStates}
+     * @param producers as in the log's {@code ProducerStates}
      * @param clock decides which records are old enough; the log is not compacted while the clock may be wrong
      */
     public record Task(

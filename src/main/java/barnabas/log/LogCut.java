@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.file.DurableFiles;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package barnabas.log;
 
-import barnabas.log.ReplicaRecord.Vote;
+import barnabas.log.directory.ReplicaRecord.Vote;
+import barnabas.log.file.DurableFiles;
+import barnabas.log.file.SpareRoom;
 import barnabas.model.Position;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package barnabas.log;
 
-import barnabas.log.ReplicaRecord.Vote;
+import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.model.Position;
 import java.util.List;
 

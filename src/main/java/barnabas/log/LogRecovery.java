@@ -1,7 +1,8 @@
 package barnabas.log;
 
-import barnabas.log.ReplicaRecord.Vote;
 import barnabas.log.SparseIndex.Hint;
+import barnabas.log.directory.ReplicaRecord.Vote;
+import barnabas.log.file.LogFolder;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;

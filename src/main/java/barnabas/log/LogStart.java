@@ -1,7 +1,7 @@
 package barnabas.log;
 
 /**
- * What {@link StateLog} has recorded about a log: where it starts, and how far it was flushed (rule L4). Recovery needs
+ * What {@code StateLog} has recorded about a log: where it starts, and how far it was flushed (rule L4). Recovery needs
  * this to tell damage from a torn end.
  *
  * @param startOffset readers get nothing below it. The log keeps a record of its own, and the higher one counts

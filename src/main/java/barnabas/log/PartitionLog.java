@@ -1,6 +1,10 @@
 package barnabas.log;
 
-import barnabas.log.ReplicaRecord.Vote;
+import barnabas.log.directory.ReplicaRecord.Vote;
+import barnabas.log.file.DamageFile;
+import barnabas.log.file.DurableFiles;
+import barnabas.log.file.SpareRoom;
+import barnabas.log.producer.Checkpoint;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches.EndMarker;
@@ -253,7 +257,7 @@ public final class PartitionLog implements AutoCloseable {
 
     /**
      * Truncates the log, so that it ends before the first batch that ends above {@code offset}. Record the lower
-     * flushed offset BEFORE, with {@link ReplicaRecord#truncated}, or a crash right after the truncation would look
+     * flushed offset BEFORE, with {@code ReplicaRecord.truncated}, or a crash right after the truncation would look
      * like damage. Nothing may be appended meanwhile (rule L6).
      */
     public void truncateTo(long offset) throws IOException {

@@ -1,5 +1,8 @@
 package barnabas.log;
 
+import barnabas.log.directory.PartitionFolder;
+import barnabas.log.directory.ReplicaRecord;
+import barnabas.log.directory.StateLog;
 import barnabas.model.TopicIdPartition;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package barnabas.log;
 
+import barnabas.log.file.DiskFullException;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;

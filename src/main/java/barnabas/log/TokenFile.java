@@ -1,5 +1,7 @@
 package barnabas.log;
 
+import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

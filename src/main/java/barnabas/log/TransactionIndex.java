@@ -1,6 +1,8 @@
 package barnabas.log;
 
 import barnabas.log.AbortedIndex.Written;
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.ProducerStates;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches;
 import barnabas.records.ControlBatches.EndMarker;

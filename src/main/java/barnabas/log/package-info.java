@@ -1,5 +1,5 @@
 /**
- * The files of a broker: the log of each partition, and what the data directory keeps beside them. Does not use Akka.
+ * The log of each partition: its segments, recovery and compaction, and the flush log that all share. Does not use Akka.
  * Everything that reads or writes files here blocks. Methods that actors may call say that they do not block. Rules
  * such as L8 are those of {@code docs/replication.md}.
  */

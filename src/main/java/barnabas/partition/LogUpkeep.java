@@ -3,7 +3,7 @@ package barnabas.partition;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.RaftNode;
 import barnabas.journal.OpenLog;
-import barnabas.log.ReplicaRecord;
+import barnabas.log.directory.ReplicaRecord;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

@@ -17,7 +17,7 @@ import barnabas.journal.PartitionEvent;
 import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.journal.PartitionEvent.BatchesReplayed;
 import barnabas.journal.PartitionEvent.Restored;
-import barnabas.log.ProducerStates;
+import barnabas.log.producer.ProducerStates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

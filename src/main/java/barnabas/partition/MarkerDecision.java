@@ -1,6 +1,6 @@
 package barnabas.partition;
 
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.transaction.EndRequest;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;

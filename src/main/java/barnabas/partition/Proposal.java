@@ -3,7 +3,7 @@ package barnabas.partition;
 import barnabas.consensus.Batch;
 import barnabas.consensus.Control;
 import barnabas.journal.PartitionEvent.BatchAppended;
-import barnabas.log.ProducerStates;
+import barnabas.log.producer.ProducerStates;
 import barnabas.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

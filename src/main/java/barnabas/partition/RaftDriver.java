@@ -10,7 +10,7 @@ import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaLoop;
 import barnabas.consensus.Settings;
 import barnabas.journal.OpenLog;
-import barnabas.log.Checkpoint;
+import barnabas.log.producer.Checkpoint;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica.DeletedRecords;

@@ -80,7 +80,7 @@ final class Repair {
     /** Whether another broker leads, from which the log could be copied. */
     boolean isLedElsewhere() {
         return shared.links()
-                .leader(id.group())
+                .leader(id.topicIdPartition())
                 .filter(led -> !led.broker().equals(shared.brokerId()))
                 .isPresent();
     }

@@ -1,8 +1,8 @@
 package barnabas.partition;
 
 import barnabas.journal.PartitionEvent.BatchAppended;
-import barnabas.log.Checkpoint;
-import barnabas.log.ProducerStates;
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.ProducerStates;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches;
 import barnabas.records.ControlBatches.EndMarker;

@@ -1,7 +1,7 @@
 package barnabas.partition;
 
 import barnabas.log.LogScrub;
-import barnabas.log.ProducerStates;
+import barnabas.log.producer.ProducerStates;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import barnabas.transaction.EndRequest;

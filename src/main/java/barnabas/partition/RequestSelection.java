@@ -1,8 +1,8 @@
 package barnabas.partition;
 
-import barnabas.log.ProducerStates;
-import barnabas.log.ProducerStates.Accepted;
-import barnabas.log.ProducerStates.Duplicate;
+import barnabas.log.producer.ProducerStates;
+import barnabas.log.producer.ProducerStates.Accepted;
+import barnabas.log.producer.ProducerStates.Duplicate;
 import barnabas.transaction.EndRequest;
 import org.apache.kafka.common.protocol.Errors;
 

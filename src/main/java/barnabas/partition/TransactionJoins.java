@@ -1,10 +1,10 @@
 package barnabas.partition;
 
-import barnabas.log.ProducerStates;
-import barnabas.log.ProducerStates.Accepted;
-import barnabas.log.ProducerStates.Active;
-import barnabas.log.ProducerStates.Check;
-import barnabas.log.ProducerStates.Rejected;
+import barnabas.log.producer.ProducerStates;
+import barnabas.log.producer.ProducerStates.Accepted;
+import barnabas.log.producer.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Check;
+import barnabas.log.producer.ProducerStates.Rejected;
 import barnabas.model.PartitionId;
 import barnabas.partition.TransactionPermissions.Granted;
 import barnabas.partition.TransactionPermissions.Outcome;

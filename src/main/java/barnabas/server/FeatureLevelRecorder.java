@@ -1,7 +1,7 @@
 package barnabas.server;
 
-import barnabas.log.DataDirectory;
-import barnabas.log.StorageException;
+import barnabas.log.directory.DataDirectory;
+import barnabas.log.file.StorageException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;

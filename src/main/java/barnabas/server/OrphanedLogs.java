@@ -1,10 +1,10 @@
 package barnabas.server;
 
 import barnabas.broker.BrokerEntity;
-import barnabas.log.DataDirectory;
-import barnabas.log.PartitionFolder;
-import barnabas.log.ReplicaRecord;
-import barnabas.log.StateLog;
+import barnabas.log.directory.DataDirectory;
+import barnabas.log.directory.PartitionFolder;
+import barnabas.log.directory.ReplicaRecord;
+import barnabas.log.directory.StateLog;
 import barnabas.model.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.HashMap;

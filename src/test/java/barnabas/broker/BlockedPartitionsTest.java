@@ -3,7 +3,7 @@ package barnabas.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.BlockedPartitions.Blocked;
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica.Snapshot;
 import barnabas.transaction.EndRequest;

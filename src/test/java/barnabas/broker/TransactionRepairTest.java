@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.model.TopicPartition;
 import barnabas.partition.MemoryReplica;
 import barnabas.transaction.EndRequest;

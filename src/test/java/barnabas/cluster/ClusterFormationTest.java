@@ -3,7 +3,7 @@ package barnabas.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.cluster.ClusterFormation.Introduced;
-import barnabas.log.DirectoryMeta.Voter;
+import barnabas.log.directory.DirectoryMeta.Voter;
 import barnabas.model.BrokerId;
 import java.util.List;
 import org.apache.kafka.common.Uuid;

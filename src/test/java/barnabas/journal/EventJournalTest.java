@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import akka.persistence.PersistentRepr;
 import akka.serialization.SerializationExtension;
-import barnabas.log.FolderLock;
 import barnabas.log.SegmentFiles;
+import barnabas.log.file.FolderLock;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;

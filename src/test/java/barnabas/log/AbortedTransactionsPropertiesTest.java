@@ -2,6 +2,11 @@ package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFolder;
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.CheckpointFile;
+import barnabas.log.producer.ProducerStates;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches;
 import barnabas.records.ControlBatches.EndMarker;

@@ -3,6 +3,9 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.CheckpointFile;
+import barnabas.log.producer.ProducerStates;
 import barnabas.records.ControlBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;

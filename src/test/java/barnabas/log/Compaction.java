@@ -2,6 +2,7 @@ package barnabas.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import barnabas.log.producer.Producers;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
 import barnabas.records.LogRecord;

@@ -2,6 +2,9 @@ package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.log.file.DurableFiles;
+import barnabas.log.producer.ProducerStates;
+import barnabas.log.producer.Producers;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches;

@@ -3,6 +3,8 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.log.file.LogFolder;
+import barnabas.log.producer.Producers;
 import barnabas.model.Position;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;

@@ -2,6 +2,8 @@ package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.log.file.DamageFile;
+import barnabas.log.file.LogFolder;
 import barnabas.model.Position;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package barnabas.log;
 
+import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFolder;
 import barnabas.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;

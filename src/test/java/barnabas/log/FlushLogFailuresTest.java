@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.log.FlushCounters.OwnFlush;
 import barnabas.log.PageCacheDisk.Kind;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

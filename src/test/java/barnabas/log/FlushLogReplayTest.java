@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.log.FlushCounters.OwnFlush;
-import barnabas.log.ReplicaRecord.AckedFrom;
+import barnabas.log.directory.PartitionFolder;
+import barnabas.log.directory.ReplicaRecord.AckedFrom;
+import barnabas.log.directory.StateLog;
+import barnabas.log.directory.StateLogs;
+import barnabas.log.file.DamageFile;
+import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFolder;
 import barnabas.model.TopicIdPartition;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
@@ -16,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -204,20 +209,15 @@ class FlushLogReplayTest extends FlushLogFixture {
         }
         kill();
         flipBit(first, IN_FIRST_FRAME);
-        StateFile.create(root);
-        try (StateLog stateLog = stateLog(root)) {
+        try (StateLog stateLog = StateLogs.open(root)) {
             stateLog.update(group, state -> state.opened(before, AckedFrom.DISK));
             stateLog.update(group, state -> clean ? state.closed(0, 0) : state);
             doubts = new RecordedDoubts(stateLog, now);
             open(0);
         }
-        try (StateLog stateLog = stateLog(root)) {
+        try (StateLog stateLog = StateLogs.open(root)) {
             assertThat(stateLog.state(group).mayHaveLost(now, false)).isEqualTo(inDoubt); // rule M5
         }
-    }
-
-    private static StateLog stateLog(Path root) {
-        return StateLog.open(root, Runnable::run, UnaryOperator.identity(), (pause, step) -> {});
     }
 
     @Test

@@ -3,6 +3,8 @@ package barnabas.log;
 import barnabas.log.DiskFaults.Fault;
 import barnabas.log.PageCacheDisk.Call;
 import barnabas.log.PageCacheDisk.Kind;
+import barnabas.log.directory.DataDirectory;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

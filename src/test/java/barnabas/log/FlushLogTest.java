@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.log.FlushCounters.OwnFlush;
 import barnabas.log.PageCacheDisk.Call;
 import barnabas.log.PageCacheDisk.Kind;
+import barnabas.log.file.LogFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.log.PageCacheDisk.Kind;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;

@@ -1,5 +1,7 @@
 package barnabas.log;
 
+import barnabas.log.directory.DataDirectory;
+import barnabas.log.directory.StateLog;
 import java.io.IOException;
 import java.nio.file.Path;
 

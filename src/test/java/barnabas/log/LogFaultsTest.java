@@ -3,6 +3,7 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.log.file.DiskFullException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

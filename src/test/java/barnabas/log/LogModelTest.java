@@ -2,6 +2,7 @@ package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.log.file.DurableFiles;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
 import java.io.IOException;

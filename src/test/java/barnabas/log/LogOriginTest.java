@@ -3,7 +3,7 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import barnabas.log.ReplicaRecord.Vote;
+import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
 import java.io.IOException;

@@ -3,6 +3,8 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.log.directory.ReplicaRecord;
+import barnabas.log.file.LogFolder;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
 import barnabas.records.BatchFields;

@@ -1,6 +1,8 @@
 package barnabas.log;
 
 import barnabas.log.ExpectedLog.Batch;
+import barnabas.log.file.DiskFullException;
+import barnabas.log.file.DurableFiles;
 import barnabas.model.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -225,7 +227,7 @@ final class SimulatedLog {
                 "has a token file although it " + although);
     }
 
-    /** Deletes the closed log as {@link DataDirectory#delete} does. The next opening creates another in its folder. */
+    /** Deletes the closed log as {@code DataDirectory.delete} does. The next opening creates another in its folder. */
     void delete() throws IOException {
         deleting = true;
         expected = new ExpectedLog(folder);

@@ -1,5 +1,9 @@
 package barnabas.log;
 
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.CheckpointFile;
+import barnabas.log.producer.ProducerStates;
+import barnabas.log.producer.Producers;
 import barnabas.model.Position;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.events.EventKind;
-import barnabas.log.ReplicaRecord;
-import barnabas.log.StateLog;
+import barnabas.log.directory.ReplicaRecord;
+import barnabas.log.directory.StateLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.config.TopicSettings.Cleanup;
 import barnabas.config.TopicSettings.Flush;
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import org.junit.jupiter.api.Test;
 
 /** Rule L9 on a follower, which deletes segments when it learns of the leader's log start. */

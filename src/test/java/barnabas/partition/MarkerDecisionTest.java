@@ -9,7 +9,7 @@ import static barnabas.partition.MarkerDecision.OLD_EPOCH;
 import static barnabas.partition.MarkerDecision.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.partition.MarkerDecision.Leader;
 import barnabas.transaction.EndRequest;
 import org.jspecify.annotations.Nullable;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.consensus.Message;
-import barnabas.log.Checkpoint;
-import barnabas.log.ProducerStates;
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.ProducerStates;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import barnabas.consensus.Batch;
 import barnabas.consensus.Control;
 import barnabas.consensus.Membership;
 import barnabas.journal.PartitionEvent.BatchAppended;
-import barnabas.log.ProducerStates;
+import barnabas.log.producer.ProducerStates;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.records.BatchHeader;

@@ -11,7 +11,7 @@ import akka.actor.typed.ActorRef;
 import barnabas.config.TopicSettings.Cleanup;
 import barnabas.config.TopicSettings.Flush;
 import barnabas.log.AbortedTransaction;
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.model.TopicPartition;
 import barnabas.records.WireBytes;
 import barnabas.transaction.EndRequest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.events.EventKind;
-import barnabas.log.ReplicaRecord;
+import barnabas.log.directory.ReplicaRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

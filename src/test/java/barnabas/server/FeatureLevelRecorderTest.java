@@ -3,7 +3,7 @@ package barnabas.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.log.DataDirectory;
+import barnabas.log.directory.DataDirectory;
 import barnabas.model.BrokerId;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package barnabas.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.log.DataDirectory;
-import barnabas.log.DirectoryMeta.Voter;
-import barnabas.log.PartitionFolder;
-import barnabas.log.ReplicaRecord;
-import barnabas.log.StateLog;
+import barnabas.log.directory.DataDirectory;
+import barnabas.log.directory.DirectoryMeta.Voter;
+import barnabas.log.directory.PartitionFolder;
+import barnabas.log.directory.ReplicaRecord;
+import barnabas.log.directory.StateLog;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import com.typesafe.config.ConfigFactory;

@@ -1,7 +1,7 @@
 package barnabas.server;
 
 import akka.actor.typed.ActorSystem;
-import barnabas.log.FlakyStateLog;
+import barnabas.log.directory.FlakyStateLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package barnabas.cli.certs;
 
 import barnabas.input.UserFiles;
-import barnabas.log.DurableFiles;
+import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

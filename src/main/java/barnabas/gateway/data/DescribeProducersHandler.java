@@ -3,7 +3,7 @@ package barnabas.gateway.data;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
-import barnabas.log.ProducerStates;
+import barnabas.log.producer.ProducerStates;
 import barnabas.metadata.MetadataImage;
 import barnabas.model.TopicPartition;
 import barnabas.partition.Replica;

@@ -1,6 +1,6 @@
 package barnabas.simulation.transaction;
 
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.simulation.World;
 import barnabas.transaction.EndRequest;
 

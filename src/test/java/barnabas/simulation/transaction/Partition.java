@@ -1,8 +1,8 @@
 package barnabas.simulation.transaction;
 
 import barnabas.coordinator.SimulatedGroups;
-import barnabas.log.ProducerStates;
-import barnabas.log.ProducerStates.Active;
+import barnabas.log.producer.ProducerStates;
+import barnabas.log.producer.ProducerStates.Active;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.ProduceResult;

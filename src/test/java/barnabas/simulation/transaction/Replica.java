@@ -1,11 +1,11 @@
 package barnabas.simulation.transaction;
 
 import barnabas.log.AbortedTransaction;
-import barnabas.log.Checkpoint;
-import barnabas.log.CheckpointFile;
-import barnabas.log.ProducerStates;
-import barnabas.log.ProducerStates.Active;
-import barnabas.log.Producers;
+import barnabas.log.producer.Checkpoint;
+import barnabas.log.producer.CheckpointFile;
+import barnabas.log.producer.ProducerStates;
+import barnabas.log.producer.ProducerStates.Active;
+import barnabas.log.producer.Producers;
 import barnabas.model.Position;
 import java.nio.ByteBuffer;
 import java.time.Duration;

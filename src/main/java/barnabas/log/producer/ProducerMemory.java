@@ -1,0 +1,117 @@
+package barnabas.log.producer;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the memory for the idempotent producers of all logs of a broker together. When it is used up, the logs that
+ * use most of it forget the producers that have been silent longest. So a log with many producers never displaces those
+ * of a log with few. Thread-safe.
+ */
+public final class ProducerMemory {
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerMemory.class);
+
+    /**
+     * With this limit, a checkpoint with all producers of a log fits into one message on the replication links, and
+     * below the size limit for reading checkpoints.
+     */
+    static final long OF_ONE_LOG_MAX = 128L << 20;
+
+    /** The fair share is computed again when the total has changed by this fraction of the limit. */
+    private static final int STEP = 64;
+
+    private final long bytesMax;
+    private final AtomicLong bytes = new AtomicLong();
+    private final Map<Object, Share> shares = new ConcurrentHashMap<>();
+    private volatile long fairShare;
+    private volatile long computedAt = Long.MIN_VALUE / 2;
+
+    public ProducerMemory(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** The memory that one log uses. Only one thread may use it at a time. */
+    final class Share {
+        private long used;
+        private boolean ended;
+
+        synchronized void use(long now) {
+            if (!ended) {
+                bytes.addAndGet(now - used);
+                used = now;
+            }
+        }
+
+        private synchronized long used() {
+            return used;
+        }
+
+        private synchronized void end() {
+            use(0);
+            ended = true;
+        }
+
+        /** The most that this log may use now. */
+        long max() {
+            return Math.min(OF_ONE_LOG_MAX, bytes.get() <= bytesMax ? Long.MAX_VALUE : fairShare());
+        }
+    }
+
+    /** Creates the share of a log. It replaces the former share of the same log. */
+    Share of(Object log) {
+        Share share = new Share();
+        Share former = shares.put(log, share);
+        if (former != null) {
+            former.end();
+        }
+        return share;
+    }
+
+    /** Releases the share of a log. Call this when the log is deleted. */
+    public void end(Object log) {
+        Share share = shares.remove(log);
+        if (share != null) {
+            share.end();
+        }
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    long bytesMax() {
+        return bytesMax;
+    }
+
+    private long fairShare() {
+        long now = bytes.get();
+        if (Math.abs(now - computedAt) > bytesMax / STEP) {
+            fairShare = compute();
+            computedAt = now;
+            LOG.warn(
+                    "idempotent producers use bytes={} of limits.producer-bytes={}: a partition whose producers use more"
+                            + " than bytes={} forgets the most silent ones, whose retries can then be appended twice",
+                    now,
+                    bytesMax,
+                    fairShare);
+        }
+        return fairShare;
+    }
+
+    /** How much each of the largest logs may use, so that all others keep what they have. */
+    private long compute() {
+        long[] used = shares.values().stream().mapToLong(Share::used).sorted().toArray();
+        long left = bytesMax;
+        for (int i = 0; i < used.length; i++) {
+            long equal = left / (used.length - i);
+            if (used[i] > equal) {
+                return equal;
+            }
+            left -= used[i];
+        }
+        return Long.MAX_VALUE;
+    }
+}
