@@ -2,7 +2,7 @@ package barnabas.broker;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import barnabas.coordinator.LivingCoordinators;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
@@ -33,11 +33,11 @@ public final class CoordinatorStarts {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
     private final BrokerId self;
-    private final LivingCoordinators coordinators;
+    private final RunningCoordinators coordinators;
     private final Consumer<PartitionId> start;
     private Set<PartitionId> assigned = Set.of();
 
-    private CoordinatorStarts(BrokerId self, LivingCoordinators coordinators, Consumer<PartitionId> start) {
+    private CoordinatorStarts(BrokerId self, RunningCoordinators coordinators, Consumer<PartitionId> start) {
         this.self = self;
         this.coordinators = coordinators;
         this.start = start;
@@ -49,7 +49,7 @@ public final class CoordinatorStarts {
      * @param start requests the coordinator of a partition; does nothing if it runs already or cannot run yet
      */
     public static Behavior<Command> create(
-            BrokerId self, LivingCoordinators coordinators, Consumer<PartitionId> start) {
+            BrokerId self, RunningCoordinators coordinators, Consumer<PartitionId> start) {
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Look(), LOOK_EVERY);
             CoordinatorStarts starts = new CoordinatorStarts(self, coordinators, start);

@@ -1,6 +1,6 @@
 package barnabas.broker;
 
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
@@ -17,9 +17,9 @@ import org.apache.kafka.common.protocol.Errors;
 public final class LocalMarkers {
     private final MetadataCache metadata;
     private final ReplicaDirectory replicas;
-    private final Coordinators groups;
+    private final GroupCoordinators groups;
 
-    public LocalMarkers(MetadataCache metadata, ReplicaDirectory replicas, Coordinators groups) {
+    public LocalMarkers(MetadataCache metadata, ReplicaDirectory replicas, GroupCoordinators groups) {
         this.metadata = metadata;
         this.replicas = replicas;
         this.groups = groups;
@@ -32,7 +32,7 @@ public final class LocalMarkers {
             return CompletableFuture.completedFuture(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         PartitionId id = new PartitionId(partition.topic(), partition.partition(), topic.id());
-        if (Coordinators.coordinates(id)) {
+        if (GroupCoordinators.coordinates(id)) {
             return groups.endTransaction(id, request);
         }
         Replica replica = replicas.find(id);

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param <S> their state, while they serve it
  */
 final class CoordinatorRequests<S extends Coordinated> {
-    private final LivingCoordinators living;
+    private final RunningCoordinators living;
     private final Predicate<PartitionId> coordinates;
 
     /** @param coordinates whether a coordinator of this kind belongs to a partition */
-    CoordinatorRequests(LivingCoordinators living, Predicate<PartitionId> coordinates) {
+    CoordinatorRequests(RunningCoordinators living, Predicate<PartitionId> coordinates) {
         this.living = living;
         this.coordinates = coordinates;
     }

@@ -25,7 +25,7 @@ public final class GroupCoordinator {
      * @param transactions reaches the coordinators of the transactions that commit offsets
      */
     public record Parts(
-            Coordinators coordinators,
+            GroupCoordinators coordinators,
             GroupSettings settings,
             WallClock clock,
             LongSupplier nanos,

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Reads the groups of a partition of {@code __consumer_offsets}. */
-final class GroupLoading extends Loading<ActiveCoordinator> {
+final class GroupLoading extends Loading<ActiveGroups> {
     private final GroupCoordinator.Parts parts;
     private final Groups groups;
     /** The producers with an open transaction, by their ids. */
@@ -60,8 +60,8 @@ final class GroupLoading extends Loading<ActiveCoordinator> {
     }
 
     @Override
-    ActiveCoordinator state(Lead lead, Coordinated.Work work) {
+    ActiveGroups state(Lead lead, Coordinated.Work work) {
         OffsetTransactions transactions = new OffsetTransactions(parts.transactions(), work, open.values());
-        return new ActiveCoordinator(lead, groups, transactions, work, parts);
+        return new ActiveGroups(lead, groups, transactions, work, parts);
     }
 }

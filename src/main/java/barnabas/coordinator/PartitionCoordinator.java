@@ -72,7 +72,7 @@ public final class PartitionCoordinator<S extends Coordinated> {
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final PartitionId partition;
-    private final LivingCoordinators living;
+    private final RunningCoordinators living;
     private final Function<Replica, Loading<S>> load;
     private final LongSupplier nanos;
     private final ReplicaWatch watch;
@@ -82,7 +82,7 @@ public final class PartitionCoordinator<S extends Coordinated> {
             TimerScheduler<Command> timers,
             PartitionId partition,
             Supplier<@Nullable Replica> replica,
-            LivingCoordinators living,
+            RunningCoordinators living,
             Function<Replica, Loading<S>> load,
             LongSupplier nanos) {
         this.context = context;
@@ -104,7 +104,7 @@ public final class PartitionCoordinator<S extends Coordinated> {
     static <S extends Coordinated> Behavior<Command> create(
             PartitionId partition,
             Supplier<@Nullable Replica> replica,
-            LivingCoordinators living,
+            RunningCoordinators living,
             Function<Replica, Loading<S>> load,
             LongSupplier nanos) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {

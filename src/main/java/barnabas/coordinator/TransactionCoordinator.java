@@ -50,7 +50,7 @@ public final class TransactionCoordinator {
      * @param meter counts it
      */
     public record Parts(
-            LivingCoordinators living,
+            RunningCoordinators living,
             TransactionSettings settings,
             ProducerIds producerIds,
             Markers markers,

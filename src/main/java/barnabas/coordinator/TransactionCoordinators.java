@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the transaction coordinators on this broker, and sends requests to them. Thread-safe. */
 public final class TransactionCoordinators {
-    private final LivingCoordinators living;
+    private final RunningCoordinators living;
     private final CoordinatorRequests<ActiveTransactions> requests;
     private final Supplier<MetadataImage> image;
 
     /** @param living the running coordinators of this broker, also those of other topics */
-    public TransactionCoordinators(LivingCoordinators living, Supplier<MetadataImage> image) {
+    public TransactionCoordinators(RunningCoordinators living, Supplier<MetadataImage> image) {
         this.living = living;
         this.requests = new CoordinatorRequests<>(living, TransactionCoordinators::coordinates);
         this.image = image;
@@ -40,7 +40,7 @@ public final class TransactionCoordinators {
      * does not exist.
      */
     public static @Nullable PartitionId partitionOf(MetadataImage image, String transactionalId) {
-        return Coordinators.partitionOf(image, Topic.TRANSACTION_STATE_TOPIC_NAME, transactionalId);
+        return GroupCoordinators.partitionOf(image, Topic.TRANSACTION_STATE_TOPIC_NAME, transactionalId);
     }
 
     /**

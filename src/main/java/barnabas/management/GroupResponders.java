@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AskPattern;
 import barnabas.broker.Leaders.Leader;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
@@ -45,7 +45,7 @@ final class GroupResponders {
 
     /** The partition that stores a group, null while there is no {@code __consumer_offsets}. */
     @Nullable PartitionId partitionOf(String group) {
-        return Coordinators.partitionOf(services.metadata().image(), group);
+        return GroupCoordinators.partitionOf(services.metadata().image(), group);
     }
 
     /** The broker that coordinates a group, null while there is none. */

@@ -2,7 +2,7 @@ package barnabas.management;
 
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.group.CommittedOffset;
 import barnabas.group.GroupView;
 import barnabas.metadata.MetadataImage;
@@ -39,12 +39,13 @@ final class GroupsReader {
     /** A group, or the error that prevented reading it. If there is neither, the group does not exist. */
     record Found(Errors error, Views.@Nullable Group group) {}
 
-    private final Coordinators coordinators;
+    private final GroupCoordinators coordinators;
     private final MetadataCache metadata;
     private final ReplicaDirectory replicas;
     private final LongSupplier nowMs;
 
-    GroupsReader(Coordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, LongSupplier nowMs) {
+    GroupsReader(
+            GroupCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, LongSupplier nowMs) {
         this.coordinators = coordinators;
         this.metadata = metadata;
         this.replicas = replicas;
@@ -59,7 +60,7 @@ final class GroupsReader {
         return coordinators.views().thenApply(views -> page(views, limit, after));
     }
 
-    private static Views.Groups page(Coordinators.Views views, int limit, String after) {
+    private static Views.Groups page(GroupCoordinators.Views views, int limit, String after) {
         NamedPage<GroupView> page = NamedPage.of(views.groups(), GroupView::id, limit, after);
         return new Views.Groups(
                 page.items().stream()
@@ -101,13 +102,13 @@ final class GroupsReader {
 
     /** A group that this broker coordinates, without its lag. */
     CompletionStage<Found> group(String id) {
-        PartitionId partition = Coordinators.partitionOf(metadata.image(), id);
+        PartitionId partition = GroupCoordinators.partitionOf(metadata.image(), id);
         return partition == null
                 ? CompletableFuture.completedFuture(new Found(Errors.COORDINATOR_NOT_AVAILABLE, null))
                 : coordinators.view(partition, id).thenApply(GroupsReader::found);
     }
 
-    private static Found found(Coordinators.View view) {
+    private static Found found(GroupCoordinators.View view) {
         GroupView group = view.group();
         return new Found(view.error(), group == null ? null : view(group));
     }

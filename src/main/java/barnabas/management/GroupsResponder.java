@@ -6,7 +6,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -92,7 +92,7 @@ public final class GroupsResponder {
      * @param blocking threads that may read records
      */
     public static Behavior<Command> create(
-            Coordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, Executor blocking) {
+            GroupCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, Executor blocking) {
         GroupsReader reader = new GroupsReader(coordinators, metadata, replicas, System::currentTimeMillis);
         GroupsWriter writer = new GroupsWriter(coordinators, metadata);
         Behavior<Command> door = Behaviors.receive(Command.class)

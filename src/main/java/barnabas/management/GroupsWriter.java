@@ -1,7 +1,7 @@
 package barnabas.management;
 
 import barnabas.broker.MetadataCache;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.GroupRefusals;
 import barnabas.coordinator.Origin;
 import barnabas.group.GroupRequest;
@@ -26,10 +26,10 @@ import org.apache.kafka.common.protocol.Message;
 final class GroupsWriter {
     private static final String CLIENT = "management";
 
-    private final Coordinators coordinators;
+    private final GroupCoordinators coordinators;
     private final MetadataCache metadata;
 
-    GroupsWriter(Coordinators coordinators, MetadataCache metadata) {
+    GroupsWriter(GroupCoordinators coordinators, MetadataCache metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;
     }
@@ -66,7 +66,7 @@ final class GroupsWriter {
     }
 
     private CompletionStage<Message> ask(GroupRequest request, ApiKeys api) {
-        PartitionId partition = Coordinators.partitionOf(metadata.image(), request.group());
+        PartitionId partition = GroupCoordinators.partitionOf(metadata.image(), request.group());
         return partition == null
                 ? CompletableFuture.completedFuture(request.refused(Errors.COORDINATOR_NOT_AVAILABLE))
                 : coordinators.ask(partition, request, new Origin(api.latestVersion(), CLIENT, CLIENT));

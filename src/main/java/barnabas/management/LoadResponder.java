@@ -7,7 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public final class LoadResponder {
             Leaders leaders,
             MetadataCache metadata,
             ReplicaDirectory replicas,
-            Coordinators coordinators,
+            GroupCoordinators coordinators,
             Meters meters,
             Supplier<Optional<String>> clockDoubt) {}
 

@@ -7,7 +7,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.Transfers;
 import barnabas.controller.ControllerApi;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.log.FlushCounters;
 import barnabas.metadata.TopicImage;
@@ -54,7 +54,7 @@ public record ManagementServices(
         ReplicaDirectory replicas,
         Leaders leaders,
         Transfers transfers,
-        Coordinators coordinators,
+        GroupCoordinators coordinators,
         TransactionCoordinators transactionCoordinators,
         Function<BrokerId, @Nullable ActorRef<GroupsResponder.Command>> groupDoors,
         Function<BrokerId, @Nullable ActorRef<LoadResponder.Command>> loadDoors,

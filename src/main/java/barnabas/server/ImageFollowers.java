@@ -6,7 +6,7 @@ import barnabas.broker.CoordinatorStarts;
 import barnabas.broker.MetadataCache;
 import barnabas.controller.Controller;
 import barnabas.controller.MetadataReplayer;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
@@ -30,7 +30,7 @@ record ImageFollowers(
         MetadataCache cache,
         LongConsumer applied,
         Meters meters,
-        Coordinators coordinators,
+        GroupCoordinators coordinators,
         TransactionCoordinators transactions,
         Supplier<@Nullable ActorRef<BrokerEntity.Command>> broker,
         ActorRef<Controller.Command> controller,

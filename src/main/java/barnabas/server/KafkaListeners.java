@@ -4,7 +4,7 @@ import akka.actor.typed.ActorSystem;
 import barnabas.access.Authentication;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.StateTopic;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.events.Events;
 import barnabas.events.FailedLogin;
 import barnabas.gateway.ApiHandler;
@@ -77,7 +77,7 @@ final class KafkaListeners {
 
     /** Binds the listeners, beginning with {@code barnabas.kafka}. Fails if an address is not available. */
     CompletionStage<List<Gateway>> start(
-            AdminContext room, Coordinators coordinators, TransactionContext transactions) {
+            AdminContext room, GroupCoordinators coordinators, TransactionContext transactions) {
         return Gateway.start(
                         system.classicSystem(),
                         gateway(),
@@ -170,7 +170,7 @@ final class KafkaListeners {
     }
 
     private List<ApiHandler<?, ?>> handlers(
-            AdminContext room, Coordinators coordinators, TransactionContext transactions) {
+            AdminContext room, GroupCoordinators coordinators, TransactionContext transactions) {
         PartitionLookup partitions = new PartitionLookup(room.metadata(), room.replicas(), room.leaders());
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(
                 AdminHandlers.create(room, config.security().users().names()));

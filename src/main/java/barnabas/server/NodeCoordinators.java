@@ -13,10 +13,10 @@ import barnabas.broker.StateTopic;
 import barnabas.broker.TransactionRequests;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ProducerIds;
-import barnabas.coordinator.Coordinators;
 import barnabas.coordinator.GroupCoordinator;
-import barnabas.coordinator.LivingCoordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.PartitionCoordinator;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.TransactionCoordinator;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.events.EventLog;
@@ -41,8 +41,8 @@ final class NodeCoordinators {
     private final ClockWatch clockWatch;
     private final EventLog events;
     private final Meters meters;
-    private final LivingCoordinators living = new LivingCoordinators();
-    private final Coordinators groups = new Coordinators(living);
+    private final RunningCoordinators living = new RunningCoordinators();
+    private final GroupCoordinators groups = new GroupCoordinators(living);
     private final TransactionCoordinators transactions;
     private final LocalMarkers markers;
     private final TransactionRequests requests;
@@ -80,11 +80,11 @@ final class NodeCoordinators {
                         this::createStateTopic));
     }
 
-    LivingCoordinators living() {
+    RunningCoordinators living() {
         return living;
     }
 
-    Coordinators groups() {
+    GroupCoordinators groups() {
         return groups;
     }
 

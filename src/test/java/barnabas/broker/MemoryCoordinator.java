@@ -1,8 +1,8 @@
 package barnabas.broker;
 
 import akka.actor.typed.Behavior;
-import barnabas.coordinator.Coordinators;
 import barnabas.coordinator.GroupCoordinator;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.events.Events;
 import barnabas.group.GroupSettings;
@@ -19,7 +19,7 @@ public final class MemoryCoordinator {
     public static Behavior<PartitionCoordinator.Command> create(
             PartitionId partition,
             GroupSettings settings,
-            Coordinators coordinators,
+            GroupCoordinators coordinators,
             MetadataCache metadata,
             ReplicaDirectory replicas) {
         return create(partition, settings, coordinators, metadata, replicas, TransactionCoordination.NONE);
@@ -29,7 +29,7 @@ public final class MemoryCoordinator {
     public static Behavior<PartitionCoordinator.Command> create(
             PartitionId partition,
             GroupSettings settings,
-            Coordinators coordinators,
+            GroupCoordinators coordinators,
             MetadataCache metadata,
             ReplicaDirectory replicas,
             TransactionCoordination transactions) {

@@ -1,8 +1,8 @@
 package barnabas.broker;
 
 import akka.actor.typed.Behavior;
-import barnabas.coordinator.LivingCoordinators;
 import barnabas.coordinator.PartitionCoordinator;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.TransactionCoordinator;
 import barnabas.events.Events;
 import barnabas.metrics.TransactionMeter;
@@ -21,7 +21,7 @@ public final class MemoryTransactions {
     /** Opens a replica of the partition, which it leads at once, and returns the coordinator beside it. */
     public static Behavior<PartitionCoordinator.Command> create(
             PartitionId partition,
-            LivingCoordinators living,
+            RunningCoordinators living,
             ReplicaDirectory replicas,
             TransactionCoordinator.Markers markers,
             TransactionMeter meter) {

@@ -29,7 +29,7 @@ class CoordinatorStartsTest {
     private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
     private final ManualTime time = ManualTime.get(kit.system());
     private final TestProbe<PartitionId> asked = kit.createTestProbe();
-    private final LivingCoordinators coordinators = new LivingCoordinators();
+    private final RunningCoordinators coordinators = new RunningCoordinators();
 
     @AfterEach
     void shutdown() {

@@ -55,7 +55,7 @@ class GroupCoordinatorTest {
 
     private final MemoryReplica log = new MemoryReplica(PARTITION.topicPartition(), PARTITION.topicId());
     private final AtomicReference<@Nullable Replica> replica = new AtomicReference<>(log);
-    private final Coordinators coordinators = new Coordinators(new LivingCoordinators());
+    private final GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
     private final List<Event> happened = new CopyOnWriteArrayList<>();
     private final AtomicReference<Duration> clockAhead = new AtomicReference<>(Duration.ZERO);
     private final WallClock clock = () -> Instant.now().plus(clockAhead.get());

@@ -76,7 +76,7 @@ class GroupTransactionsTest {
         }
     };
 
-    private final Coordinators coordinators = new Coordinators(new LivingCoordinators());
+    private final GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
     private final BlockingQueue<Question> questions = new LinkedBlockingQueue<>();
     private ActorRef<PartitionCoordinator.Command> coordinator = start();
 

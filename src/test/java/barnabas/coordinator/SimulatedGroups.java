@@ -49,7 +49,7 @@ public final class SimulatedGroups {
     private final Host host;
     private final long loadTo;
     private final GroupLoading loading;
-    private @Nullable ActiveCoordinator state;
+    private @Nullable ActiveGroups state;
     private int underWay;
     private boolean isOver;
 
@@ -62,7 +62,7 @@ public final class SimulatedGroups {
 
     private static GroupCoordinator.Parts parts(TransactionCoordination transactions, Host host) {
         return new GroupCoordinator.Parts(
-                new Coordinators(new LivingCoordinators()),
+                new GroupCoordinators(new RunningCoordinators()),
                 GroupSettings.DEFAULTS,
                 () -> Instant.ofEpochMilli(host.nowMs()),
                 () -> host.nowMs() * 1_000_000,
@@ -78,7 +78,7 @@ public final class SimulatedGroups {
                 return false;
             }
         }
-        ActiveCoordinator loaded = loading.state(lead(), new Results());
+        ActiveGroups loaded = loading.state(lead(), new Results());
         state = loaded;
         loaded.begin();
         settle();
@@ -110,7 +110,7 @@ public final class SimulatedGroups {
     }
 
     private void settle() {
-        ActiveCoordinator serving = state;
+        ActiveGroups serving = state;
         if (serving == null || isOver) {
             return;
         } else if (!serving.proceed()) {
@@ -135,7 +135,7 @@ public final class SimulatedGroups {
      * @param reply gets null if the connection has to be closed without a response (rule X16)
      */
     public void ask(GroupRequest request, int version, long connection, Consumer<@Nullable Message> reply) {
-        ActiveCoordinator serving = state;
+        ActiveGroups serving = state;
         if (serving == null || isOver) {
             reply.accept(request.refused(isOver ? Errors.NOT_COORDINATOR : Errors.COORDINATOR_LOAD_IN_PROGRESS));
             return;
@@ -147,13 +147,13 @@ public final class SimulatedGroups {
         }
         CompletableFuture<Message> response = new CompletableFuture<>();
         response.thenAccept(reply);
-        serving.ask(new ActiveCoordinator.Ask(request, origin, response));
+        serving.ask(new ActiveGroups.Ask(request, origin, response));
         settle();
     }
 
     /** Ends a transaction in this partition of {@code __consumer_offsets}. */
     public void endTransaction(EndRequest request, Consumer<Errors> reply) {
-        ActiveCoordinator serving = state;
+        ActiveGroups serving = state;
         if (serving == null || isOver) {
             reply.accept(Errors.NOT_LEADER_OR_FOLLOWER);
             return;
@@ -199,7 +199,7 @@ public final class SimulatedGroups {
         return offsets(anew.state(lead(), new Results()));
     }
 
-    private static Map<String, Map<TopicPartition, CommittedOffset>> offsets(ActiveCoordinator of) {
+    private static Map<String, Map<TopicPartition, CommittedOffset>> offsets(ActiveGroups of) {
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
         for (GroupView group : of.views().groups()) {
             if (!group.offsets().isEmpty()) {

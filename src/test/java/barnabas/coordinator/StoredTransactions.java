@@ -72,7 +72,7 @@ final class StoredTransactions extends MemoryReplica {
     /** Loads all transactional ids, and takes over as their coordinator. */
     ActiveTransactions load() {
         TransactionCoordinator.Parts parts = new TransactionCoordinator.Parts(
-                new LivingCoordinators(),
+                new RunningCoordinators(),
                 TransactionSettings.DEFAULTS,
                 () -> CompletableFuture.completedFuture(OptionalLong.empty()),
                 (partition, request, holds) -> CompletableFuture.completedFuture(Errors.NONE),

@@ -59,7 +59,7 @@ class TransactionCoordinatorTest {
 
     private final MemoryReplica log = new MemoryReplica(PARTITION.topicPartition(), PARTITION.topicId());
     private volatile MetadataImage image = IMAGE;
-    private final LivingCoordinators living = new LivingCoordinators();
+    private final RunningCoordinators living = new RunningCoordinators();
     private final TransactionCoordinators coordinators = new TransactionCoordinators(living, () -> image);
     private final BlockingQueue<EndRequest> markers = new LinkedBlockingQueue<>();
     private final AtomicLong producerIds = new AtomicLong(100);

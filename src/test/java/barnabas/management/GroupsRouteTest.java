@@ -7,7 +7,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.MemoryCoordinator;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.Origin;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
@@ -83,7 +83,7 @@ class GroupsRouteTest {
     private static String groupOf(int partition) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> "group-" + i)
-                .filter(name -> Coordinators.partitionOf(name, 2) == partition)
+                .filter(name -> GroupCoordinators.partitionOf(name, 2) == partition)
                 .findFirst()
                 .orElseThrow();
     }

@@ -17,8 +17,8 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.Transfers;
 import barnabas.controller.ControllerApi;
-import barnabas.coordinator.Coordinators;
-import barnabas.coordinator.LivingCoordinators;
+import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.events.Event;
 import barnabas.log.FlushCounters;
@@ -54,7 +54,7 @@ final class TestNode implements AutoCloseable {
     final ActorSystem<Void> system;
     final MetadataCache metadata = new MetadataCache();
     final ReplicaDirectory replicas = new ReplicaDirectory();
-    final Coordinators coordinators = new Coordinators(new LivingCoordinators());
+    final GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
     final TransactionCoordinators transactionCoordinators =
             new TransactionCoordinators(coordinators.living(), metadata::image);
     final Meters meters = new Meters();

@@ -1,7 +1,7 @@
 package barnabas.gateway.groups;
 
 import barnabas.broker.Leaders.Leader;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
@@ -66,7 +66,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
             return refused(key, refusal);
         }
         PartitionId partition = keyType == CoordinatorType.GROUP.id()
-                ? Coordinators.partitionOf(image, key)
+                ? GroupCoordinators.partitionOf(image, key)
                 : TransactionCoordinators.partitionOf(image, key);
         if (partition == null && keyType == CoordinatorType.TRANSACTION.id()) {
             context.createsStateTopic().accept(image);

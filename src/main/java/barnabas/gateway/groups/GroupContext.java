@@ -2,7 +2,7 @@ package barnabas.gateway.groups;
 
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.Origin;
 import barnabas.gateway.ApiRequest;
 import barnabas.group.GroupRequest;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record GroupContext(
         MetadataCache metadata,
         Leaders leaders,
-        Coordinators coordinators,
+        GroupCoordinators coordinators,
         Consumer<MetadataImage> createsStateTopic,
         Set<String> patient) {
     public GroupContext {
@@ -42,7 +42,7 @@ public record GroupContext(
      * request.
      */
     CompletionStage<Message> ask(GroupRequest request, ApiRequest<?> from) {
-        PartitionId partition = Coordinators.partitionOf(metadata.image(), request.group());
+        PartitionId partition = GroupCoordinators.partitionOf(metadata.image(), request.group());
         if (partition == null) {
             return CompletableFuture.completedFuture(request.refused(Errors.COORDINATOR_NOT_AVAILABLE));
         }
@@ -51,7 +51,7 @@ public record GroupContext(
 
     /** The same for offsets of a transaction. Null if the client's connection has to be closed without a response. */
     CompletionStage<@Nullable Message> commit(GroupRequest.CommitTransactionalOffsets request, ApiRequest<?> from) {
-        PartitionId partition = Coordinators.partitionOf(metadata.image(), request.group());
+        PartitionId partition = GroupCoordinators.partitionOf(metadata.image(), request.group());
         return partition == null
                 ? CompletableFuture.completedFuture(request.refused(Errors.COORDINATOR_NOT_AVAILABLE))
                 : coordinators.commit(partition, request, origin(from));

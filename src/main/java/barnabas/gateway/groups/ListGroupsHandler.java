@@ -1,6 +1,6 @@
 package barnabas.gateway.groups;
 
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
@@ -34,7 +34,7 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListG
         Answers.send(context.coordinators().views(), views -> response(request.body(), views), reply);
     }
 
-    private static ListGroupsResponseData response(ListGroupsRequestData request, Coordinators.Views views) {
+    private static ListGroupsResponseData response(ListGroupsRequestData request, GroupCoordinators.Views views) {
         ListGroupsResponseData response =
                 new ListGroupsResponseData().setErrorCode(views.error().code());
         if (views.error() != Errors.NONE) {

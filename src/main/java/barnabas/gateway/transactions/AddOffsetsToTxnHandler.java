@@ -1,6 +1,6 @@
 package barnabas.gateway.transactions;
 
-import barnabas.coordinator.Coordinators;
+import barnabas.coordinator.GroupCoordinators;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
@@ -26,7 +26,7 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequestD
 
     @Override
     public void handle(ApiRequest<AddOffsetsToTxnRequestData> request, Reply<AddOffsetsToTxnResponseData> reply) {
-        PartitionId offsets = Coordinators.partitionOf(
+        PartitionId offsets = GroupCoordinators.partitionOf(
                 context.metadata().image(), request.body().groupId());
         if (offsets == null) {
             reply.send(new AddOffsetsToTxnResponseData().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code()));

@@ -18,8 +18,8 @@ import barnabas.controller.ControllerSettings;
 import barnabas.controller.MetadataReplayer;
 import barnabas.controller.ProducerIds;
 import barnabas.controller.RequestForwarder;
-import barnabas.coordinator.Coordinators;
-import barnabas.coordinator.LivingCoordinators;
+import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.events.Events;
 import barnabas.gateway.ApiHandler;
@@ -158,9 +158,9 @@ public final class AdminBroker implements AutoCloseable {
                 Set.of(CONFIGURED_USER)));
         handlers.addAll(TransactionHandlers.create(new TransactionContext(
                 cache,
-                new TransactionCoordinators(new LivingCoordinators(), cache::image),
+                new TransactionCoordinators(new RunningCoordinators(), cache::image),
                 new ProducerIds(SELF, client),
-                new LocalMarkers(cache, replicas, new Coordinators(new LivingCoordinators())))));
+                new LocalMarkers(cache, replicas, new GroupCoordinators(new RunningCoordinators())))));
         handlers.add(new MetadataHandler(cache, new MetadataAnswer(leaders), client, firstLeaders, true));
         handlers.add(new ProduceHandler(
                 new PartitionLookup(cache, replicas, leaders), new ProduceGate(), new Meters(), Events.NONE));

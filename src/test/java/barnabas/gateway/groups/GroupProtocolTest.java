@@ -7,8 +7,8 @@ import barnabas.broker.FakeLeaders;
 import barnabas.broker.MemoryCoordinator;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.Coordinators;
-import barnabas.coordinator.LivingCoordinators;
+import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
@@ -87,7 +87,7 @@ class GroupProtocolTest {
                 .replay(new TopicCreated(ORDERS, "orders", one, Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();
         PartitionId partition = new PartitionId("__consumer_offsets", 0, OFFSETS);
-        Coordinators coordinators = new Coordinators(new LivingCoordinators());
+        GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
         KIT.spawn(MemoryCoordinator.create(partition, GroupSettings.DEFAULTS, coordinators, cache, replicas));
         Awaitility.await("the coordinator is ready")
                 .until(() -> !coordinators.living().partitions().isEmpty());

@@ -7,8 +7,8 @@ import barnabas.broker.FakeLeaders;
 import barnabas.broker.MemoryCoordinator;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.Coordinators;
-import barnabas.coordinator.LivingCoordinators;
+import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
@@ -63,7 +63,7 @@ class HeldHeartbeatProtocolTest {
         cache.publish(MetadataImage.EMPTY.replay(new TopicCreated(OFFSETS, "__consumer_offsets", one, Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();
         PartitionId partition = new PartitionId("__consumer_offsets", 0, OFFSETS);
-        Coordinators coordinators = new Coordinators(new LivingCoordinators());
+        GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
         GroupSettings all = GroupSettings.DEFAULTS;
         GroupSettings patient = new GroupSettings(
                 all.sessionTimeoutMin(),

@@ -7,8 +7,8 @@ import barnabas.broker.FakeLeaders;
 import barnabas.broker.MemoryCoordinator;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.Coordinators;
-import barnabas.coordinator.LivingCoordinators;
+import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
@@ -50,7 +50,7 @@ class TxnOffsetCommitProtocolTest {
     private static final BrokerId SELF = new BrokerId(1);
     private static final PartitionId PARTITION = new PartitionId("__consumer_offsets", 0, new Uuid(1, 1));
     private static final ActorTestKit KIT = ActorTestKit.create();
-    private static final Coordinators COORDINATORS = new Coordinators(new LivingCoordinators());
+    private static final GroupCoordinators COORDINATORS = new GroupCoordinators(new RunningCoordinators());
 
     private static TestBroker broker;
 

@@ -18,18 +18,18 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the group coordinators on this broker, and sends requests to them. Thread-safe. */
-public final class Coordinators {
-    private final LivingCoordinators living;
-    private final CoordinatorRequests<ActiveCoordinator> requests;
+public final class GroupCoordinators {
+    private final RunningCoordinators living;
+    private final CoordinatorRequests<ActiveGroups> requests;
 
     /** @param living the running coordinators of this broker, also those of other topics */
-    public Coordinators(LivingCoordinators living) {
+    public GroupCoordinators(RunningCoordinators living) {
         this.living = living;
-        this.requests = new CoordinatorRequests<>(living, Coordinators::coordinates);
+        this.requests = new CoordinatorRequests<>(living, GroupCoordinators::coordinates);
     }
 
     /** The running coordinators of this broker. */
-    public LivingCoordinators living() {
+    public RunningCoordinators living() {
         return living;
     }
 
@@ -69,7 +69,7 @@ public final class Coordinators {
     public CompletionStage<Message> ask(PartitionId partition, GroupRequest request, Origin origin) {
         return requests.ask(
                 partition,
-                (groups, reply) -> groups.ask(new ActiveCoordinator.Ask(request, origin, reply)),
+                (groups, reply) -> groups.ask(new ActiveGroups.Ask(request, origin, reply)),
                 request::refused);
     }
 
@@ -88,7 +88,7 @@ public final class Coordinators {
                     } else {
                         CompletableFuture<Message> response = new CompletableFuture<>();
                         response.thenAccept(reply::complete);
-                        groups.ask(new ActiveCoordinator.Ask(request, origin, response));
+                        groups.ask(new ActiveGroups.Ask(request, origin, response));
                     }
                 },
                 request::refused);

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The running coordinators of this broker, by their partitions of internal topics. Thread-safe. */
-public final class LivingCoordinators {
+public final class RunningCoordinators {
     private final ConcurrentMap<PartitionId, ActorRef<PartitionCoordinator.Command>> living = new ConcurrentHashMap<>();
 
     void started(PartitionId partition, ActorRef<PartitionCoordinator.Command> coordinator) {

@@ -31,13 +31,13 @@ import org.slf4j.LoggerFactory;
  * Serves the groups of one partition of {@code __consumer_offsets} while this broker leads it in one epoch. Carries out
  * what {@link Groups} decides. Used by one actor.
  */
-final class ActiveCoordinator implements Coordinated {
-    private static final Logger LOG = LoggerFactory.getLogger(ActiveCoordinator.class);
+final class ActiveGroups implements Coordinated {
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveGroups.class);
 
     /** KIP-890: since this version, TxnOffsetCommit adds the group's partition to the transaction. */
     private static final short JOINS_SINCE = 5;
 
-    /** A request, and who waits for the response. {@link Coordinators#ask} describes the response. */
+    /** A request, and who waits for the response. {@link GroupCoordinators#ask} describes the response. */
     record Ask(GroupRequest request, Origin origin, CompletableFuture<Message> reply) {}
 
     private final Lead lead;
@@ -60,8 +60,7 @@ final class ActiveCoordinator implements Coordinated {
      */
     private boolean uncertain;
 
-    ActiveCoordinator(
-            Lead lead, Groups groups, OffsetTransactions transactions, Work work, GroupCoordinator.Parts parts) {
+    ActiveGroups(Lead lead, Groups groups, OffsetTransactions transactions, Work work, GroupCoordinator.Parts parts) {
         this.lead = lead;
         this.groups = groups;
         this.transactions = transactions;
@@ -146,7 +145,7 @@ final class ActiveCoordinator implements Coordinated {
         carryOut(groups.on(caller, ask.request(), time.nowMs()));
     }
 
-    /** Ends a producer's transaction in this partition. {@link Coordinators#endTransaction} describes the response. */
+    /** Ends a producer's transaction in this partition. {@link GroupCoordinators#endTransaction} describes the response. */
     void endTransaction(EndRequest request, CompletableFuture<Errors> reply) {
         boolean concernsOther = request.leaderEpoch() != EndRequest.UNKNOWN && request.leaderEpoch() != lead.epoch();
         if (concernsOther || refusal() != Errors.NONE) {
@@ -165,17 +164,17 @@ final class ActiveCoordinator implements Coordinated {
         carryOut(groups.topicDeleted(topicId, time.nowMs()));
     }
 
-    Coordinators.Views views() {
+    GroupCoordinators.Views views() {
         return switch (refusal()) {
-            case NONE -> new Coordinators.Views(Errors.NONE, groups.views());
-            case NOT_COORDINATOR -> new Coordinators.Views(Errors.NONE, List.of());
-            default -> new Coordinators.Views(refusal(), List.of());
+            case NONE -> new GroupCoordinators.Views(Errors.NONE, groups.views());
+            case NOT_COORDINATOR -> new GroupCoordinators.Views(Errors.NONE, List.of());
+            default -> new GroupCoordinators.Views(refusal(), List.of());
         };
     }
 
-    Coordinators.View view(String group) {
+    GroupCoordinators.View view(String group) {
         Errors refusal = refusal();
-        return new Coordinators.View(refusal, refusal == Errors.NONE ? groups.view(group) : null);
+        return new GroupCoordinators.View(refusal, refusal == Errors.NONE ? groups.view(group) : null);
     }
 
     private void carryOut(Step step) {
