@@ -2,21 +2,19 @@ package barnabas.broker;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import barnabas.coordinator.RunningCoordinators;
+import barnabas.coordinator.CoordinatorKinds;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.kafka.common.internals.Topic;
 
 /**
- * Keeps one coordinator running beside each replica of {@code __consumer_offsets} and {@code __transaction_state} that
- * the committed image assigns to this broker, and stops all others.
+ * Keeps one coordinator running beside each replica that the committed image assigns to this broker, if its topic is
+ * in {@link CoordinatorKinds}. Stops all others.
  */
 public final class CoordinatorStarts {
     public sealed interface Command {}
@@ -24,22 +22,22 @@ public final class CoordinatorStarts {
     /** This broker has a newer image. */
     public record ImageChanged(MetadataImage image) implements Command {}
 
-    private record Look() implements Command {}
+    private record Reconcile() implements Command {}
 
     /**
      * How often missing coordinators are started. A requested coordinator may have failed to start. One that is being
      * stopped may be needed again before it has ended.
      */
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(2);
 
     private final BrokerId self;
-    private final RunningCoordinators coordinators;
+    private final CoordinatorKinds kinds;
     private final Consumer<PartitionId> start;
     private Set<PartitionId> assigned = Set.of();
 
-    private CoordinatorStarts(BrokerId self, RunningCoordinators coordinators, Consumer<PartitionId> start) {
+    private CoordinatorStarts(BrokerId self, CoordinatorKinds kinds, Consumer<PartitionId> start) {
         this.self = self;
-        this.coordinators = coordinators;
+        this.kinds = kinds;
         this.start = start;
     }
 
@@ -48,14 +46,13 @@ public final class CoordinatorStarts {
      *
      * @param start requests the coordinator of a partition; does nothing if it runs already or cannot run yet
      */
-    public static Behavior<Command> create(
-            BrokerId self, RunningCoordinators coordinators, Consumer<PartitionId> start) {
+    public static Behavior<Command> create(BrokerId self, CoordinatorKinds kinds, Consumer<PartitionId> start) {
         return Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new Look(), LOOK_EVERY);
-            CoordinatorStarts starts = new CoordinatorStarts(self, coordinators, start);
+            timers.startTimerWithFixedDelay(new Reconcile(), RECONCILE_INTERVAL);
+            CoordinatorStarts starts = new CoordinatorStarts(self, kinds, start);
             return Behaviors.receive(Command.class)
                     .onMessage(ImageChanged.class, changed -> starts.onImageChanged(changed.image()))
-                    .onMessage(Look.class, look -> starts.look())
+                    .onMessage(Reconcile.class, tick -> starts.reconcile())
                     .build();
         });
     }
@@ -66,12 +63,12 @@ public final class CoordinatorStarts {
             return Behaviors.same();
         }
         assigned = now;
-        return look();
+        return reconcile();
     }
 
     private Set<PartitionId> assigned(MetadataImage image) {
         Set<PartitionId> here = new HashSet<>();
-        for (String name : List.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)) {
+        for (String name : kinds.byTopic().keySet()) {
             TopicImage topic = image.topic(name);
             if (topic != null) {
                 topic.partitions().stream()
@@ -83,10 +80,10 @@ public final class CoordinatorStarts {
         return here;
     }
 
-    private Behavior<Command> look() {
-        Set<PartitionId> living = coordinators.partitions();
-        living.stream().filter(partition -> !assigned.contains(partition)).forEach(coordinators::stop);
-        assigned.stream().filter(partition -> !living.contains(partition)).forEach(start);
+    private Behavior<Command> reconcile() {
+        Set<PartitionId> running = kinds.running().partitions();
+        running.stream().filter(partition -> !assigned.contains(partition)).forEach(kinds.running()::stop);
+        assigned.stream().filter(partition -> !running.contains(partition)).forEach(start);
         return Behaviors.same();
     }
 }

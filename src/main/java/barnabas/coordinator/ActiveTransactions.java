@@ -1,106 +1,115 @@
 package barnabas.coordinator;
 
 import barnabas.access.Session;
+import barnabas.events.Events;
+import barnabas.metrics.TransactionMeter;
 import barnabas.model.TopicPartition;
-import barnabas.partition.ProduceResult;
-import barnabas.transaction.Answer;
+import barnabas.records.BatchHeader;
+import barnabas.records.LogRecord;
 import barnabas.transaction.Caller;
 import barnabas.transaction.End;
+import barnabas.transaction.EndRequest;
 import barnabas.transaction.Notice;
 import barnabas.transaction.OpenTransactionsRequest;
 import barnabas.transaction.Step;
+import barnabas.transaction.TransactionRecord;
 import barnabas.transaction.TransactionRequest;
+import barnabas.transaction.TransactionSettings;
 import barnabas.transaction.TransactionView;
 import barnabas.transaction.Transactions;
 import barnabas.transaction.Write;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Serves the transactional ids of one partition of {@code __transaction_state} while this broker leads it in one epoch.
- * Carries out what {@link Transactions} decides. Used by one actor.
- */
-final class ActiveTransactions implements Coordinated {
-    private static final Logger LOG = LoggerFactory.getLogger(ActiveTransactions.class);
+/** The state machine of one partition of {@code __transaction_state}. Carries out what {@link Transactions} decides. */
+public final class ActiveTransactions implements StateMachine<TransactionRequest, Object, Write> {
+    /** Ends transactions in their partitions, whichever brokers lead these. Thread-safe. */
+    @FunctionalInterface
+    public interface Markers {
+        /**
+         * Never fails. NONE if the marker is committed, or was not necessary.
+         *
+         * @param holdsLease whether the coordinator may still act
+         */
+        CompletionStage<Errors> end(TopicPartition partition, EndRequest request, BooleanSupplier holdsLease);
+    }
 
     /**
-     * A request, and who waits for the response.
+     * What all transaction coordinators of a broker share.
      *
-     * @param reply gets null if the client's connection has to be closed without a response
+     * @param producerIds gives an id that no producer has, or none if there is none now. Thread-safe, and never fails
+     * @param events gets what happens to transactions
+     * @param meter counts it
      */
-    record Ask(TransactionRequest request, TransactionOrigin origin, CompletableFuture<@Nullable Object> reply) {}
+    public record Parts(
+            TransactionSettings settings,
+            Supplier<CompletionStage<OptionalLong>> producerIds,
+            Markers markers,
+            Events events,
+            TransactionMeter meter)
+            implements StateMachine.Factory {
+        @Override
+        public ActiveTransactions create(Lead lead) {
+            return new ActiveTransactions(lead, this);
+        }
+    }
 
     private final Lead lead;
+    private final Parts parts;
+    private final ProducerIdStock producerIds = new ProducerIdStock();
     private final Transactions transactions;
-    private final ProducerIdStock producerIds;
-    private final Work work;
-    private final TransactionCoordinator.Parts parts;
-    private final CoordinatorTime time;
-    private final TransactionEvents events;
-    private final Map<Long, Ask> asked = new HashMap<>();
-    private final TransactionWrites writes = new TransactionWrites();
-    private long tickets;
-    /**
-     * Whether the result of an append is unknown, and with it the state of the transactions. The log is read again when
-     * all other appends have ended, so that they are in it (rule X7).
-     */
-    private boolean uncertain;
+    private final TransactionNotices notices;
+    private final CoordinatorRuntime<TransactionRequest, Object, Write> runtime;
+    private final long createdNanos;
 
-    ActiveTransactions(
-            Lead lead,
-            Transactions transactions,
-            ProducerIdStock producerIds,
-            Work work,
-            TransactionCoordinator.Parts parts) {
+    private ActiveTransactions(Lead lead, Parts parts) {
         this.lead = lead;
-        this.transactions = transactions;
-        this.producerIds = producerIds;
-        this.work = work;
         this.parts = parts;
-        this.time = new CoordinatorTime(parts.clock(), parts.nanos());
-        this.events = new TransactionEvents(parts.events());
+        this.transactions = new Transactions(parts.settings(), producerIds);
+        this.notices = new TransactionNotices(parts.events(), parts.meter());
+        this.createdNanos = lead.nanos().getAsLong();
+        this.runtime = new CoordinatorRuntime<>("transactions", this, new PipelinedQueue<>(), lead);
+    }
+
+    @Override
+    public CoordinatorRuntime<TransactionRequest, Object, Write> runtime() {
+        return runtime;
+    }
+
+    @Override
+    public boolean replay(BatchHeader batch, LogRecord record) {
+        TransactionRecord decoded = TransactionRecordCodec.decode(record);
+        if (decoded != null) {
+            transactions.replay(decoded);
+        }
+        return decoded != null;
     }
 
     @Override
     public void begin() {
+        parts.meter().loaded(lead.nanos().getAsLong() - createdNanos);
         // Whoever coordinated before, the connections of today's clients to this broker begin after this (rule X16).
-        carryOut(transactions.serve(lead.epoch(), time.nowMs(), Session.newest()));
+        carryOut(transactions.serve(lead.epoch(), runtime.nowMs(), Session.newest()));
+    }
+
+    // Requests
+
+    @Override
+    public void decide(long ticket, TransactionRequest request, Origin origin) {
+        Caller caller =
+                new Caller(ticket, origin.version(), origin.clientId(), origin.clientHost(), origin.connection());
+        carryOut(transactions.on(caller, request, runtime.nowMs()));
     }
 
     @Override
-    public boolean hasWrongTime() {
-        return writes.isIdle() && time.wasWrong();
-    }
-
-    /** The error for requests at this moment. */
-    private Errors refusal() {
-        return lead.refusal(uncertain);
-    }
-
-    void ask(Ask ask) {
-        Errors refusal = refusal();
-        if (refusal != Errors.NONE) {
-            ask.reply().complete(ask.request().refused(refusal));
-            return;
-        }
-        if (writes.isFull() && !ask.request().onlyReads()) {
-            ask.reply().complete(ask.request().refused(Errors.COORDINATOR_NOT_AVAILABLE));
-            return;
-        }
-        long ticket = tickets++;
-        asked.put(ticket, ask);
-        TransactionOrigin from = ask.origin();
-        Caller caller = new Caller(ticket, from.version(), from.clientId(), from.clientHost(), from.connection());
-        carryOut(transactions.on(caller, ask.request(), time.nowMs()));
+    public void afterInput() {
+        producerIds.fill(parts.producerIds(), lead.work());
     }
 
     TransactionCoordinators.Views views() {
@@ -123,135 +132,64 @@ final class ActiveTransactions implements Coordinated {
     }
 
     void topicDeleted(String topic) {
-        carryOut(transactions.topicDeleted(topic, time.nowMs()));
+        carryOut(transactions.topicDeleted(topic, runtime.nowMs()));
     }
 
     void leaderChanged(TopicPartition partition) {
         carryOut(transactions.leaderChanged(partition));
     }
 
+    // Steps, their markers and their writes
+
     private void carryOut(Step step) {
-        if (uncertain) {
-            return;
-        }
-        step.answers().forEach(this::answer);
-        List<Write> unwritable = new ArrayList<>();
-        for (Write write : step.writes()) {
-            if (!enqueue(write)) {
-                unwritable.add(write);
-            }
-        }
+        runtime.carryOut(step, this::sendMarkersAndNotices);
+    }
+
+    private void sendMarkersAndNotices(Step step) {
         if (!step.ends().isEmpty()) {
             // Leaders on this broker write their markers on the same thread, and the client waits for its response.
-            work.later(() -> step.ends().forEach(this::send));
+            lead.work().later(() -> step.ends().forEach(this::sendMarker));
         }
         for (Notice notice : step.notices()) {
-            events.tell(notice, time.nowMs());
-            TransactionCounts.count(notice, parts.meter());
-        }
-        // Report these AFTER everything else was carried out, because new decisions follow from them.
-        unwritable.forEach(write -> fail(write, Errors.UNKNOWN_SERVER_ERROR));
-    }
-
-    private void answer(Answer answer) {
-        Ask ask = asked.remove(answer.ticket());
-        if (ask != null) {
-            ask.reply().complete(answer.response());
+            notices.report(notice, runtime.nowMs());
         }
     }
 
-    // Markers
-
-    private void send(End end) {
-        work.whenDone(
-                parts.markers().end(end.partition(), end.request(), lead::holds),
-                (result, failure) -> carryOut(
-                        transactions.ended(end, result == null ? Errors.UNKNOWN_SERVER_ERROR : result, time.nowMs())));
-    }
-
-    // Writing
-
-    /** Returns false if something does not fit into Kafka's record format. Then only this write fails. */
-    private boolean enqueue(Write write) {
-        try {
-            writes.add(write, time.nowMs());
-            return true;
-        } catch (RuntimeException unwritable) {
-            LOG.error("transactional-id={} cannot be written", write.transactionalId(), unwritable);
-            return false;
-        }
+    private void sendMarker(End end) {
+        lead.work()
+                .whenDone(
+                        parts.markers().end(end.partition(), end.request(), lead::holds),
+                        (result, failure) -> carryOut(transactions.ended(
+                                end, result == null ? Errors.UNKNOWN_SERVER_ERROR : result, runtime.nowMs())));
     }
 
     @Override
-    public boolean proceed() {
-        if (uncertain) {
-            return !writes.isIdle();
-        }
-        TransactionWrites.Batch next = writes.next();
-        while (next != null) {
-            append(next);
-            next = writes.next();
-        }
-        producerIds.fill(parts.producerIds()::next, work);
-        return true;
-    }
-
-    private void append(TransactionWrites.Batch batch) {
-        lead.append(batch.records(), work, result -> appended(batch, result));
-    }
-
-    private void appended(TransactionWrites.Batch batch, ProduceResult result) {
-        writes.done();
-        switch (result.error()) {
-            case NONE -> batch.writes().forEach(write -> {
-                write.promises().forEach(this::answer);
-                carryOut(transactions.committed(write, time.nowMs()));
-            });
-            case NOT_ENOUGH_REPLICAS -> batch.writes().forEach(write -> fail(write, Errors.COORDINATOR_NOT_AVAILABLE));
-            case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE -> batch.writes()
-                    .forEach(write -> fail(write, Errors.UNKNOWN_SERVER_ERROR));
-            default -> {
-                // Nobody knows whether the batch was written.
-                uncertain = true;
-                LOG.warn(
-                        "partition={} append failed error={} message={}, loading the transactions again",
-                        lead.replica().topicPartition(),
-                        result.error(),
-                        result.message());
-            }
-        }
-    }
-
-    /** Refuses the requests of a write of which nothing was appended. */
-    private void fail(Write write, Errors error) {
-        for (Answer promise : write.promises()) {
-            Ask ask = asked.remove(promise.ticket());
-            if (ask != null) {
-                ask.reply().complete(ask.request().refused(error));
-            }
-        }
-        carryOut(transactions.failed(write, error, time.nowMs()));
-    }
-
-    // Time
-
-    @Override
-    public void onTime() {
-        if (time.isDue() && refusal() == Errors.NONE) {
-            carryOut(transactions.onTime(
-                    time.nowMs(), parts.clock().trustedMillis().isPresent()));
-        }
+    public EncodedWrite<Write> encode(Write write, long timestamp) {
+        return EncodedWrite.of(write, write.records(), record -> TransactionRecordCodec.encode(record, timestamp));
     }
 
     @Override
-    public @Nullable Duration newlyDue() {
-        return time.newlyDue(transactions.dueMs(), refusal() == Errors.NONE);
+    public String describe(Write write) {
+        return "transactional-id=" + write.transactionalId();
     }
 
     @Override
-    public void end(Errors error) {
-        asked.values().forEach(ask -> ask.reply().complete(ask.request().refused(error)));
-        asked.clear();
-        writes.clear();
+    public void committed(Write write, long firstOffset) {
+        carryOut(transactions.committed(write, runtime.nowMs()));
+    }
+
+    @Override
+    public void failed(Write write, Errors error) {
+        carryOut(transactions.failed(write, error, runtime.nowMs()));
+    }
+
+    @Override
+    public long dueMs() {
+        return transactions.dueMs();
+    }
+
+    @Override
+    public void onTime(boolean mayExpire) {
+        carryOut(transactions.onTime(runtime.nowMs(), mayExpire));
     }
 }

@@ -1,71 +1,47 @@
 package barnabas.coordinator;
 
-import barnabas.group.GroupRecord;
 import barnabas.group.TransactionalProducer;
 import barnabas.group.Write;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
-import barnabas.records.LogRecord;
-import barnabas.records.RecordBatches;
 import barnabas.transaction.EndRequest;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Queues what the coordinator of groups appends to its log. A batch belongs to one producer, or to none. So each
  * producer has a lane, and transactions do not wait for each other (rule X42). In each lane, one append is under way at
  * a time. The writes that arrive meanwhile are appended together, and the end of a transaction follows the offsets
- * before it. Used by one actor.
+ * before it. Batches that are under way count towards the limit.
  */
-final class AppendQueue {
-    /**
-     * A batch is filled up to this size. A larger write gets a batch of its own, limited by the topic's largest batch.
-     */
-    static final int BATCH_BYTES = 256 * 1024;
-
-    /** Limit on the encoded records that wait or are under way. Above it, clients are told to try again. */
-    static final long BYTES_MAX = 8L * 1024 * 1024;
-
+final class AppendQueue implements WriteQueue<Write> {
     /** Kafka's coordinators write all transactional batches with this sequence. */
     private static final int SEQUENCE = 0;
 
-    /** What is appended at once. */
-    sealed interface Append {
-        /** {@link BatchHeader#NO_PRODUCER_ID} for none. */
-        long producerId();
-    }
+    private sealed interface Waiting {}
 
-    /** A batch, and the writes that it contains. */
-    record Batch(long producerId, List<Write> writes, ByteBuffer records, long bytes) implements Append {}
-
-    /**
-     * The marker that ends a transaction.
-     *
-     * @param ticket identifies the request
-     */
-    record End(EndRequest request, long ticket) implements Append, Waiting {
-        @Override
-        public long producerId() {
-            return request.producerId();
+    private record Records(EncodedWrite<Write> encoded) implements Waiting {
+        @Nullable TransactionalProducer producer() {
+            return encoded.write().producer();
         }
     }
 
-    private sealed interface Waiting {}
-
-    private record Encoded(Write write, List<LogRecord> records, long bytes) implements Waiting {}
+    /** The marker that ends a transaction. */
+    record End(EndRequest request, CompletableFuture<Errors> reply) implements Waiting {}
 
     private static final class Lane {
         final Deque<Waiting> waiting = new ArrayDeque<>();
         boolean underWay;
     }
 
+    private final Consumer<End> appendMarker;
     private final Map<Long, Lane> lanes = new HashMap<>();
     /** The lanes that can begin an append. */
     private final Deque<Lane> ready = new ArrayDeque<>();
@@ -73,30 +49,30 @@ final class AppendQueue {
     private int underWay;
     private long bytes;
 
-    boolean isFull() {
+    /** @param appendMarker gets a marker when it is its turn, and calls {@link #done(End)} with the result */
+    AppendQueue(Consumer<End> appendMarker) {
+        this.appendMarker = appendMarker;
+    }
+
+    @Override
+    public boolean isFull() {
         return bytes >= BYTES_MAX;
     }
 
-    /** Whether no append is under way. */
-    boolean isIdle() {
+    @Override
+    public boolean isIdle() {
         return underWay == 0;
     }
 
-    void add(Write write, long timestamp) {
-        List<LogRecord> records = new ArrayList<>(write.records().size());
-        long size = 0;
-        for (GroupRecord record : write.records()) {
-            LogRecord encoded = GroupRecordCodec.encode(record, timestamp);
-            records.add(encoded);
-            size += sizeOf(encoded.key()) + sizeOf(encoded.value());
-        }
-        TransactionalProducer producer = write.producer();
-        add(producer == null ? BatchHeader.NO_PRODUCER_ID : producer.id(), new Encoded(write, records, size));
-        bytes += size;
+    @Override
+    public void add(EncodedWrite<Write> write) {
+        TransactionalProducer producer = write.write().producer();
+        add(producer == null ? BatchHeader.NO_PRODUCER_ID : producer.id(), new Records(write));
+        bytes += write.bytes();
     }
 
     void add(End end) {
-        add(end.producerId(), end);
+        add(end.request().producerId(), end);
     }
 
     private void add(long producerId, Waiting next) {
@@ -107,51 +83,50 @@ final class AppendQueue {
         lane.waiting.add(next);
     }
 
-    private static int sizeOf(@Nullable ByteBuffer buffer) {
-        return buffer == null ? 0 : buffer.remaining();
-    }
-
-    /** The next append that can begin. Null if there is none. Call {@link #done} with its result. */
-    @Nullable Append next() {
-        Lane lane = ready.poll();
-        if (lane == null) {
-            return null;
+    @Override
+    public void drain(Consumer<WriteBatch<Write>> append) {
+        while (!ready.isEmpty()) {
+            Lane lane = ready.remove();
+            lane.underWay = true;
+            underWay++;
+            if (lane.waiting.element() instanceof Records first) {
+                append.accept(batch(lane.waiting, first.producer()));
+            } else {
+                appendMarker.accept((End) lane.waiting.remove());
+            }
         }
-        lane.underWay = true;
-        underWay++;
-        return lane.waiting.element() instanceof Encoded first
-                ? batch(lane.waiting, first.write().producer())
-                : (End) lane.waiting.remove();
     }
 
-    private static Batch batch(Deque<Waiting> waiting, @Nullable TransactionalProducer producer) {
-        List<Write> writes = new ArrayList<>();
-        List<LogRecord> records = new ArrayList<>();
-        long size = 0;
-        while (waiting.peek() instanceof Encoded next
-                && Objects.equals(next.write().producer(), producer)
-                && (writes.isEmpty() || size + next.bytes() <= BATCH_BYTES)) {
+    private static WriteBatch<Write> batch(Deque<Waiting> waiting, @Nullable TransactionalProducer producer) {
+        WriteBatch<Write> batch = new WriteBatch<>(
+                producer == null
+                        ? BatchFields.at(0, -1)
+                        : new BatchFields(0, -1, producer.id(), producer.epoch(), SEQUENCE, true, false));
+        while (waiting.peek() instanceof Records next
+                && Objects.equals(next.producer(), producer)
+                && batch.offer(next.encoded())) {
             waiting.remove();
-            writes.add(next.write());
-            records.addAll(next.records());
-            size += next.bytes();
         }
-        BatchFields fields = producer == null
-                ? BatchFields.at(0, -1)
-                : new BatchFields(0, -1, producer.id(), producer.epoch(), SEQUENCE, true, false);
-        return new Batch(fields.producerId(), writes, RecordBatches.build(fields, records), size);
+        return batch;
     }
 
-    /** The result of an append is known. The next one of its lane can begin. */
-    void done(Append append) {
+    @Override
+    public void done(WriteBatch<Write> batch) {
+        bytes -= batch.bytes();
+        release(batch.producerId());
+    }
+
+    void done(End end) {
+        release(end.request().producerId());
+    }
+
+    /** Lets the next append of a producer's lane begin. */
+    private void release(long producerId) {
         underWay--;
-        if (append instanceof Batch batch) {
-            bytes -= batch.bytes();
-        }
-        Lane lane = Objects.requireNonNull(lanes.get(append.producerId()), "lane");
+        Lane lane = Objects.requireNonNull(lanes.get(producerId), "lane");
         lane.underWay = false;
         if (lane.waiting.isEmpty()) {
-            lanes.remove(append.producerId());
+            lanes.remove(producerId);
         } else {
             ready.add(lane);
         }

@@ -1,6 +1,8 @@
 package barnabas.coordinator;
 
 import akka.actor.typed.ActorRef;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,24 +11,45 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the coordinators of one kind on this broker. Thread-safe.
  *
- * @param <S> their state, while they serve it
+ * @param <M> their state machine
  */
-final class CoordinatorRequests<S extends Coordinated> {
-    private final RunningCoordinators living;
-    private final Predicate<PartitionId> coordinates;
+public final class CoordinatorRequests<M extends StateMachine<?, ?, ?>> {
+    private final RunningCoordinators running;
+    private final String topic;
 
-    /** @param coordinates whether a coordinator of this kind belongs to a partition */
-    CoordinatorRequests(RunningCoordinators living, Predicate<PartitionId> coordinates) {
-        this.living = living;
-        this.coordinates = coordinates;
+    /** @param topic the topic that has {@code M} in its row of {@link CoordinatorKinds} */
+    public CoordinatorRequests(RunningCoordinators running, String topic) {
+        this.running = running;
+        this.topic = topic;
+    }
+
+    /** The partition that a key belongs to, computed as in Kafka. */
+    public static int partitionOf(String key, int partitions) {
+        return Utils.abs(key.hashCode()) % partitions;
+    }
+
+    /** The partition of an internal topic in which a key is stored. Null while the topic does not exist. */
+    public static @Nullable PartitionId partitionOf(MetadataImage image, String internalTopic, String key) {
+        TopicImage topic = image.topic(internalTopic);
+        return topic == null
+                ? null
+                : new PartitionId(
+                        topic.name(), partitionOf(key, topic.partitions().size()), topic.id());
+    }
+
+    /** The partitions that have a coordinator of this kind on this broker. */
+    public List<PartitionId> partitions() {
+        return running.partitions().stream()
+                .filter(partition -> partition.topic().equals(topic))
+                .toList();
     }
 
     /**
@@ -36,21 +59,21 @@ final class CoordinatorRequests<S extends Coordinated> {
      * @param refused the result for NOT_COORDINATOR if the coordinator is not on this broker, and for
      *     COORDINATOR_LOAD_IN_PROGRESS while it loads its state
      */
-    <R extends @Nullable Object> CompletionStage<R> ask(
-            @Nullable PartitionId partition, BiConsumer<S, CompletableFuture<R>> step, Function<Errors, R> refused) {
-        ActorRef<PartitionCoordinator.Command> coordinator = partition == null ? null : living.find(partition);
+    public <R extends @Nullable Object> CompletionStage<R> ask(
+            @Nullable PartitionId partition, BiConsumer<M, CompletableFuture<R>> step, Function<Errors, R> refused) {
+        ActorRef<PartitionCoordinator.Command> coordinator = partition == null ? null : running.find(partition);
         return coordinator == null
                 ? CompletableFuture.completedFuture(refused.apply(Errors.NOT_COORDINATOR))
                 : ask(coordinator, step, refused);
     }
 
-    private static <S, R extends @Nullable Object> CompletionStage<R> ask(
+    private static <M, R extends @Nullable Object> CompletionStage<R> ask(
             ActorRef<PartitionCoordinator.Command> coordinator,
-            BiConsumer<S, CompletableFuture<R>> step,
+            BiConsumer<M, CompletableFuture<R>> step,
             Function<Errors, R> refused) {
         CompletableFuture<R> reply = new CompletableFuture<>();
-        coordinator.tell(new PartitionCoordinator.Request<S>(
-                state -> step.accept(state, reply), error -> reply.complete(refused.apply(error))));
+        coordinator.tell(new PartitionCoordinator.Request<M>(
+                machine -> step.accept(machine, reply), error -> reply.complete(refused.apply(error))));
         return reply;
     }
 
@@ -59,10 +82,10 @@ final class CoordinatorRequests<S extends Coordinated> {
      *
      * @param refused the result while a coordinator loads its state
      */
-    <R> CompletionStage<List<R>> askAll(
-            BiConsumer<S, CompletableFuture<@Nullable R>> step, Function<Errors, @Nullable R> refused) {
+    public <R> CompletionStage<List<R>> askAll(
+            BiConsumer<M, CompletableFuture<@Nullable R>> step, Function<Errors, @Nullable R> refused) {
         CompletionStage<List<R>> all = CompletableFuture.completedFuture(new ArrayList<>());
-        for (ActorRef<PartitionCoordinator.Command> coordinator : living.all(coordinates)) {
+        for (ActorRef<PartitionCoordinator.Command> coordinator : running.all(topic)) {
             CompletionStage<@Nullable R> one =
                     ask(coordinator, step, error -> error == Errors.NOT_COORDINATOR ? null : refused.apply(error));
             all = all.thenCombine(one, (results, result) -> {
@@ -76,13 +99,13 @@ final class CoordinatorRequests<S extends Coordinated> {
     }
 
     /** Tells all coordinators something that they must not miss, also those that are loading their state. */
-    void tellAll(Consumer<S> step) {
-        PartitionCoordinator.News<S> news = new PartitionCoordinator.News<>(step);
-        living.all(coordinates).forEach(coordinator -> coordinator.tell(news));
+    public void tellAll(Consumer<M> step) {
+        PartitionCoordinator.Notification<M> notification = new PartitionCoordinator.Notification<>(step);
+        running.all(topic).forEach(coordinator -> coordinator.tell(notification));
     }
 
     /** The error of several results: NONE only if none has one. */
-    static Errors error(Stream<Errors> results) {
+    public static Errors error(Stream<Errors> results) {
         return results.filter(error -> error != Errors.NONE).findFirst().orElse(Errors.NONE);
     }
 }

@@ -23,16 +23,20 @@ final class CoordinatorTime {
 
     private final WallClock clock;
     private final LongSupplier nanos;
-    private final long anchorMs;
-    private final long anchorNanos;
+    private long anchorMs;
+    private long anchorNanos;
     private long timerMs = Long.MAX_VALUE;
     private boolean graced;
 
     CoordinatorTime(WallClock clock, LongSupplier nanos) {
         this.clock = clock;
         this.nanos = nanos;
-        this.anchorMs = clock.millis();
-        this.anchorNanos = nanos.getAsLong();
+    }
+
+    /** Must be called BEFORE all other methods, when the state has been loaded. */
+    void takeOver() {
+        anchorMs = clock.millis();
+        anchorNanos = nanos.getAsLong();
     }
 
     long nowMs() {

@@ -3,53 +3,28 @@ package barnabas.coordinator;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupView;
 import barnabas.metadata.MetadataImage;
-import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import barnabas.transaction.EndRequest;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the group coordinators on this broker, and sends requests to them. Thread-safe. */
 public final class GroupCoordinators {
-    private final RunningCoordinators living;
     private final CoordinatorRequests<ActiveGroups> requests;
 
-    /** @param living the running coordinators of this broker, also those of other topics */
-    public GroupCoordinators(RunningCoordinators living) {
-        this.living = living;
-        this.requests = new CoordinatorRequests<>(living, GroupCoordinators::coordinates);
-    }
-
-    /** The running coordinators of this broker. */
-    public RunningCoordinators living() {
-        return living;
-    }
-
-    /** The partition of {@code __consumer_offsets} that a group belongs to, computed as in Kafka. */
-    public static int partitionOf(String group, int partitions) {
-        return Utils.abs(group.hashCode()) % partitions;
+    public GroupCoordinators(RunningCoordinators running) {
+        this.requests = new CoordinatorRequests<>(running, Topic.GROUP_METADATA_TOPIC_NAME);
     }
 
     /** The partition in which a group is stored. Null while {@code __consumer_offsets} does not exist. */
     public static @Nullable PartitionId partitionOf(MetadataImage image, String group) {
-        return partitionOf(image, Topic.GROUP_METADATA_TOPIC_NAME, group);
-    }
-
-    /** The partition of an internal topic in which a name is stored. Null while the topic does not exist. */
-    static @Nullable PartitionId partitionOf(MetadataImage image, String internalTopic, String name) {
-        TopicImage topic = image.topic(internalTopic);
-        return topic == null
-                ? null
-                : new PartitionId(
-                        topic.name(), partitionOf(name, topic.partitions().size()), topic.id());
+        return CoordinatorRequests.partitionOf(image, Topic.GROUP_METADATA_TOPIC_NAME, group);
     }
 
     public static boolean coordinates(PartitionId partition) {
@@ -68,9 +43,7 @@ public final class GroupCoordinators {
      */
     public CompletionStage<Message> ask(PartitionId partition, GroupRequest request, Origin origin) {
         return requests.ask(
-                partition,
-                (groups, reply) -> groups.ask(new ActiveGroups.Ask(request, origin, reply)),
-                request::refused);
+                partition, (groups, reply) -> groups.runtime().ask(request, origin, reply), request::refused);
     }
 
     /**
@@ -80,18 +53,7 @@ public final class GroupCoordinators {
      */
     public CompletionStage<@Nullable Message> commit(
             PartitionId partition, GroupRequest.CommitTransactionalOffsets request, Origin origin) {
-        return requests.ask(
-                partition,
-                (groups, reply) -> {
-                    if (groups.isLate(request, origin)) {
-                        reply.complete(null);
-                    } else {
-                        CompletableFuture<Message> response = new CompletableFuture<>();
-                        response.thenAccept(reply::complete);
-                        groups.ask(new ActiveGroups.Ask(request, origin, response));
-                    }
-                },
-                request::refused);
+        return requests.ask(partition, (groups, reply) -> groups.commit(request, origin, reply), request::refused);
     }
 
     /**

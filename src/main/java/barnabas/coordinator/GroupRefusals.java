@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * only say that another broker is the coordinator now.
  */
 public final class GroupRefusals {
-    private static final Set<Errors> IN_ORDER = EnumSet.of(
+    private static final Set<Errors> EXPECTED = EnumSet.of(
             Errors.NONE,
             Errors.MEMBER_ID_REQUIRED,
             Errors.REBALANCE_IN_PROGRESS,
@@ -45,10 +45,10 @@ public final class GroupRefusals {
     }
 
     /** @param answer the response. {@link GroupRequest} names its class */
-    void tell(GroupRequest request, Origin from, Message answer, long nowMs) {
+    void report(GroupRequest request, Origin from, Message answer, long nowMs) {
         String name = name(request);
         Errors error = name == null ? Errors.NONE : error(answer);
-        if (name != null && !IN_ORDER.contains(error)) {
+        if (name != null && !EXPECTED.contains(error)) {
             events.tell(Event.of(EventKind.REQUEST_REFUSED, nowMs, error.name() + ": " + error.message())
                     .ofGroup(request.group())
                     .with("request", name)

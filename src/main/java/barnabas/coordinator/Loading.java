@@ -9,73 +9,57 @@ import barnabas.records.LogVisitor;
 import barnabas.records.RecordBatches;
 import org.apache.kafka.common.protocol.Errors;
 
-/**
- * Reads a partition of an internal topic from its start, one piece at a time. Used by one actor.
- *
- * @param <S> the state that follows from the records
- */
-abstract class Loading<S extends Coordinated> {
-    /** Size of a piece. Between two pieces, other messages get their turn. */
-    private static final int PIECE_BYTES = 512 * 1024;
+/** Replays a partition of an internal topic into a state machine, one chunk at a time. Used by one actor. */
+final class Loading implements LogVisitor {
+    /** Between two chunks, other messages get their turn. */
+    private static final int CHUNK_BYTES = 512 * 1024;
 
     private final Replica replica;
-    private long reached = -1;
+    private final StateMachine<?, ?, ?> machine;
+    private final long endOffset;
+    private long nextOffset;
     private long records;
 
-    Loading(Replica replica) {
+    /** @param endOffset the end of the log at the election */
+    Loading(Replica replica, StateMachine<?, ?, ?> machine, long endOffset) {
         this.replica = replica;
+        this.machine = machine;
+        this.endOffset = endOffset;
+        this.nextOffset = replica.snapshot().logStartOffset();
     }
 
-    /** Replays a committed record. Returns whether this version knows its type. */
-    abstract boolean replay(LogRecord record);
-
-    /** The same with the header of the record's batch, which says whether the record belongs to a transaction. */
-    boolean replay(BatchHeader batch, LogRecord record) {
-        return replay(record);
-    }
-
-    /** Replays the marker that ends the transaction of the batch's producer. */
-    void replayEnd(BatchHeader batch, EndMarker marker) {}
-
-    /** The state that follows from everything that was replayed. */
-    abstract S state(Lead lead, Coordinated.Work work);
-
-    final long records() {
+    /** The number of replayed records whose type this version knows. */
+    long records() {
         return records;
     }
 
-    final boolean isThrough(long logEndOffset) {
-        if (reached < 0) {
-            reached = replica.snapshot().logStartOffset();
-        }
-        return reached >= logEndOffset;
+    boolean isComplete() {
+        return nextOffset >= endOffset;
     }
 
-    /** Replays the next piece of the committed records. Returns false if there was none. */
-    final boolean piece() {
-        FetchResult piece = replica.fetch(reached, -1, PIECE_BYTES, true);
-        if (piece.error() == Errors.OFFSET_OUT_OF_RANGE) {
-            reached = Math.max(reached, replica.snapshot().logStartOffset());
+    /** Replays the next chunk of the committed records. Returns false if there was none. */
+    boolean replayChunk() {
+        FetchResult chunk = replica.fetch(nextOffset, -1, CHUNK_BYTES, true);
+        if (chunk.error() == Errors.OFFSET_OUT_OF_RANGE) {
+            nextOffset = Math.max(nextOffset, replica.snapshot().logStartOffset());
         }
-        if (piece.error() != Errors.NONE || !piece.records().hasRemaining()) {
+        if (chunk.error() != Errors.NONE || !chunk.records().hasRemaining()) {
             return false;
         }
-        long before = reached;
-        reached = RecordBatches.visit(piece.records(), reached, new Replay());
-        return reached > before;
+        long before = nextOffset;
+        nextOffset = RecordBatches.visit(chunk.records(), nextOffset, this);
+        return nextOffset > before;
     }
 
-    private final class Replay implements LogVisitor {
-        @Override
-        public void record(BatchHeader batch, LogRecord record) {
-            if (replay(batch, record)) {
-                records++;
-            }
+    @Override
+    public void record(BatchHeader batch, LogRecord record) {
+        if (machine.replay(batch, record)) {
+            records++;
         }
+    }
 
-        @Override
-        public void end(BatchHeader batch, EndMarker marker) {
-            replayEnd(batch, marker);
-        }
+    @Override
+    public void end(BatchHeader batch, EndMarker marker) {
+        machine.replayEnd(batch, marker);
     }
 }

@@ -6,7 +6,6 @@ import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,18 +31,25 @@ final class OffsetTransactions {
     }
 
     private final TransactionCoordination coordination;
-    private final Coordinated.Work work;
+    private final Work work;
     private final Map<Long, Open> open = new HashMap<>();
     private final Map<TransactionalProducer, Joining> joining = new HashMap<>();
     /** The newest connection over which each producer has sent offsets. The one that was silent longest comes first. */
     private final Map<TransactionalProducer, Long> connections = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** @param inLog the producers that have an open transaction in the log of this partition */
-    OffsetTransactions(
-            TransactionCoordination coordination, Coordinated.Work work, Collection<TransactionalProducer> inLog) {
+    OffsetTransactions(TransactionCoordination coordination, Work work) {
         this.coordination = coordination;
         this.work = work;
-        inLog.forEach(producer -> open.put(producer.id(), new Open(producer.epoch(), EndRequest.UNKNOWN)));
+    }
+
+    /** The log has a record of the producer's transaction. */
+    void replay(TransactionalProducer producer) {
+        open.put(producer.id(), new Open(producer.epoch(), EndRequest.UNKNOWN));
+    }
+
+    /** The log has the marker of the producer's transaction. */
+    void replayEnd(long producerId) {
+        open.remove(producerId);
     }
 
     /**
@@ -95,11 +101,11 @@ final class OffsetTransactions {
             if (answer.error() == Errors.NONE) {
                 open.put(producer.id(), new Open(producer.epoch(), answer.transaction()));
             }
-            asked.waiting.forEach(each -> each.accept(told(answer.error())));
+            asked.waiting.forEach(each -> each.accept(forClient(answer.error())));
         });
     }
 
-    private static Errors told(Errors error) {
+    private static Errors forClient(Errors error) {
         return switch (error) {
             case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
                 // These are about the coordinator of the transaction. The client would look for that of the group. With
@@ -120,7 +126,7 @@ final class OffsetTransactions {
     }
 
     /** A producer's transaction is about to end. What it sends from now on belongs to the next one. */
-    void ends(EndRequest request) {
+    void ending(EndRequest request) {
         long number = request.transaction() == EndRequest.UNKNOWN ? Long.MAX_VALUE : request.transaction();
         open.remove(request.producerId());
         joining.forEach((producer, asked) -> {

@@ -13,11 +13,11 @@ import barnabas.partition.ReplicaWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -35,83 +35,63 @@ import org.jspecify.annotations.Nullable;
  *
  * Until it serves its state, requests get the errors in brackets. Then it responds only while the leader has a lease
  * (rule T2). Without a lease it refuses requests, but keeps its state until the epoch ends.
- *
- * @param <S> the state while it is served
  */
-public final class PartitionCoordinator<S extends Coordinated> {
+public final class PartitionCoordinator {
     /**
      * How often the replica is checked. Nothing reports that a replica was started, or that a leader has a lease again
      * because a link has echoed.
      */
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     public sealed interface Command {}
 
     /**
-     * A step that needs the state.
+     * A step that needs the state machine.
      *
-     * @param refuse gets the error if there is no state now
+     * @param refuse gets the error if none is served now
      */
-    record Request<S>(Consumer<S> step, Consumer<Errors> refuse) implements Command {}
+    record Request<M>(Consumer<M> step, Consumer<Errors> refuse) implements Command {}
 
-    /** A step that the state must not miss. It waits while the state is being loaded. */
-    record News<S>(Consumer<S> step) implements Command {}
+    /** A step that the state machine must not miss. It waits while the log is being replayed. */
+    record Notification<M>(Consumer<M> step) implements Command {}
 
     record Stop() implements Command {}
 
-    /** The result of work that was begun for one state. Later states ignore it. */
-    private record Done(Coordinated.Work by, Runnable then) implements Command {}
+    /** The result of work that one state machine has begun. Later ones ignore it. */
+    private record Done(Work by, Runnable then) implements Command {}
 
     private enum Wake implements Command {
         REPLICA_CHANGED,
-        LOOK,
-        GO_ON,
+        CHECK_REPLICA,
+        CONTINUE_LOADING,
         TIME
     }
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final PartitionId partition;
-    private final RunningCoordinators living;
-    private final Function<Replica, Loading<S>> load;
-    private final LongSupplier nanos;
+    private final CoordinatorKinds kinds;
+    private final StateMachine.Factory factory;
     private final ReplicaWatch watch;
 
-    private PartitionCoordinator(
+    PartitionCoordinator(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             PartitionId partition,
             Supplier<@Nullable Replica> replica,
-            RunningCoordinators living,
-            Function<Replica, Loading<S>> load,
-            LongSupplier nanos) {
+            CoordinatorKinds kinds) {
         this.context = context;
         this.timers = timers;
         this.partition = partition;
-        this.living = living;
-        this.load = load;
-        this.nanos = nanos;
+        this.kinds = kinds;
+        this.factory = Objects.requireNonNull(kinds.byTopic().get(partition.topic()), partition.topic());
         this.watch = new ReplicaWatch(replica, () -> context.getSelf().tell(Wake.REPLICA_CHANGED));
     }
 
-    /**
-     * Begins as a follower.
-     *
-     * @param replica the running replica of {@code partition} on this broker, null if there is none
-     * @param load begins to read the state from the log of a replica
-     * @param nanos a monotonic clock
-     */
-    static <S extends Coordinated> Behavior<Command> create(
-            PartitionId partition,
-            Supplier<@Nullable Replica> replica,
-            RunningCoordinators living,
-            Function<Replica, Loading<S>> load,
-            LongSupplier nanos) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            context.setLoggerName(PartitionCoordinator.class);
-            living.started(partition, context.getSelf());
-            return new PartitionCoordinator<>(context, timers, partition, replica, living, load, nanos).following();
-        }));
+    Behavior<Command> start() {
+        context.setLoggerName(PartitionCoordinator.class);
+        kinds.running().started(partition, context.getSelf());
+        return following();
     }
 
     /**
@@ -121,118 +101,131 @@ public final class PartitionCoordinator<S extends Coordinated> {
     private Behavior<Command> following() {
         Replica replica = watch.look();
         if (replica != null && replica.snapshot().leading()) {
-            Replica.Snapshot snapshot = replica.snapshot();
-            Lead lead = new Lead(replica, snapshot.leaderEpoch());
-            return loading(lead, load.apply(replica), new ArrayList<>(), snapshot.logEndOffset(), nanos.getAsLong());
+            return new Leader(replica, replica.snapshot()).loading();
         }
-        timers.startSingleTimer(Wake.LOOK, LOOK_EVERY);
+        timers.startSingleTimer(Wake.CHECK_REPLICA, CHECK_INTERVAL);
         return phase(this::following, () -> {}, command -> {
             if (command instanceof Request<?> request) {
-                context.getSelf().tell(Wake.LOOK);
+                context.getSelf().tell(Wake.CHECK_REPLICA);
                 request.refuse().accept(Errors.NOT_COORDINATOR);
             }
             return Behaviors.same();
         });
     }
 
-    private Behavior<Command> loading(
-            Lead lead, Loading<S> loading, List<Command> news, long logEndOffset, long beganNanos) {
-        if (lead.isOver(watch.look())) {
+    /** The phases of one state machine. */
+    private final class Leader {
+        private final Lead lead;
+        private final StateMachine<?, ?, ?> machine;
+        private final CoordinatorRuntime<?, ?, ?> runtime;
+        private final Loading loading;
+        private final List<Command> missed = new ArrayList<>();
+        private final long beganNanos = kinds.nanos().getAsLong();
+
+        Leader(Replica replica, Replica.Snapshot elected) {
+            this.lead = new Lead(replica, elected.leaderEpoch(), new Inbox(), kinds.clock(), kinds.nanos());
+            this.machine = factory.create(lead);
+            this.runtime = machine.runtime();
+            this.loading = new Loading(replica, machine, elected.logEndOffset());
+        }
+
+        Behavior<Command> loading() {
+            if (lead.isOver(watch.look())) {
+                return following();
+            }
+            if (loading.isComplete()) {
+                return begin();
+            }
+            if (loading.replayChunk()) {
+                context.getSelf().tell(Wake.CONTINUE_LOADING);
+            } else {
+                // Not committed yet, or a temporary error. The replica reports when that changes.
+                timers.startSingleTimer(Wake.CHECK_REPLICA, CHECK_INTERVAL);
+            }
+            return phase(this::loading, () -> {}, command -> {
+                if (command instanceof Request<?> request) {
+                    request.refuse().accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+                } else if (command instanceof Notification<?>) {
+                    missed.add(command);
+                }
+                return Behaviors.same();
+            });
+        }
+
+        private Behavior<Command> begin() {
+            runtime.begin();
+            missed.forEach(this::handle);
+            missed.clear();
+            if (loading.records() > 0) {
+                context.getLog()
+                        .info(
+                                "loaded coordinator partition={} epoch={} records={} ms={}",
+                                partition,
+                                lead.epoch(),
+                                loading.records(),
+                                (kinds.nanos().getAsLong() - beganNanos) / 1_000_000);
+            }
+            return proceed(serving());
+        }
+
+        private Behavior<Command> serving() {
+            return phase(this::checkReplicaAndTime, runtime::end, command -> {
+                if (command instanceof Request<?> && runtime.hasWrongTime()) {
+                    context.getSelf().tell(command);
+                    context.getLog()
+                            .warn("partition={} is read again, because the broker's clock was changed", partition);
+                    return resign();
+                }
+                handle(command);
+                return command instanceof Done ? checkReplicaAndTime() : proceed(Behaviors.same());
+            });
+        }
+
+        private void handle(Command command) {
+            if (command instanceof Request<?> request) {
+                run(request.step());
+            } else if (command instanceof Notification<?> notification) {
+                run(notification.step());
+            } else if (command instanceof Done done && done.by() == lead.work()) {
+                done.then().run();
+            }
+        }
+
+        /** {@link CoordinatorRequests} sends a step only to the coordinators of its state machine's topic. */
+        @SuppressWarnings("unchecked")
+        private <M> void run(Consumer<M> step) {
+            step.accept((M) machine);
+        }
+
+        private Behavior<Command> checkReplicaAndTime() {
+            if (lead.isOver(watch.look())) {
+                return resign();
+            }
+            runtime.onTime();
+            return proceed(Behaviors.same());
+        }
+
+        /** Begins the next appends, and sets the timer for what is due next. Resigns if the state is unknown. */
+        private Behavior<Command> proceed(Behavior<Command> next) {
+            if (!runtime.proceed()) {
+                return resign();
+            }
+            Duration due = runtime.newlyDue();
+            if (due != null) {
+                timers.startSingleTimer(Wake.TIME, due);
+            }
+            return next;
+        }
+
+        /** Refuses the waiting requests, and begins again as a follower. */
+        private Behavior<Command> resign() {
+            runtime.end();
+            timers.cancel(Wake.TIME);
             return following();
         }
-        if (loading.isThrough(logEndOffset)) {
-            return serve(lead, loading, news, beganNanos);
-        }
-        if (loading.piece()) {
-            context.getSelf().tell(Wake.GO_ON);
-        } else {
-            // Not committed yet, or a temporary error. The replica reports when that changes.
-            timers.startSingleTimer(Wake.LOOK, LOOK_EVERY);
-        }
-        return phase(() -> loading(lead, loading, news, logEndOffset, beganNanos), () -> {}, command -> {
-            if (command instanceof Request<?> request) {
-                request.refuse().accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
-            } else if (command instanceof News<?>) {
-                news.add(command);
-            }
-            return Behaviors.same();
-        });
     }
 
-    private Behavior<Command> serve(Lead lead, Loading<S> loading, List<Command> news, long beganNanos) {
-        Inbox inbox = new Inbox();
-        S state = loading.state(lead, inbox);
-        state.begin();
-        news.forEach(step -> carryOut(step, state, inbox));
-        if (loading.records() > 0) {
-            context.getLog()
-                    .info(
-                            "loaded coordinator partition={} epoch={} records={} ms={}",
-                            partition,
-                            lead.epoch(),
-                            loading.records(),
-                            (nanos.getAsLong() - beganNanos) / 1_000_000);
-        }
-        return settled(state) ? serving(lead, state, inbox) : leave(state);
-    }
-
-    private Behavior<Command> serving(Lead lead, S state, Inbox inbox) {
-        return phase(() -> look(lead, state), () -> state.end(Errors.NOT_COORDINATOR), command -> {
-            if (command instanceof Request<?> && state.hasWrongTime()) {
-                context.getSelf().tell(command);
-                context.getLog().warn("partition={} is read again, because the broker's clock was changed", partition);
-                return leave(state);
-            }
-            carryOut(command, state, inbox);
-            return command instanceof Done ? look(lead, state) : settle(state);
-        });
-    }
-
-    /** The registry gives a coordinator only steps for its own kind of state. */
-    @SuppressWarnings("unchecked")
-    private void carryOut(Command command, S state, Inbox inbox) {
-        if (command instanceof Request<?> request) {
-            ((Request<S>) request).step().accept(state);
-        } else if (command instanceof News<?> news) {
-            ((News<S>) news).step().accept(state);
-        } else if (command instanceof Done done && done.by() == inbox) {
-            done.then().run();
-        }
-    }
-
-    private Behavior<Command> look(Lead lead, S state) {
-        if (lead.isOver(watch.look())) {
-            return leave(state);
-        }
-        state.onTime();
-        return settle(state);
-    }
-
-    private Behavior<Command> settle(S state) {
-        return settled(state) ? Behaviors.same() : leave(state);
-    }
-
-    /** Begins the next writes, and sets the timer for what is due next. Returns false if the state is unknown. */
-    private boolean settled(S state) {
-        if (!state.proceed()) {
-            return false;
-        }
-        Duration due = state.newlyDue();
-        if (due != null) {
-            timers.startSingleTimer(Wake.TIME, due);
-        }
-        return true;
-    }
-
-    /** Refuses the waiting requests, and begins again as a follower. */
-    private Behavior<Command> leave(S state) {
-        state.end(Errors.NOT_COORDINATOR);
-        timers.cancel(Wake.TIME);
-        return following();
-    }
-
-    /** Brings the results of work back to the actor. */
-    private final class Inbox implements Coordinated.Work {
+    private final class Inbox implements Work {
         @Override
         public void later(Runnable step) {
             // A message alone could be handled at once, because an actor takes several messages in one turn.
@@ -248,20 +241,20 @@ public final class PartitionCoordinator<S extends Coordinated> {
     /**
      * What all phases do.
      *
-     * @param again checks whether the phase is over
+     * @param recheck checks whether the phase is over
      * @param end runs before the actor stops
      */
     private Behavior<Command> phase(
-            Supplier<Behavior<Command>> again, Runnable end, Function<Command, Behavior<Command>> take) {
+            Supplier<Behavior<Command>> recheck, Runnable end, Function<Command, Behavior<Command>> handler) {
         return Behaviors.receive(
                 (same, command) -> {
                     if (command instanceof Wake wake) {
                         if (wake == Wake.REPLICA_CHANGED) {
                             watch.rearm();
                         }
-                        return again.get();
+                        return recheck.get();
                     }
-                    return command instanceof Stop ? Behaviors.stopped() : take.apply(command);
+                    return command instanceof Stop ? Behaviors.stopped() : handler.apply(command);
                 },
                 (same, signal) -> onSignal(signal, end));
     }
@@ -270,7 +263,7 @@ public final class PartitionCoordinator<S extends Coordinated> {
         if (signal instanceof PostStop || signal instanceof PreRestart) {
             end.run();
             watch.close();
-            living.ended(partition, context.getSelf());
+            kinds.running().ended(partition, context.getSelf());
             return Behaviors.same();
         }
         return Behaviors.unhandled();

@@ -13,20 +13,20 @@ final class ProducerIdStock implements ProducerIdSource {
     private static final int READY = 16;
 
     private final Deque<Long> ready = new ArrayDeque<>();
-    private int coming;
+    private int requested;
     /** There was no id at the last attempt. The next one follows when a client needs an id. */
     private boolean empty;
 
     /** Requests ids until there are enough. */
-    void fill(Supplier<CompletionStage<OptionalLong>> source, Coordinated.Work work) {
-        while (!empty && ready.size() + coming < READY) {
-            coming++;
+    void fill(Supplier<CompletionStage<OptionalLong>> source, Work work) {
+        while (!empty && ready.size() + requested < READY) {
+            requested++;
             work.whenDone(source.get(), (id, failure) -> take(id == null ? OptionalLong.empty() : id));
         }
     }
 
     private void take(OptionalLong id) {
-        coming--;
+        requested--;
         empty = id.isEmpty();
         id.ifPresent(ready::add);
     }

@@ -7,31 +7,31 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The running coordinators of this broker, by their partitions of internal topics. Thread-safe. */
 public final class RunningCoordinators {
-    private final ConcurrentMap<PartitionId, ActorRef<PartitionCoordinator.Command>> living = new ConcurrentHashMap<>();
+    private final ConcurrentMap<PartitionId, ActorRef<PartitionCoordinator.Command>> running =
+            new ConcurrentHashMap<>();
 
     void started(PartitionId partition, ActorRef<PartitionCoordinator.Command> coordinator) {
-        living.put(partition, coordinator);
+        running.put(partition, coordinator);
     }
 
     /** Removes this coordinator, but not a later one of the same partition. */
     void ended(PartitionId partition, ActorRef<PartitionCoordinator.Command> coordinator) {
-        living.remove(partition, coordinator);
+        running.remove(partition, coordinator);
     }
 
     /** The partitions that have a coordinator on this broker. */
     public Set<PartitionId> partitions() {
-        return Set.copyOf(living.keySet());
+        return Set.copyOf(running.keySet());
     }
 
-    List<ActorRef<PartitionCoordinator.Command>> all(Predicate<PartitionId> which) {
+    List<ActorRef<PartitionCoordinator.Command>> all(String topic) {
         List<ActorRef<PartitionCoordinator.Command>> all = new ArrayList<>();
-        living.forEach((partition, coordinator) -> {
-            if (which.test(partition)) {
+        running.forEach((partition, coordinator) -> {
+            if (partition.topic().equals(topic)) {
                 all.add(coordinator);
             }
         });
@@ -39,7 +39,7 @@ public final class RunningCoordinators {
     }
 
     @Nullable ActorRef<PartitionCoordinator.Command> find(PartitionId partition) {
-        return living.get(partition);
+        return running.get(partition);
     }
 
     /** Stops the coordinator of a partition that has no replica here any more. */

@@ -3,6 +3,7 @@ package barnabas.coordinator;
 import barnabas.metadata.MetadataImage;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
+import barnabas.transaction.Caller;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import barnabas.transaction.OpenTransactionsRequest;
@@ -20,19 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the transaction coordinators on this broker, and sends requests to them. Thread-safe. */
 public final class TransactionCoordinators {
-    private final RunningCoordinators living;
+    /** The origin of requests that a broker of this cluster sends. */
+    private static final Origin BROKER = new Origin((short) 0, "", "", Caller.NO_CONNECTION);
+
     private final CoordinatorRequests<ActiveTransactions> requests;
     private final Supplier<MetadataImage> image;
 
-    /** @param living the running coordinators of this broker, also those of other topics */
-    public TransactionCoordinators(RunningCoordinators living, Supplier<MetadataImage> image) {
-        this.living = living;
-        this.requests = new CoordinatorRequests<>(living, TransactionCoordinators::coordinates);
+    public TransactionCoordinators(RunningCoordinators running, Supplier<MetadataImage> image) {
+        this.requests = new CoordinatorRequests<>(running, Topic.TRANSACTION_STATE_TOPIC_NAME);
         this.image = image;
-    }
-
-    public static boolean coordinates(PartitionId partition) {
-        return partition.topic().equals(Topic.TRANSACTION_STATE_TOPIC_NAME);
     }
 
     /**
@@ -40,7 +37,7 @@ public final class TransactionCoordinators {
      * does not exist.
      */
     public static @Nullable PartitionId partitionOf(MetadataImage image, String transactionalId) {
-        return GroupCoordinators.partitionOf(image, Topic.TRANSACTION_STATE_TOPIC_NAME, transactionalId);
+        return CoordinatorRequests.partitionOf(image, Topic.TRANSACTION_STATE_TOPIC_NAME, transactionalId);
     }
 
     /**
@@ -50,18 +47,17 @@ public final class TransactionCoordinators {
      *
      * @return null if the client's connection has to be closed without a response (rule X16)
      */
-    public CompletionStage<@Nullable Object> ask(TransactionRequest request, TransactionOrigin origin) {
+    public CompletionStage<@Nullable Object> ask(TransactionRequest request, Origin origin) {
         return requests.ask(
                 partitionOf(image.get(), request.transactionalId()),
-                (transactions, reply) -> transactions.ask(new ActiveTransactions.Ask(request, origin, reply)),
+                (transactions, reply) -> transactions.runtime().ask(request, origin, reply),
                 request::refused);
     }
 
     /** The responses of all coordinators on this broker. Those that do not lead their partition are left out. */
-    public CompletionStage<List<Object>> askAll(TransactionRequest request, TransactionOrigin origin) {
+    public CompletionStage<List<Object>> askAll(TransactionRequest request, Origin origin) {
         return requests.askAll(
-                (transactions, reply) -> transactions.ask(new ActiveTransactions.Ask(request, origin, reply)),
-                request::refused);
+                (transactions, reply) -> transactions.runtime().ask(request, origin, reply), request::refused);
     }
 
     /**
@@ -117,7 +113,7 @@ public final class TransactionCoordinators {
         if (image.get().partition(request.topicId(), request.partition().partition()) == null) {
             return CompletableFuture.completedFuture(JoinResult.refused(Errors.COORDINATOR_NOT_AVAILABLE));
         }
-        return ask(new TransactionRequest.Join(request), TransactionOrigin.BROKER)
+        return ask(new TransactionRequest.Join(request), BROKER)
                 .thenApply(result ->
                         result instanceof JoinResult joined ? joined : JoinResult.refused(Errors.NOT_COORDINATOR));
     }
@@ -125,13 +121,11 @@ public final class TransactionCoordinators {
     /** Answers for the coordinators on this broker that lead their partitions and have loaded them. Never fails. */
     public CompletionStage<OpenTransactionsResult> find(OpenTransactionsRequest request) {
         CompletionStage<OpenTransactionsResult> all = CompletableFuture.completedFuture(OpenTransactionsResult.NONE);
-        for (PartitionId partition : living.partitions()) {
-            if (coordinates(partition)) {
-                CompletionStage<@Nullable Set<Long>> one = requests.ask(
-                        partition, (transactions, reply) -> reply.complete(transactions.find(request)), error -> null);
-                all = all.thenCombine(
-                        one, (result, found) -> found == null ? result : result.with(partition.partition(), found));
-            }
+        for (PartitionId partition : requests.partitions()) {
+            CompletionStage<@Nullable Set<Long>> one = requests.ask(
+                    partition, (transactions, reply) -> reply.complete(transactions.find(request)), error -> null);
+            all = all.thenCombine(
+                    one, (result, found) -> found == null ? result : result.with(partition.partition(), found));
         }
         return all;
     }

@@ -1,5 +1,6 @@
 package barnabas.group;
 
+import barnabas.model.CoordinatorRequest;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -28,21 +29,13 @@ import org.apache.kafka.common.protocol.Message;
  * A request about one group, with Kafka's own message. If a message is about several groups, each of them gets a
  * request.
  */
-public sealed interface GroupRequest {
+public sealed interface GroupRequest extends CoordinatorRequest<Message> {
     String group();
-
-    /** A response that has only {@code error}, in the format for this request. */
-    Message refused(Errors error);
 
     /**
      * Whether the request changes the stored state in a way that excludes other changes of the group at the same time.
      */
     default boolean alone() {
-        return false;
-    }
-
-    /** Whether the request never writes anything. */
-    default boolean onlyReads() {
         return false;
     }
 

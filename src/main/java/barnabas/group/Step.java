@@ -1,14 +1,17 @@
 package barnabas.group;
 
+import barnabas.model.CoordinatorStep;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.protocol.Message;
 
 /**
  * What the coordinator has to do after one input to {@link Groups}: first send the answers, then append the writes. It
  * reports the result of each write to {@link Groups#committed} or {@link Groups#failed}. {@code rebalances} are the
  * completed ones, which become events.
  */
-public record Step(List<Answer> answers, List<Write> writes, List<Rebalanced> rebalances) {
+public record Step(List<Answer> answers, List<Write> writes, List<Rebalanced> rebalances)
+        implements CoordinatorStep<Message, Write> {
     /** A group has completed a rebalance. */
     public record Rebalanced(String group, Rebalance rebalance) {}
 

@@ -1,6 +1,8 @@
 package barnabas.group;
 
+import barnabas.model.CoordinatorStep;
 import java.util.List;
+import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,8 @@ public record Write(
         boolean alone,
         @Nullable TransactionalProducer producer,
         List<GroupRecord> records,
-        List<Answer> promises) {
+        List<Answer> promises)
+        implements CoordinatorStep.Records<Message> {
     public Write {
         records = List.copyOf(records);
         promises = List.copyOf(promises);

@@ -2,8 +2,8 @@ package barnabas.management;
 
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.coordinator.Origin;
 import barnabas.coordinator.TransactionCoordinators;
-import barnabas.coordinator.TransactionOrigin;
 import barnabas.management.TransactionsResponder.Described;
 import barnabas.management.TransactionsResponder.Open;
 import barnabas.management.TransactionsResponder.OpenTransaction;
@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class TransactionsReader {
-    private static final TransactionOrigin OPERATOR =
-            new TransactionOrigin((short) 0, "management", "", Caller.NO_CONNECTION);
+    private static final Origin OPERATOR = new Origin((short) 0, "management", "", Caller.NO_CONNECTION);
 
     private final BrokerId self;
     private final TransactionCoordinators coordinators;

@@ -13,11 +13,13 @@ import barnabas.broker.StateTopic;
 import barnabas.broker.TransactionRequests;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ProducerIds;
-import barnabas.coordinator.GroupCoordinator;
+import barnabas.coordinator.ActiveGroups;
+import barnabas.coordinator.ActiveTransactions;
+import barnabas.coordinator.CoordinatorKinds;
 import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.coordinator.RunningCoordinators;
-import barnabas.coordinator.TransactionCoordinator;
+import barnabas.coordinator.StateMachine;
 import barnabas.coordinator.TransactionCoordinators;
 import barnabas.events.EventLog;
 import barnabas.metrics.Meters;
@@ -26,10 +28,12 @@ import barnabas.model.TopicPartition;
 import barnabas.partition.TransactionCoordination;
 import barnabas.replication.ReplicationLinks;
 import barnabas.transaction.EndRequest;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +42,13 @@ final class NodeCoordinators {
     private final NodeConfig config;
     private final MetadataCache cache;
     private final ReplicaDirectory directory;
-    private final ClockWatch clockWatch;
-    private final EventLog events;
+
     private final Meters meters;
-    private final RunningCoordinators living = new RunningCoordinators();
-    private final GroupCoordinators groups = new GroupCoordinators(living);
+    private final GroupCoordinators groups;
     private final TransactionCoordinators transactions;
     private final LocalMarkers markers;
     private final TransactionRequests requests;
+    private final CoordinatorKinds kinds;
     private volatile @Nullable ProducerIds producerIds;
     private volatile @Nullable StateTopic stateTopic;
     private volatile @Nullable DeletedTopics deletedTopics;
@@ -62,10 +65,11 @@ final class NodeCoordinators {
         this.config = config;
         this.cache = cache;
         this.directory = directory;
-        this.clockWatch = clockWatch;
-        this.events = events;
+
         this.meters = meters;
-        this.transactions = new TransactionCoordinators(living, cache::image);
+        RunningCoordinators running = new RunningCoordinators();
+        this.groups = new GroupCoordinators(running);
+        this.transactions = new TransactionCoordinators(running, cache::image);
         this.markers = new LocalMarkers(cache, directory, groups);
         this.requests = new TransactionRequests(
                 config.brokerId(),
@@ -78,10 +82,21 @@ final class NodeCoordinators {
                         transactions::find,
                         transactions::leaderChanged,
                         this::createStateTopic));
+        Map<String, StateMachine.Factory> byTopic = Map.of(
+                Topic.GROUP_METADATA_TOPIC_NAME,
+                        new ActiveGroups.Parts(config.groups().settings(), cache::image, events, requests),
+                Topic.TRANSACTION_STATE_TOPIC_NAME,
+                        new ActiveTransactions.Parts(
+                                config.transactions().settings(),
+                                this::nextProducerId,
+                                this::end,
+                                events,
+                                meters.transactions()));
+        this.kinds = new CoordinatorKinds(byTopic, running, clockWatch, System::nanoTime);
     }
 
-    RunningCoordinators living() {
-        return living;
+    CoordinatorKinds kinds() {
+        return kinds;
     }
 
     GroupCoordinators groups() {
@@ -128,22 +143,7 @@ final class NodeCoordinators {
 
     /** The coordinator that belongs to a partition of an internal topic. */
     Behavior<PartitionCoordinator.Command> coordinator(PartitionId id) {
-        return TransactionCoordinators.coordinates(id) ? transactionCoordinator(id) : groupCoordinator(id);
-    }
-
-    private Behavior<PartitionCoordinator.Command> transactionCoordinator(PartitionId id) {
-        return TransactionCoordinator.create(
-                id,
-                () -> directory.find(id),
-                new TransactionCoordinator.Parts(
-                        living,
-                        config.transactions().settings(),
-                        this::nextProducerId,
-                        this::end,
-                        clockWatch,
-                        System::nanoTime,
-                        events,
-                        meters.transactions()));
+        return kinds.coordinator(id, () -> directory.find(id));
     }
 
     private CompletionStage<Errors> end(TopicPartition partition, EndRequest request, BooleanSupplier holdsLease) {
@@ -159,20 +159,5 @@ final class NodeCoordinators {
                 : ids.next()
                         .thenApply(next ->
                                 next.error() == Errors.NONE ? OptionalLong.of(next.id()) : OptionalLong.empty());
-    }
-
-    private Behavior<PartitionCoordinator.Command> groupCoordinator(PartitionId id) {
-
-        return GroupCoordinator.create(
-                id,
-                () -> directory.find(id),
-                new GroupCoordinator.Parts(
-                        groups,
-                        config.groups().settings(),
-                        clockWatch,
-                        System::nanoTime,
-                        cache::image,
-                        events,
-                        requests));
     }
 }

@@ -268,7 +268,7 @@ final class NodeParts {
                 context.spawn(RequestForwarder.create(this::controllerSeat, applied::get), "controller-requests"),
                 system.scheduler());
         ActorRef<CoordinatorStarts.Command> coordinatorStarts = context.spawn(
-                CoordinatorStarts.create(config.brokerId(), coordinators.living(), shards::startCoordinator),
+                CoordinatorStarts.create(config.brokerId(), coordinators.kinds(), shards::startCoordinator),
                 "coordinator-starts");
         context.spawn(
                 MetadataReplayer.create(

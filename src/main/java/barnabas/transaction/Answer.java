@@ -1,5 +1,6 @@
 package barnabas.transaction;
 
+import barnabas.model.CoordinatorStep;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param response the kind of response that {@link TransactionRequest#refused} returns. Null if the request is a late
  *     copy: the broker closes its connection without a response (rule X16)
  */
-public record Answer(long ticket, @Nullable Object response) {}
+public record Answer(long ticket, @Nullable Object response) implements CoordinatorStep.Response<Object> {}

@@ -1,5 +1,6 @@
 package barnabas.transaction;
 
+import barnabas.model.CoordinatorStep;
 import java.util.List;
 
 /**
@@ -7,7 +8,8 @@ import java.util.List;
  * writes, then send the markers. It reports the result of each write to {@link Transactions#committed} or
  * {@link Transactions#failed}, and the result of each marker to {@link Transactions#ended}.
  */
-public record Step(List<Answer> answers, List<Write> writes, List<End> ends, List<Notice> notices) {
+public record Step(List<Answer> answers, List<Write> writes, List<End> ends, List<Notice> notices)
+        implements CoordinatorStep<Object, Write> {
     static final Step NOTHING = new Step(List.of(), List.of(), List.of(), List.of());
 
     public Step {

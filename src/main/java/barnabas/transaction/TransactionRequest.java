@@ -1,5 +1,6 @@
 package barnabas.transaction;
 
+import barnabas.model.CoordinatorRequest;
 import barnabas.model.TopicPartition;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,17 +22,9 @@ import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A request to the coordinator of a transactional id. */
-public sealed interface TransactionRequest {
+public sealed interface TransactionRequest extends CoordinatorRequest<Object> {
     /** Empty for {@link List}, which is about all of them. */
     String transactionalId();
-
-    /** A response that has only {@code error}, in the format for this request. */
-    Object refused(Errors error);
-
-    /** Whether the request never writes anything. */
-    default boolean onlyReads() {
-        return false;
-    }
 
     /**
      * Initializes a producer with a transactional id. The response is an {@link InitProducerIdResponseData}.

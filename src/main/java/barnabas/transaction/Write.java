@@ -1,5 +1,6 @@
 package barnabas.transaction;
 
+import barnabas.model.CoordinatorStep;
 import java.util.List;
 
 /**
@@ -8,7 +9,8 @@ import java.util.List;
  * @param promises responses that are true as soon as the records are committed. If the write fails, the callers get an
  *     error instead
  */
-public record Write(String transactionalId, List<TransactionRecord> records, List<Answer> promises) {
+public record Write(String transactionalId, List<TransactionRecord> records, List<Answer> promises)
+        implements CoordinatorStep.Records<Object> {
     public Write {
         records = List.copyOf(records);
         promises = List.copyOf(promises);

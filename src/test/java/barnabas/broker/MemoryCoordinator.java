@@ -1,15 +1,17 @@
 package barnabas.broker;
 
 import akka.actor.typed.Behavior;
-import barnabas.coordinator.GroupCoordinator;
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.ActiveGroups;
+import barnabas.coordinator.CoordinatorKinds;
 import barnabas.coordinator.PartitionCoordinator;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.events.Events;
 import barnabas.group.GroupSettings;
 import barnabas.model.PartitionId;
 import barnabas.partition.MemoryReplica;
 import barnabas.partition.TransactionCoordination;
-import java.time.Clock;
+import java.time.Instant;
+import java.util.Map;
 
 /** A group coordinator that stores its groups in a {@link MemoryReplica}. */
 public final class MemoryCoordinator {
@@ -19,32 +21,24 @@ public final class MemoryCoordinator {
     public static Behavior<PartitionCoordinator.Command> create(
             PartitionId partition,
             GroupSettings settings,
-            GroupCoordinators coordinators,
+            RunningCoordinators running,
             MetadataCache metadata,
             ReplicaDirectory replicas) {
-        return create(partition, settings, coordinators, metadata, replicas, TransactionCoordination.NONE);
+        return create(partition, settings, running, metadata, replicas, TransactionCoordination.NONE);
     }
 
     /** The same with coordinators of transactions. */
     public static Behavior<PartitionCoordinator.Command> create(
             PartitionId partition,
             GroupSettings settings,
-            GroupCoordinators coordinators,
+            RunningCoordinators running,
             MetadataCache metadata,
             ReplicaDirectory replicas,
             TransactionCoordination transactions) {
         MemoryReplica log = new MemoryReplica(partition.topicPartition(), partition.topicId());
         replicas.opened(log);
-        return GroupCoordinator.create(
-                partition,
-                () -> log,
-                new GroupCoordinator.Parts(
-                        coordinators,
-                        settings,
-                        Clock.systemUTC()::instant,
-                        System::nanoTime,
-                        metadata::image,
-                        Events.NONE,
-                        transactions));
+        ActiveGroups.Parts groups = new ActiveGroups.Parts(settings, metadata::image, Events.NONE, transactions);
+        return new CoordinatorKinds(Map.of(partition.topic(), groups), running, Instant::now, System::nanoTime)
+                .coordinator(partition, () -> log);
     }
 }

@@ -1,15 +1,17 @@
 package barnabas.broker;
 
 import akka.actor.typed.Behavior;
+import barnabas.coordinator.ActiveTransactions;
+import barnabas.coordinator.CoordinatorKinds;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.coordinator.RunningCoordinators;
-import barnabas.coordinator.TransactionCoordinator;
 import barnabas.events.Events;
 import barnabas.metrics.TransactionMeter;
 import barnabas.model.PartitionId;
 import barnabas.partition.MemoryReplica;
 import barnabas.transaction.TransactionSettings;
-import java.time.Clock;
+import java.time.Instant;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,24 +23,20 @@ public final class MemoryTransactions {
     /** Opens a replica of the partition, which it leads at once, and returns the coordinator beside it. */
     public static Behavior<PartitionCoordinator.Command> create(
             PartitionId partition,
-            RunningCoordinators living,
+            RunningCoordinators running,
             ReplicaDirectory replicas,
-            TransactionCoordinator.Markers markers,
+            ActiveTransactions.Markers markers,
             TransactionMeter meter) {
         MemoryReplica log = new MemoryReplica(partition.topicPartition(), partition.topicId());
         replicas.opened(log);
         AtomicLong producerIds = new AtomicLong(1000);
-        return TransactionCoordinator.create(
-                partition,
-                () -> log,
-                new TransactionCoordinator.Parts(
-                        living,
-                        TransactionSettings.DEFAULTS,
-                        () -> CompletableFuture.completedFuture(OptionalLong.of(producerIds.getAndIncrement())),
-                        markers,
-                        Clock.systemUTC()::instant,
-                        System::nanoTime,
-                        Events.NONE,
-                        meter));
+        ActiveTransactions.Parts transactions = new ActiveTransactions.Parts(
+                TransactionSettings.DEFAULTS,
+                () -> CompletableFuture.completedFuture(OptionalLong.of(producerIds.getAndIncrement())),
+                markers,
+                Events.NONE,
+                meter);
+        return new CoordinatorKinds(Map.of(partition.topic(), transactions), running, Instant::now, System::nanoTime)
+                .coordinator(partition, () -> log);
     }
 }

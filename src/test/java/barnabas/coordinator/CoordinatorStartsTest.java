@@ -13,6 +13,7 @@ import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
@@ -30,6 +31,8 @@ class CoordinatorStartsTest {
     private final ManualTime time = ManualTime.get(kit.system());
     private final TestProbe<PartitionId> asked = kit.createTestProbe();
     private final RunningCoordinators coordinators = new RunningCoordinators();
+    private final CoordinatorKinds kinds = new CoordinatorKinds(
+            Map.of(Topic.GROUP_METADATA_TOPIC_NAME, Counters::new), coordinators, Instant::now, System::nanoTime);
 
     @AfterEach
     void shutdown() {
@@ -46,7 +49,7 @@ class CoordinatorStartsTest {
         TestProbe<PartitionCoordinator.Command> first = kit.createTestProbe();
         coordinators.started(FIRST, first.ref());
         ActorRef<CoordinatorStarts.Command> starts =
-                kit.spawn(CoordinatorStarts.create(SELF, coordinators, asked.ref()::tell));
+                kit.spawn(CoordinatorStarts.create(SELF, kinds, asked.ref()::tell));
 
         starts.tell(new CoordinatorStarts.ImageChanged(here));
         asked.expectMessage(SECOND);

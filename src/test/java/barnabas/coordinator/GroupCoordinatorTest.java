@@ -18,6 +18,7 @@ import barnabas.partition.TransactionCoordination;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,8 @@ class GroupCoordinatorTest {
 
     private final MemoryReplica log = new MemoryReplica(PARTITION.topicPartition(), PARTITION.topicId());
     private final AtomicReference<@Nullable Replica> replica = new AtomicReference<>(log);
-    private final GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
+    private final RunningCoordinators running = new RunningCoordinators();
+    private final GroupCoordinators coordinators = new GroupCoordinators(running);
     private final List<Event> happened = new CopyOnWriteArrayList<>();
     private final AtomicReference<Duration> clockAhead = new AtomicReference<>(Duration.ZERO);
     private final WallClock clock = () -> Instant.now().plus(clockAhead.get());
@@ -78,19 +80,13 @@ class GroupCoordinatorTest {
     }
 
     private void start(GroupSettings settings) {
-        coordinator = KIT.spawn(GroupCoordinator.create(
-                PARTITION,
-                replica::get,
-                new GroupCoordinator.Parts(
-                        coordinators,
-                        settings,
-                        clock,
-                        System::nanoTime,
-                        () -> MetadataImage.EMPTY,
-                        happened::add,
-                        TransactionCoordination.NONE)));
+        ActiveGroups.Parts groups = new ActiveGroups.Parts(
+                settings, () -> MetadataImage.EMPTY, happened::add, TransactionCoordination.NONE);
+        coordinator =
+                KIT.spawn(new CoordinatorKinds(Map.of(PARTITION.topic(), groups), running, clock, System::nanoTime)
+                        .coordinator(PARTITION, replica::get));
         Awaitility.await("the coordinator is registered")
-                .until(() -> coordinators.living().partitions().contains(PARTITION));
+                .until(() -> running.partitions().contains(PARTITION));
     }
 
     private void awaitServing() {

@@ -24,7 +24,7 @@ class GroupRefusalsTest {
         OffsetDeleteResponseData answer = new OffsetDeleteResponseData();
         answer.topics().add(topic);
         new GroupRefusals(events::add)
-                .tell(
+                .report(
                         new GroupRequest.DeleteOffsets(new OffsetDeleteRequestData().setGroupId("readers")),
                         new Origin((short) 0, "admin", "/127.0.0.1"),
                         answer,

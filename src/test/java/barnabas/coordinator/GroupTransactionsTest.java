@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -76,22 +77,17 @@ class GroupTransactionsTest {
         }
     };
 
-    private final GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
+    private final RunningCoordinators running = new RunningCoordinators();
+    private final GroupCoordinators coordinators = new GroupCoordinators(running);
     private final BlockingQueue<Question> questions = new LinkedBlockingQueue<>();
     private ActorRef<PartitionCoordinator.Command> coordinator = start();
 
     private ActorRef<PartitionCoordinator.Command> start() {
-        return KIT.spawn(GroupCoordinator.create(
-                PARTITION,
-                () -> log,
-                new GroupCoordinator.Parts(
-                        coordinators,
-                        GroupSettings.DEFAULTS,
-                        Instant::now,
-                        System::nanoTime,
-                        () -> MetadataImage.EMPTY,
-                        Events.NONE,
-                        this::join)));
+        ActiveGroups.Parts groups =
+                new ActiveGroups.Parts(GroupSettings.DEFAULTS, () -> MetadataImage.EMPTY, Events.NONE, this::join);
+        return KIT.spawn(
+                new CoordinatorKinds(Map.of(PARTITION.topic(), groups), running, Instant::now, System::nanoTime)
+                        .coordinator(PARTITION, () -> log));
     }
 
     private CompletionStage<JoinResult> join(JoinRequest request) {
@@ -103,7 +99,7 @@ class GroupTransactionsTest {
     @BeforeEach
     void awaitServing() {
         Awaitility.await("the coordinator is registered")
-                .until(() -> coordinators.living().partitions().contains(PARTITION));
+                .until(() -> running.partitions().contains(PARTITION));
         Awaitility.await("the coordinator serves requests").until(() -> fetch().errorCode() == Errors.NONE.code());
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the coordinator of groups without its actor. Simulations provide the replica of {@code __consumer_offsets} and the
- * time. As {@link PartitionCoordinator}, it begins with loading.
+ * time. As the actor does, it begins with loading.
  */
 public final class SimulatedGroups {
     /** What an actor does for its coordinator. */
@@ -47,50 +47,44 @@ public final class SimulatedGroups {
 
     private final Replica replica;
     private final Host host;
-    private final long loadTo;
-    private final GroupLoading loading;
-    private @Nullable ActiveGroups state;
+    private final ActiveGroups groups;
+    private final ManualCoordinator coordinator;
+    private boolean isLoaded;
     private int underWay;
     private boolean isOver;
 
     public SimulatedGroups(Replica replica, TransactionCoordination transactions, Host host) {
         this.replica = replica;
         this.host = host;
-        this.loadTo = replica.snapshot().logEndOffset();
-        this.loading = new GroupLoading(replica, parts(transactions, host));
+        this.groups = groups(transactions);
+        this.coordinator =
+                new ManualCoordinator(replica, groups, replica.snapshot().logEndOffset());
     }
 
-    private static GroupCoordinator.Parts parts(TransactionCoordination transactions, Host host) {
-        return new GroupCoordinator.Parts(
-                new GroupCoordinators(new RunningCoordinators()),
-                GroupSettings.DEFAULTS,
+    private ActiveGroups groups(TransactionCoordination transactions) {
+        Lead lead = new Lead(
+                replica,
+                replica.snapshot().leaderEpoch(),
+                new Results(),
                 () -> Instant.ofEpochMilli(host.nowMs()),
-                () -> host.nowMs() * 1_000_000,
-                () -> MetadataImage.EMPTY,
-                Events.NONE,
-                transactions);
+                () -> host.nowMs() * 1_000_000);
+        return new ActiveGroups.Parts(GroupSettings.DEFAULTS, () -> MetadataImage.EMPTY, Events.NONE, transactions)
+                .create(lead);
     }
 
     /** Loads what is committed. Returns whether requests are served from now on. */
     public boolean load() {
-        while (!loading.isThrough(loadTo)) {
-            if (!loading.piece()) {
-                return false;
-            }
+        if (!coordinator.load()) {
+            return false;
         }
-        ActiveGroups loaded = loading.state(lead(), new Results());
-        state = loaded;
-        loaded.begin();
+        isLoaded = true;
+        coordinator.begin();
         settle();
         return true;
     }
 
-    private Lead lead() {
-        return new Lead(replica, replica.snapshot().leaderEpoch());
-    }
-
     /** Brings the results of work back to the coordinator. */
-    private final class Results implements Coordinated.Work {
+    private final class Results implements Work {
         @Override
         public void later(Runnable step) {
             whenDone(CompletableFuture.completedFuture(null), (done, failure) -> step.run());
@@ -110,19 +104,18 @@ public final class SimulatedGroups {
     }
 
     private void settle() {
-        ActiveGroups serving = state;
-        if (serving == null || isOver) {
+        if (!isLoaded || isOver) {
             return;
-        } else if (!serving.proceed()) {
+        } else if (!coordinator.proceed()) {
             end();
             host.loadAgain();
             return;
         }
-        Duration due = serving.newlyDue();
+        Duration due = coordinator.newlyDue();
         if (due != null) {
             host.after(due, () -> {
                 if (!isOver) {
-                    serving.onTime();
+                    coordinator.onTime();
                     settle();
                 }
             });
@@ -135,68 +128,63 @@ public final class SimulatedGroups {
      * @param reply gets null if the connection has to be closed without a response (rule X16)
      */
     public void ask(GroupRequest request, int version, long connection, Consumer<@Nullable Message> reply) {
-        ActiveGroups serving = state;
-        if (serving == null || isOver) {
+        if (!isLoaded || isOver) {
             reply.accept(request.refused(isOver ? Errors.NOT_COORDINATOR : Errors.COORDINATOR_LOAD_IN_PROGRESS));
             return;
         }
         Origin origin = new Origin((short) version, "client", "/127.0.0.1", topic -> true, connection);
-        if (request instanceof GroupRequest.CommitTransactionalOffsets commit && serving.isLate(commit, origin)) {
-            reply.accept(null);
-            return;
-        }
         CompletableFuture<Message> response = new CompletableFuture<>();
         response.thenAccept(reply);
-        serving.ask(new ActiveGroups.Ask(request, origin, response));
+        if (request instanceof GroupRequest.CommitTransactionalOffsets commit) {
+            groups.commit(commit, origin, response);
+        } else {
+            groups.runtime().ask(request, origin, response);
+        }
         settle();
     }
 
     /** Ends a transaction in this partition of {@code __consumer_offsets}. */
     public void endTransaction(EndRequest request, Consumer<Errors> reply) {
-        ActiveGroups serving = state;
-        if (serving == null || isOver) {
+        if (!isLoaded || isOver) {
             reply.accept(Errors.NOT_LEADER_OR_FOLLOWER);
             return;
         }
         CompletableFuture<Errors> response = new CompletableFuture<>();
         response.thenAccept(reply);
-        serving.endTransaction(request, response);
+        groups.endTransaction(request, response);
         settle();
     }
 
     /** Another replica leads from now on. */
     public void end() {
         isOver = true;
-        if (state != null) {
-            state.end(Errors.NOT_COORDINATOR);
+        if (isLoaded) {
+            coordinator.end();
         }
     }
 
     /** Whether the groups have applied everything that is in the log. */
     public boolean isSettled() {
-        return state != null && !isOver && underWay == 0;
+        return isLoaded && !isOver && underWay == 0;
     }
 
     /** Whether a group is just changing its members. */
     public boolean isRebalancing() {
-        return state != null
-                && state.views().groups().stream()
+        return isLoaded
+                && groups.views().groups().stream()
                         .anyMatch(group -> group.state().endsWith("Rebalance"));
     }
 
     /** The committed offsets of all groups. */
     public Map<String, Map<TopicPartition, CommittedOffset>> offsets() {
-        return state == null ? Map.of() : offsets(state);
+        return isLoaded ? offsets(groups) : Map.of();
     }
 
     /** The same as another coordinator would load them from a replica. */
     public Map<String, Map<TopicPartition, CommittedOffset>> offsetsIn(Replica other) {
-        GroupLoading anew = new GroupLoading(other, parts(TransactionCoordination.NONE, host));
-        long end = other.snapshot().highWatermark();
-        while (!anew.isThrough(end) && anew.piece()) {
-            // the next piece
-        }
-        return offsets(anew.state(lead(), new Results()));
+        ActiveGroups anew = groups(TransactionCoordination.NONE);
+        new ManualCoordinator(other, anew, other.snapshot().highWatermark()).load();
+        return offsets(anew);
     }
 
     private static Map<String, Map<TopicPartition, CommittedOffset>> offsets(ActiveGroups of) {

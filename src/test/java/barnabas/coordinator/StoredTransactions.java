@@ -11,7 +11,7 @@ import barnabas.transaction.TransactionRecord;
 import barnabas.transaction.TransactionSettings;
 import barnabas.transaction.TransactionState;
 import java.nio.ByteBuffer;
-import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -71,26 +71,21 @@ final class StoredTransactions extends MemoryReplica {
 
     /** Loads all transactional ids, and takes over as their coordinator. */
     ActiveTransactions load() {
-        TransactionCoordinator.Parts parts = new TransactionCoordinator.Parts(
-                new RunningCoordinators(),
+        ActiveTransactions.Parts parts = new ActiveTransactions.Parts(
                 TransactionSettings.DEFAULTS,
                 () -> CompletableFuture.completedFuture(OptionalLong.empty()),
                 (partition, request, holds) -> CompletableFuture.completedFuture(Errors.NONE),
-                Clock.systemUTC()::instant,
-                System::nanoTime,
                 Events.NONE,
                 new Meters().transactions());
-        TransactionLoading loading = new TransactionLoading(this, parts);
-        while (!loading.isThrough(ids)) {
-            loading.piece();
-        }
-        ActiveTransactions loaded = loading.state(new Lead(this, 1), new NoWork());
-        loaded.begin();
+        ActiveTransactions loaded = parts.create(new Lead(this, 1, new NoWork(), Instant::now, System::nanoTime));
+        ManualCoordinator coordinator = new ManualCoordinator(this, loaded, ids);
+        coordinator.load();
+        coordinator.begin();
         return loaded;
     }
 
     /** The transactions have ended, so there is nothing to write and there are no markers. */
-    private static final class NoWork implements Coordinated.Work {
+    private static final class NoWork implements Work {
         @Override
         public <T> void whenDone(CompletionStage<T> work, BiConsumer<T, Throwable> then) {
             throw new IllegalStateException("unexpected work");

@@ -18,7 +18,7 @@ import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import barnabas.transaction.TransactionRequest;
 import barnabas.transaction.TransactionSettings;
-import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -59,28 +59,25 @@ class TransactionCoordinatorTest {
 
     private final MemoryReplica log = new MemoryReplica(PARTITION.topicPartition(), PARTITION.topicId());
     private volatile MetadataImage image = IMAGE;
-    private final RunningCoordinators living = new RunningCoordinators();
-    private final TransactionCoordinators coordinators = new TransactionCoordinators(living, () -> image);
+    private final RunningCoordinators running = new RunningCoordinators();
+    private final TransactionCoordinators coordinators = new TransactionCoordinators(running, () -> image);
     private final BlockingQueue<EndRequest> markers = new LinkedBlockingQueue<>();
     private final AtomicLong producerIds = new AtomicLong(100);
     private ActorRef<PartitionCoordinator.Command> coordinator = start();
 
     private ActorRef<PartitionCoordinator.Command> start() {
-        ActorRef<PartitionCoordinator.Command> started = KIT.spawn(TransactionCoordinator.create(
-                PARTITION,
-                () -> log,
-                new TransactionCoordinator.Parts(
-                        living,
-                        TransactionSettings.DEFAULTS,
-                        () -> CompletableFuture.completedFuture(OptionalLong.of(producerIds.getAndIncrement())),
-                        (partition, request, holds) -> {
-                            markers.add(request);
-                            return CompletableFuture.completedFuture(Errors.NONE);
-                        },
-                        Clock.systemUTC()::instant,
-                        System::nanoTime,
-                        Events.NONE,
-                        new Meters().transactions())));
+        ActiveTransactions.Parts transactions = new ActiveTransactions.Parts(
+                TransactionSettings.DEFAULTS,
+                () -> CompletableFuture.completedFuture(OptionalLong.of(producerIds.getAndIncrement())),
+                (partition, request, holds) -> {
+                    markers.add(request);
+                    return CompletableFuture.completedFuture(Errors.NONE);
+                },
+                Events.NONE,
+                new Meters().transactions());
+        ActorRef<PartitionCoordinator.Command> started = KIT.spawn(
+                new CoordinatorKinds(Map.of(PARTITION.topic(), transactions), running, Instant::now, System::nanoTime)
+                        .coordinator(PARTITION, () -> log));
         Awaitility.await("the coordinator serves").until(() -> ask(new TransactionRequest.Describe("none"))
                 .toString()
                 .contains("errorCode=" + Errors.TRANSACTIONAL_ID_NOT_FOUND.code()));
@@ -99,7 +96,7 @@ class TransactionCoordinatorTest {
 
     private Object ask(TransactionRequest request) {
         return coordinators
-                .ask(request, new TransactionOrigin((short) 3, "client", "/127.0.0.1", CONNECTION))
+                .ask(request, new Origin((short) 3, "client", "/127.0.0.1", CONNECTION))
                 .toCompletableFuture()
                 .orTimeout(10, TimeUnit.SECONDS)
                 .join();

@@ -98,7 +98,7 @@ class GroupSeekRouteTest {
 
     private static void coordinate() {
         two.system.systemActorOf(
-                MemoryCoordinator.create(GROUPS, GroupSettings.DEFAULTS, two.coordinators, two.metadata, two.replicas),
+                MemoryCoordinator.create(GROUPS, GroupSettings.DEFAULTS, two.running, two.metadata, two.replicas),
                 "coordinator",
                 Props.empty());
         Awaitility.await("the coordinator serves")

@@ -7,7 +7,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.MemoryCoordinator;
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.CoordinatorRequests;
 import barnabas.coordinator.Origin;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
@@ -83,7 +83,7 @@ class GroupsRouteTest {
     private static String groupOf(int partition) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> "group-" + i)
-                .filter(name -> GroupCoordinators.partitionOf(name, 2) == partition)
+                .filter(name -> CoordinatorRequests.partitionOf(name, 2) == partition)
                 .findFirst()
                 .orElseThrow();
     }
@@ -141,7 +141,7 @@ class GroupsRouteTest {
     private void coordinate() throws Exception {
         node.system.systemActorOf(
                 MemoryCoordinator.create(
-                        COORDINATED, GroupSettings.DEFAULTS, node.coordinators, node.metadata, node.replicas),
+                        COORDINATED, GroupSettings.DEFAULTS, node.running, node.metadata, node.replicas),
                 "coordinator",
                 Props.empty());
         Awaitility.await("a commit is accepted").until(() -> commit(4) == Errors.NONE.code());

@@ -21,7 +21,6 @@ import barnabas.broker.MemoryCoordinator;
 import barnabas.broker.MemoryTransactions;
 import barnabas.broker.ProduceGate;
 import barnabas.coordinator.Origin;
-import barnabas.coordinator.TransactionOrigin;
 import barnabas.events.EventLog;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
@@ -97,11 +96,10 @@ final class SecuredNode implements AutoCloseable {
         node.metadata.publish(
                 node.metadata.image().replay(new BrokerRegistered(ONE, 1, new Uuid(0, 1), "127.0.0.1", 9092, null)));
         offsets = create("__consumer_offsets", Map.of());
-        spawn(MemoryCoordinator.create(
-                offsets, GroupSettings.DEFAULTS, node.coordinators, node.metadata, node.replicas));
+        spawn(MemoryCoordinator.create(offsets, GroupSettings.DEFAULTS, node.running, node.metadata, node.replicas));
         spawn(MemoryTransactions.create(
                 create("__transaction_state", Map.of()),
-                node.coordinators.living(),
+                node.running,
                 node.replicas,
                 (partition, request, holdsLease) -> CompletableFuture.completedFuture(Errors.NONE),
                 node.meters.transactions()));
@@ -218,7 +216,7 @@ final class SecuredNode implements AutoCloseable {
 
     private Object ask(TransactionRequest request) throws Exception {
         return node.transactionCoordinators
-                .ask(request, new TransactionOrigin((short) 3, "client", "/127.0.0.1", 1))
+                .ask(request, new Origin((short) 3, "client", "/127.0.0.1", 1))
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
     }

@@ -54,9 +54,9 @@ final class TestNode implements AutoCloseable {
     final ActorSystem<Void> system;
     final MetadataCache metadata = new MetadataCache();
     final ReplicaDirectory replicas = new ReplicaDirectory();
-    final GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
-    final TransactionCoordinators transactionCoordinators =
-            new TransactionCoordinators(coordinators.living(), metadata::image);
+    final RunningCoordinators running = new RunningCoordinators();
+    final GroupCoordinators coordinators = new GroupCoordinators(running);
+    final TransactionCoordinators transactionCoordinators = new TransactionCoordinators(running, metadata::image);
     final Meters meters = new Meters();
     volatile boolean serving = true;
     volatile @Nullable String waitsFor;

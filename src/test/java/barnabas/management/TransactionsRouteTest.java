@@ -8,8 +8,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.MemoryTransactions;
+import barnabas.coordinator.Origin;
 import barnabas.coordinator.TransactionCoordinators;
-import barnabas.coordinator.TransactionOrigin;
 import barnabas.management.TransactionsResponder.OpenTransaction;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
@@ -95,7 +95,7 @@ class TransactionsRouteTest {
         node.system.systemActorOf(
                 MemoryTransactions.create(
                         COORDINATED,
-                        node.coordinators.living(),
+                        node.running,
                         node.replicas,
                         (partition, request, holdsLease) -> CompletableFuture.completedFuture(Errors.NONE),
                         node.meters.transactions()),
@@ -159,7 +159,7 @@ class TransactionsRouteTest {
 
     private @Nullable Object ask(TransactionRequest request) throws Exception {
         return node.transactionCoordinators
-                .ask(request, new TransactionOrigin((short) 3, "copier", "/127.0.0.1", 1))
+                .ask(request, new Origin((short) 3, "copier", "/127.0.0.1", 1))
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
     }

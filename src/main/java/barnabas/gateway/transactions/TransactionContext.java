@@ -3,8 +3,8 @@ package barnabas.gateway.transactions;
 import barnabas.broker.LocalMarkers;
 import barnabas.broker.MetadataCache;
 import barnabas.controller.ProducerIds;
+import barnabas.coordinator.Origin;
 import barnabas.coordinator.TransactionCoordinators;
-import barnabas.coordinator.TransactionOrigin;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
 import barnabas.transaction.TransactionRequest;
@@ -18,8 +18,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 public record TransactionContext(
         MetadataCache metadata, TransactionCoordinators coordinators, ProducerIds producerIds, LocalMarkers markers) {
-    static TransactionOrigin origin(ApiRequest<?> request) {
-        return new TransactionOrigin(
+    static Origin origin(ApiRequest<?> request) {
+        return new Origin(
                 request.version(),
                 request.clientId(),
                 "/" + request.peer().getHostAddress(),

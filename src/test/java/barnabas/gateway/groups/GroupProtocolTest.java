@@ -87,10 +87,11 @@ class GroupProtocolTest {
                 .replay(new TopicCreated(ORDERS, "orders", one, Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();
         PartitionId partition = new PartitionId("__consumer_offsets", 0, OFFSETS);
-        GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
-        KIT.spawn(MemoryCoordinator.create(partition, GroupSettings.DEFAULTS, coordinators, cache, replicas));
+        RunningCoordinators running = new RunningCoordinators();
+        GroupCoordinators coordinators = new GroupCoordinators(running);
+        KIT.spawn(MemoryCoordinator.create(partition, GroupSettings.DEFAULTS, running, cache, replicas));
         Awaitility.await("the coordinator is ready")
-                .until(() -> !coordinators.living().partitions().isEmpty());
+                .until(() -> !running.partitions().isEmpty());
         broker = new TestBroker(
                 TestBroker.LIMITS,
                 GroupHandlers.create(

@@ -63,7 +63,8 @@ class HeldHeartbeatProtocolTest {
         cache.publish(MetadataImage.EMPTY.replay(new TopicCreated(OFFSETS, "__consumer_offsets", one, Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();
         PartitionId partition = new PartitionId("__consumer_offsets", 0, OFFSETS);
-        GroupCoordinators coordinators = new GroupCoordinators(new RunningCoordinators());
+        RunningCoordinators running = new RunningCoordinators();
+        GroupCoordinators coordinators = new GroupCoordinators(running);
         GroupSettings all = GroupSettings.DEFAULTS;
         GroupSettings patient = new GroupSettings(
                 all.sessionTimeoutMin(),
@@ -74,9 +75,9 @@ class HeldHeartbeatProtocolTest {
                 all.offsetMetadataMax(),
                 all.offsetsRetention(),
                 all.consumer());
-        KIT.spawn(MemoryCoordinator.create(partition, patient, coordinators, cache, replicas));
+        KIT.spawn(MemoryCoordinator.create(partition, patient, running, cache, replicas));
         Awaitility.await("the coordinator is ready")
-                .until(() -> !coordinators.living().partitions().isEmpty());
+                .until(() -> !running.partitions().isEmpty());
         broker = new TestBroker(
                 TestBroker.LIMITS,
                 GroupHandlers.create(new GroupContext(

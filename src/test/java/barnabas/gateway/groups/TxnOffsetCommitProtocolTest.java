@@ -50,7 +50,8 @@ class TxnOffsetCommitProtocolTest {
     private static final BrokerId SELF = new BrokerId(1);
     private static final PartitionId PARTITION = new PartitionId("__consumer_offsets", 0, new Uuid(1, 1));
     private static final ActorTestKit KIT = ActorTestKit.create();
-    private static final GroupCoordinators COORDINATORS = new GroupCoordinators(new RunningCoordinators());
+    private static final RunningCoordinators RUNNING = new RunningCoordinators();
+    private static final GroupCoordinators COORDINATORS = new GroupCoordinators(RUNNING);
 
     private static TestBroker broker;
 
@@ -63,9 +64,9 @@ class TxnOffsetCommitProtocolTest {
                 .replay(new TopicCreated(new Uuid(2, 2), "orders", one, Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();
         KIT.spawn(MemoryCoordinator.create(
-                PARTITION, GroupSettings.DEFAULTS, COORDINATORS, cache, replicas, TxnOffsetCommitProtocolTest::join));
+                PARTITION, GroupSettings.DEFAULTS, RUNNING, cache, replicas, TxnOffsetCommitProtocolTest::join));
         Awaitility.await("the coordinator is ready")
-                .until(() -> !COORDINATORS.living().partitions().isEmpty());
+                .until(() -> !RUNNING.partitions().isEmpty());
         GroupContext context =
                 new GroupContext(cache, new FakeLeaders(SELF, replicas), COORDINATORS, image -> {}, Set.of());
         broker = new TestBroker(

@@ -3,7 +3,7 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.CoordinatorRequests;
 import barnabas.gateway.RawClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -136,7 +136,8 @@ class GroupSizesIT {
             List<Callable<Long>> work = new ArrayList<>();
             for (int i = 0; i < connections; i++) {
                 String group = "group-" + i;
-                Node coordinator = cluster.leader("__consumer_offsets", GroupCoordinators.partitionOf(group, offsets));
+                Node coordinator =
+                        cluster.leader("__consumer_offsets", CoordinatorRequests.partitionOf(group, offsets));
                 work.add(() -> commitUntil(coordinator, group, window, warm, end));
             }
             long commits = sum(work);

@@ -3,17 +3,17 @@ package barnabas.coordinator;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
+import barnabas.metrics.TransactionMeter;
 import barnabas.transaction.Notice;
 
-/** Reports what happens to transactions, as far as operators have to know. */
-final class TransactionEvents {
-    private final Events events;
-
-    TransactionEvents(Events events) {
-        this.events = events;
+/** Reports what happens to transactions: as metrics, and as events if operators have to know. */
+record TransactionNotices(Events events, TransactionMeter meter) {
+    void report(Notice notice, long nowMs) {
+        tellEvent(notice, nowMs);
+        count(notice);
     }
 
-    void tell(Notice notice, long nowMs) {
+    private void tellEvent(Notice notice, long nowMs) {
         if (notice instanceof Notice.Decided decided && decided.cause() == Notice.Cause.TIMED_OUT) {
             events.tell(Event.of(EventKind.TRANSACTION_TIMED_OUT, nowMs, "its producer did not end it in time")
                     .took(decided.ageMs())
@@ -34,6 +34,23 @@ final class TransactionEvents {
                                     + refused.timeoutMaxMs() + " ms")
                     .with("transactionalId", refused.transactionalId())
                     .with("clientId", refused.client()));
+        }
+    }
+
+    private void count(Notice notice) {
+        if (notice instanceof Notice.Begun) {
+            meter.begun();
+        } else if (notice instanceof Notice.Decided decided) {
+            switch (decided.cause()) {
+                case COMMITTED -> meter.committed();
+                case ABORTED -> meter.aborted();
+                case TIMED_OUT -> meter.timedOut();
+                case FENCED -> meter.fenced();
+            }
+        } else if (notice instanceof Notice.Ended ended) {
+            meter.ended(ended.tookMs());
+        } else if (notice instanceof Notice.Waited waited) {
+            meter.waited(waited.tookMs());
         }
     }
 }
