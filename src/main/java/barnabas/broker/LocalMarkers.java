@@ -1,6 +1,6 @@
 package barnabas.broker;
 
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;

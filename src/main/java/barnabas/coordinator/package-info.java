@@ -1,6 +1,5 @@
 /**
- * The actors around {@code group}. Each replica of {@code __consumer_offsets} has a coordinator beside it, which serves
- * the groups of the partition while the replica is the leader.
+ * What all coordinators share. Each replica of a coordinator's topic has an actor beside it, which serves a {@link barnabas.coordinator.StateMachine} while the replica is the leader.
  */
 @NullMarked
 package barnabas.coordinator;

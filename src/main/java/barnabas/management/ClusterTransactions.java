@@ -5,7 +5,7 @@ import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.http.javadsl.model.StatusCodes;
 import barnabas.broker.Leaders.Leader;
-import barnabas.coordinator.TransactionCoordinators;
+import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.management.TransactionsResponder.Command;
 import barnabas.management.TransactionsResponder.Described;
 import barnabas.management.TransactionsResponder.Listed;

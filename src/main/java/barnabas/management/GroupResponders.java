@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.AskPattern;
 import barnabas.broker.Leaders.Leader;
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;

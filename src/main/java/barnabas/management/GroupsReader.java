@@ -2,7 +2,7 @@ package barnabas.management;
 
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.group.CommittedOffset;
 import barnabas.group.GroupView;
 import barnabas.metadata.MetadataImage;

@@ -1,9 +1,9 @@
 package barnabas.management;
 
 import barnabas.broker.MetadataCache;
-import barnabas.coordinator.GroupCoordinators;
-import barnabas.coordinator.GroupRefusals;
 import barnabas.coordinator.Origin;
+import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.coordinator.group.GroupRefusals;
 import barnabas.group.GroupRequest;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;

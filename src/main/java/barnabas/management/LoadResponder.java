@@ -7,7 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package barnabas.management;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.coordinator.Origin;
-import barnabas.coordinator.TransactionCoordinators;
+import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.management.TransactionsResponder.Described;
 import barnabas.management.TransactionsResponder.Open;
 import barnabas.management.TransactionsResponder.OpenTransaction;

@@ -6,7 +6,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.TransactionCoordinators;
+import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.model.BrokerId;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorSystem;
 import barnabas.access.Authentication;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.StateTopic;
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.events.Events;
 import barnabas.events.FailedLogin;
 import barnabas.gateway.ApiHandler;

@@ -1,10 +1,10 @@
 package barnabas.broker;
 
 import akka.actor.typed.Behavior;
-import barnabas.coordinator.ActiveGroups;
 import barnabas.coordinator.CoordinatorKinds;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.coordinator.RunningCoordinators;
+import barnabas.coordinator.group.ActiveGroups;
 import barnabas.events.Events;
 import barnabas.group.GroupSettings;
 import barnabas.model.PartitionId;

@@ -1,10 +1,10 @@
 package barnabas.broker;
 
 import akka.actor.typed.Behavior;
-import barnabas.coordinator.ActiveTransactions;
 import barnabas.coordinator.CoordinatorKinds;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.coordinator.RunningCoordinators;
+import barnabas.coordinator.transaction.ActiveTransactions;
 import barnabas.events.Events;
 import barnabas.metrics.TransactionMeter;
 import barnabas.model.PartitionId;

@@ -9,7 +9,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.MemoryTransactions;
 import barnabas.coordinator.Origin;
-import barnabas.coordinator.TransactionCoordinators;
+import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.management.TransactionsResponder.OpenTransaction;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;

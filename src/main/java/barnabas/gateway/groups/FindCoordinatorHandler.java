@@ -1,8 +1,8 @@
 package barnabas.gateway.groups;
 
 import barnabas.broker.Leaders.Leader;
-import barnabas.coordinator.GroupCoordinators;
-import barnabas.coordinator.TransactionCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Features;

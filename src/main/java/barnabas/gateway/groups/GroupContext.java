@@ -2,8 +2,8 @@ package barnabas.gateway.groups;
 
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
-import barnabas.coordinator.GroupCoordinators;
 import barnabas.coordinator.Origin;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.gateway.ApiRequest;
 import barnabas.group.GroupRequest;
 import barnabas.metadata.MetadataImage;

@@ -1,6 +1,6 @@
 package barnabas.gateway.groups;
 
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;

@@ -1,6 +1,6 @@
 package barnabas.gateway.transactions;
 
-import barnabas.coordinator.GroupCoordinators;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;

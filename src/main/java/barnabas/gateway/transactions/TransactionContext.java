@@ -4,7 +4,7 @@ import barnabas.broker.LocalMarkers;
 import barnabas.broker.MetadataCache;
 import barnabas.controller.ProducerIds;
 import barnabas.coordinator.Origin;
-import barnabas.coordinator.TransactionCoordinators;
+import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
 import barnabas.transaction.TransactionRequest;

@@ -1,6 +1,6 @@
 package barnabas.simulation.transaction;
 
-import barnabas.coordinator.SimulatedGroups;
+import barnabas.coordinator.group.SimulatedGroups;
 import barnabas.group.CommittedOffset;
 import barnabas.group.GroupRecord.OffsetCommitted;
 import barnabas.group.GroupRequest;

@@ -1,6 +1,6 @@
 package barnabas.simulation.transaction;
 
-import barnabas.coordinator.SimulatedGroups;
+import barnabas.coordinator.group.SimulatedGroups;
 import barnabas.log.producer.ProducerStates;
 import barnabas.log.producer.ProducerStates.Active;
 import barnabas.model.PartitionId;

@@ -1,5 +1,8 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
+import barnabas.coordinator.Lead;
+import barnabas.coordinator.ManualCoordinator;
+import barnabas.coordinator.Work;
 import barnabas.events.Events;
 import barnabas.metrics.Meters;
 import barnabas.model.TopicPartition;

@@ -1,4 +1,4 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

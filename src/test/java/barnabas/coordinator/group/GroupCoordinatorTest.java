@@ -1,9 +1,13 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
+import barnabas.coordinator.CoordinatorKinds;
+import barnabas.coordinator.Origin;
+import barnabas.coordinator.PartitionCoordinator;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.group.GroupRequest;

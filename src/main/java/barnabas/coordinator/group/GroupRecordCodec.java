@@ -1,5 +1,6 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.VersionedValues;
 import barnabas.group.CommittedOffset;
 import barnabas.group.ConsumerGroupRecord;
 import barnabas.group.GroupRecord;
@@ -12,7 +13,6 @@ import barnabas.model.TopicPartition;
 import barnabas.records.LogRecord;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.utils.Utils;
@@ -148,7 +148,7 @@ final class GroupRecordCodec {
         if (bytes == null) {
             return new OffsetForgotten(key.group(), partition);
         }
-        OffsetCommitValue value = read(new OffsetCommitValue(), bytes);
+        OffsetCommitValue value = VersionedValues.read(new OffsetCommitValue(), bytes);
         return new OffsetCommitted(
                 key.group(),
                 partition,
@@ -166,7 +166,7 @@ final class GroupRecordCodec {
         if (bytes == null) {
             return new ClassicGroupForgotten(group);
         }
-        GroupMetadataValue value = read(new GroupMetadataValue(), bytes);
+        GroupMetadataValue value = VersionedValues.read(new GroupMetadataValue(), bytes);
         return new ClassicGroupStored(
                 group,
                 value.protocolType().isEmpty() ? null : value.protocolType(),
@@ -185,12 +185,5 @@ final class GroupRecordCodec {
                                 ByteBuffer.wrap(member.subscription()),
                                 ByteBuffer.wrap(member.assignment())))
                         .toList());
-    }
-
-    static <M extends ApiMessage> M read(M value, ByteBuffer bytes) {
-        ByteBuffer rest = bytes.duplicate();
-        short version = rest.getShort();
-        value.read(new ByteBufferAccessor(rest), version);
-        return value;
     }
 }

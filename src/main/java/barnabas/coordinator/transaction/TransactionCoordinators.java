@@ -1,5 +1,8 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
+import barnabas.coordinator.CoordinatorRequests;
+import barnabas.coordinator.Origin;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.metadata.MetadataImage;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;

@@ -1,5 +1,6 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.Work;
 import barnabas.group.TransactionalProducer;
 import barnabas.partition.TransactionCoordination;
 import barnabas.transaction.EndRequest;

@@ -1,5 +1,8 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.EncodedWrite;
+import barnabas.coordinator.WriteBatch;
+import barnabas.coordinator.WriteQueue;
 import barnabas.group.TransactionalProducer;
 import barnabas.group.Write;
 import barnabas.records.BatchFields;

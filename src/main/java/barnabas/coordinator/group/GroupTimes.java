@@ -1,4 +1,4 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
 import barnabas.config.GroupConfigs;
 import barnabas.config.GroupRows;

@@ -1,7 +1,8 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.coordinator.Origin;
 import barnabas.events.Event;
 import barnabas.group.GroupRequest;
 import java.util.ArrayList;

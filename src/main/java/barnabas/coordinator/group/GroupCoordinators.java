@@ -1,5 +1,8 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.CoordinatorRequests;
+import barnabas.coordinator.Origin;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupView;
 import barnabas.metadata.MetadataImage;

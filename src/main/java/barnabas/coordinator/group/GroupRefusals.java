@@ -1,5 +1,6 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.Origin;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;

@@ -1,5 +1,9 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.Lead;
+import barnabas.coordinator.ManualCoordinator;
+import barnabas.coordinator.Origin;
+import barnabas.coordinator.Work;
 import barnabas.events.Events;
 import barnabas.group.CommittedOffset;
 import barnabas.group.GroupRecord.OffsetCommitted;

@@ -1,4 +1,4 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
 import barnabas.events.Event;
 import barnabas.events.EventKind;

@@ -1,5 +1,6 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
+import barnabas.coordinator.Work;
 import barnabas.transaction.ProducerIdSource;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

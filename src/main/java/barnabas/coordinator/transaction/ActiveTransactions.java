@@ -1,6 +1,12 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
 import barnabas.access.Session;
+import barnabas.coordinator.CoordinatorRuntime;
+import barnabas.coordinator.EncodedWrite;
+import barnabas.coordinator.Lead;
+import barnabas.coordinator.Origin;
+import barnabas.coordinator.PipelinedQueue;
+import barnabas.coordinator.StateMachine;
 import barnabas.events.Events;
 import barnabas.metrics.TransactionMeter;
 import barnabas.model.TopicPartition;

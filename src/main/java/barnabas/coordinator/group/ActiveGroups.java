@@ -1,5 +1,10 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.CoordinatorRuntime;
+import barnabas.coordinator.EncodedWrite;
+import barnabas.coordinator.Lead;
+import barnabas.coordinator.Origin;
+import barnabas.coordinator.StateMachine;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;

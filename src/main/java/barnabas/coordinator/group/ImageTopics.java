@@ -1,4 +1,4 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
 import barnabas.group.Topics;
 import barnabas.metadata.BrokerImage;

@@ -1,5 +1,6 @@
-package barnabas.coordinator;
+package barnabas.coordinator.group;
 
+import barnabas.coordinator.VersionedValues;
 import barnabas.group.ConsumerGroupRecord;
 import barnabas.group.ConsumerGroupRecord.AssignmentComputed;
 import barnabas.group.ConsumerGroupRecord.EpochBumped;
@@ -224,7 +225,7 @@ final class ConsumerGroupRecordCodec {
         if (bytes == null) {
             return new Forgotten(group, Kind.GROUP, "");
         }
-        ConsumerGroupMetadataValue value = GroupRecordCodec.read(new ConsumerGroupMetadataValue(), bytes);
+        ConsumerGroupMetadataValue value = VersionedValues.read(new ConsumerGroupMetadataValue(), bytes);
         return new EpochBumped(group, value.epoch(), value.metadataHash());
     }
 
@@ -232,7 +233,7 @@ final class ConsumerGroupRecordCodec {
         if (bytes == null) {
             return new Forgotten(key.groupId(), Kind.MEMBER, key.memberId());
         }
-        ConsumerGroupMemberMetadataValue value = GroupRecordCodec.read(new ConsumerGroupMemberMetadataValue(), bytes);
+        ConsumerGroupMemberMetadataValue value = VersionedValues.read(new ConsumerGroupMemberMetadataValue(), bytes);
         ClassicMemberMetadata classic = value.classicMemberMetadata();
         return new MemberSubscribed(
                 key.groupId(),
@@ -261,7 +262,7 @@ final class ConsumerGroupRecordCodec {
             return new Forgotten(group, Kind.ASSIGNMENT, "");
         }
         ConsumerGroupTargetAssignmentMetadataValue value =
-                GroupRecordCodec.read(new ConsumerGroupTargetAssignmentMetadataValue(), bytes);
+                VersionedValues.read(new ConsumerGroupTargetAssignmentMetadataValue(), bytes);
         return new AssignmentComputed(group, value.assignmentEpoch(), value.assignmentTimestamp());
     }
 
@@ -270,7 +271,7 @@ final class ConsumerGroupRecordCodec {
             return new Forgotten(key.groupId(), Kind.TARGET, key.memberId());
         }
         ConsumerGroupTargetAssignmentMemberValue value =
-                GroupRecordCodec.read(new ConsumerGroupTargetAssignmentMemberValue(), bytes);
+                VersionedValues.read(new ConsumerGroupTargetAssignmentMemberValue(), bytes);
         Set<TopicIdPartition> partitions = new HashSet<>();
         value.topicPartitions().forEach(topic -> topic.partitions()
                 .forEach(number -> partitions.add(new TopicIdPartition(topic.topicId(), number))));
@@ -283,7 +284,7 @@ final class ConsumerGroupRecordCodec {
             return new Forgotten(key.groupId(), Kind.CURRENT, key.memberId());
         }
         ConsumerGroupCurrentMemberAssignmentValue value =
-                GroupRecordCodec.read(new ConsumerGroupCurrentMemberAssignmentValue(), bytes);
+                VersionedValues.read(new ConsumerGroupCurrentMemberAssignmentValue(), bytes);
         State state =
                 switch (value.state()) {
                     case STABLE -> State.STABLE;
@@ -321,7 +322,7 @@ final class ConsumerGroupRecordCodec {
             return new Forgotten(key.groupId(), Kind.REGEX, key.regularExpression());
         }
         ConsumerGroupRegularExpressionValue value =
-                GroupRecordCodec.read(new ConsumerGroupRegularExpressionValue(), bytes);
+                VersionedValues.read(new ConsumerGroupRegularExpressionValue(), bytes);
         return new RegexResolved(key.groupId(), key.regularExpression(), Set.copyOf(value.topics()), value.timestamp());
     }
 }

@@ -1,5 +1,6 @@
-package barnabas.coordinator;
+package barnabas.coordinator.transaction;
 
+import barnabas.coordinator.VersionedValues;
 import barnabas.model.TopicPartition;
 import barnabas.records.LogRecord;
 import barnabas.transaction.TransactionRecord;
@@ -83,7 +84,7 @@ final class TransactionRecordCodec {
             String id = new TransactionLogKey(new ByteBufferAccessor(rest), (short) 0).transactionalId();
             ByteBuffer value = record.value();
             return new TransactionRecord(
-                    id, value == null ? null : state(GroupRecordCodec.read(new TransactionLogValue(), value)));
+                    id, value == null ? null : state(VersionedValues.read(new TransactionLogValue(), value)));
         } catch (RuntimeException broken) {
             // The generated readers throw RuntimeException itself.
             throw new IllegalStateException("record offset=" + record.offset() + " is unreadable", broken);
