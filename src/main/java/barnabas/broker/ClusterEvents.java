@@ -1,24 +1,21 @@
 package barnabas.broker;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Scheduler;
-import akka.actor.typed.javadsl.AskPattern;
 import barnabas.events.EventFilter;
 import barnabas.events.EventJson;
 import barnabas.events.KeptEvent;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the events of all brokers. It asks the {@link EventResponder} of each. Thread-safe. */
@@ -40,27 +37,15 @@ public final class ClusterEvents {
      */
     public record Found(List<KeptEvent> events, Map<BrokerId, Long> ends, Set<BrokerId> silent) {}
 
-    private final Supplier<? extends Collection<BrokerId>> brokers;
-    private final Function<BrokerId, @Nullable ActorRef<EventResponder.Command>> doors;
-    private final Scheduler scheduler;
+    private final BrokerService<EventResponder.Command> service;
 
-    /**
-     * @param brokers all brokers of the cluster, including this one
-     * @param doors returns null for a broker that cannot be asked
-     */
-    public ClusterEvents(
-            Supplier<? extends Collection<BrokerId>> brokers,
-            Function<BrokerId, @Nullable ActorRef<EventResponder.Command>> doors,
-            Scheduler scheduler) {
-        this.brokers = brokers;
-        this.doors = doors;
-        this.scheduler = scheduler;
+    public ClusterEvents(ClusterView cluster) {
+        this.service = new BrokerService<>(cluster, EventResponder.NAME, FeatureLevel.FIRST, ANSWER_MAX);
     }
 
     /** The newest events that match the filter, from the whole cluster or from the broker {@code only}. Never fails. */
     public CompletionStage<Found> last(EventFilter filter, @Nullable BrokerId only) {
-        Collection<BrokerId> asked = only == null ? brokers.get() : List.of(only);
-        return ask(asked, broker -> filter).thenApply(found -> {
+        return ask(only, broker -> filter).thenApply(found -> {
             int from = Math.max(0, found.events().size() - filter.limit());
             List<KeptEvent> last = found.events().subList(from, found.events().size());
             return new Found(List.copyOf(last), found.ends(), found.silent());
@@ -75,17 +60,17 @@ public final class ClusterEvents {
      *     {@link Found#ends}
      */
     public CompletionStage<Found> next(EventFilter filter, @Nullable BrokerId only, Map<BrokerId, Long> since) {
-        Collection<BrokerId> asked = only == null ? brokers.get() : List.of(only);
-        return ask(asked, broker -> filter.after(since.getOrDefault(broker, 0L)))
-                .thenApply(found -> {
-                    Map<BrokerId, Long> ends = new TreeMap<>(since);
-                    ends.putAll(found.ends());
-                    return new Found(found.events(), ends, found.silent());
-                });
+        return ask(only, broker -> filter.after(since.getOrDefault(broker, 0L))).thenApply(found -> {
+            Map<BrokerId, Long> ends = new TreeMap<>(since);
+            ends.putAll(found.ends());
+            return new Found(found.events(), ends, found.silent());
+        });
     }
 
-    private CompletionStage<Found> ask(Collection<BrokerId> asked, Function<BrokerId, EventFilter> filter) {
-        return Answers.<EventResponder.Answer>of(asked, broker -> ask(broker, filter.apply(broker)))
+    private CompletionStage<Found> ask(@Nullable BrokerId only, Function<BrokerId, EventFilter> filter) {
+        return service.<EventResponder.Answer>askEach(
+                        only == null ? brokers() : Set.of(only),
+                        broker -> service.ask(broker, replyTo -> EventResponder.Ask.of(filter.apply(broker), replyTo)))
                 .thenApply(answers -> {
                     List<KeptEvent> events = new ArrayList<>();
                     Map<BrokerId, Long> ends = new TreeMap<>();
@@ -96,11 +81,11 @@ public final class ClusterEvents {
                 });
     }
 
-    private @Nullable CompletionStage<EventResponder.Answer> ask(BrokerId broker, EventFilter filter) {
-        ActorRef<EventResponder.Command> door = doors.apply(broker);
-        return door == null
-                ? null
-                : AskPattern.ask(door, replyTo -> EventResponder.Ask.of(filter, replyTo), ANSWER_MAX, scheduler);
+    /** Includes this broker, which has events before it has registered. */
+    private Set<BrokerId> brokers() {
+        Set<BrokerId> all = new TreeSet<>(service.cluster().registered());
+        all.add(service.cluster().self());
+        return all;
     }
 
     /** Adds the events of an answer. Returns the sequence number up to which the broker's events were searched. */

@@ -1,9 +1,7 @@
 package barnabas.broker;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Scheduler;
-import akka.actor.typed.javadsl.AskPattern;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,10 +11,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 
 /**
@@ -36,23 +32,14 @@ public final class ClusterTransfers implements Transfers {
     /** How often this broker checks whether it knows the new leaders. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(10);
 
+    private final ClusterView cluster;
     private final Leaders leaders;
-    private final Function<BrokerId, @Nullable ActorRef<TransferResponder.Command>> doors;
-    private final Scheduler scheduler;
     private final ExecutionContext executor;
 
-    /**
-     * @param doors returns null for a broker that cannot be asked
-     * @param executor runs the checks for new leaders
-     */
-    public ClusterTransfers(
-            Leaders leaders,
-            Function<BrokerId, @Nullable ActorRef<TransferResponder.Command>> doors,
-            Scheduler scheduler,
-            Executor executor) {
-        this.leaders = leaders;
-        this.doors = doors;
-        this.scheduler = scheduler;
+    /** @param executor runs the checks for new leaders */
+    public ClusterTransfers(ClusterView cluster, Executor executor) {
+        this.cluster = cluster;
+        this.leaders = cluster.leaders();
         this.executor = ExecutionContext.fromExecutor(executor);
     }
 
@@ -95,17 +82,14 @@ public final class ClusterTransfers implements Transfers {
     }
 
     private CompletionStage<List<Errors>> ask(BrokerId leader, List<Move> moves, long deadline) {
-        ActorRef<TransferResponder.Command> door = doors.apply(leader);
+
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
-        if (door == null || left.isNegative() || left.isZero()) {
+        if (left.isNegative() || left.isZero()) {
             return CompletableFuture.completedFuture(all(moves, Errors.REQUEST_TIMED_OUT));
         }
-        CompletionStage<TransferResponder.Transferred> answer = AskPattern.ask(
-                door,
-                (ActorRef<TransferResponder.Transferred> replyTo) -> new TransferResponder.Transfer(moves, replyTo),
-                left,
-                scheduler);
-        return answer.thenApply(TransferResponder.Transferred::outcomes)
+        return new BrokerService<TransferResponder.Command>(cluster, TransferResponder.NAME, FeatureLevel.FIRST, left)
+                .<TransferResponder.Transferred>ask(leader, replyTo -> new TransferResponder.Transfer(moves, replyTo))
+                .thenApply(TransferResponder.Transferred::outcomes)
                 .exceptionally(late -> all(moves, Errors.REQUEST_TIMED_OUT));
     }
 
@@ -126,7 +110,7 @@ public final class ClusterTransfers implements Transfers {
         if (all || deadline - System.nanoTime() <= 0) {
             seen.complete(null);
         } else {
-            scheduler.scheduleOnce(LOOK_EVERY, () -> look(moves, outcomes, deadline, seen), executor);
+            cluster.scheduler().scheduleOnce(LOOK_EVERY, () -> look(moves, outcomes, deadline, seen), executor);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,10 +24,13 @@ import org.slf4j.LoggerFactory;
  * threads that may block.
  */
 public final class EventResponder {
+    /** The actor's name, directly under the guardian. */
+    public static final String NAME = "events";
+
     /** The largest answer. It stays below the largest message of Akka's remoting. */
     static final int ANSWER_CHARS_MAX = 512 * 1024;
 
-    public sealed interface Command {}
+    public sealed interface Command extends BrokerService.Message {}
 
     /**
      * A request; {@link EventFilter} describes the fields. Kinds are sent by their labels. A kind that this broker does
@@ -72,7 +76,7 @@ public final class EventResponder {
      * @param end the sequence number of this broker's newest event
      * @param cut whether there were more events than fit
      */
-    public record Answer(List<String> events, long end, boolean cut) {}
+    public record Answer(List<String> events, long end, boolean cut) implements BrokerService.Message {}
 
     private static final Logger LOG = LoggerFactory.getLogger(EventResponder.class);
 
@@ -81,9 +85,10 @@ public final class EventResponder {
     /**
      * Answers from this broker's own log.
      *
+     * @param log searches that log, as {@link EventLog#find} does
      * @param blocking threads that may read files
      */
-    public static Behavior<Command> create(EventLog log, Executor blocking) {
+    public static Behavior<Command> create(Function<EventFilter, EventLog.Found> log, Executor blocking) {
         Behavior<Command> door = Behaviors.receive(Command.class)
                 .onMessage(Ask.class, ask -> {
                     CompletableFuture.runAsync(() -> ask.replyTo().tell(answer(log, ask)), blocking)
@@ -100,11 +105,11 @@ public final class EventResponder {
         return null;
     }
 
-    private static Answer answer(EventLog log, Ask ask) {
+    private static Answer answer(Function<EventFilter, EventLog.Found> log, Ask ask) {
         if (ask.findsNothing()) {
             return new Answer(List.of(), ask.after(), false);
         }
-        EventLog.Found found = log.find(ask.filter());
+        EventLog.Found found = log.apply(ask.filter());
         List<String> lines = found.events().stream().map(EventJson::encode).toList();
         List<String> fit = fit(lines, ask.after() >= 0);
         return new Answer(fit, found.end(), fit.size() < lines.size());

@@ -1,6 +1,8 @@
 package barnabas.broker;
 
 import akka.actor.typed.ActorRef;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.Replica;
@@ -29,6 +31,12 @@ public final class ReplicaDirectory implements ReplicaRegistry {
     public @Nullable Replica find(PartitionId partition) {
         Replica replica = replicas.get(partition.topicPartition());
         return replica != null && replica.topicId().equals(partition.topicId()) ? replica : null;
+    }
+
+    /** The replica of a partition of the topic that has this name in the image. */
+    public @Nullable Replica find(MetadataImage image, String name, int partition) {
+        TopicImage topic = image.topic(name);
+        return topic == null ? null : find(new PartitionId(name, partition, topic.id()));
     }
 
     public Collection<Replica> all() {

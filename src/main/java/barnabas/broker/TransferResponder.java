@@ -16,16 +16,19 @@ import org.apache.kafka.common.protocol.Errors;
  * have answered.
  */
 public final class TransferResponder {
+    /** The actor's name, directly under the guardian. */
+    public static final String NAME = "transfers";
+
     /** The longest wait for a replica. A replica gives up a transfer long before. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
-    public sealed interface Command {}
+    public sealed interface Command extends BrokerService.Message {}
 
     /** A request with at most a few hundred moves, so that the message stays small. */
     public record Transfer(List<Transfers.Move> moves, ActorRef<Transferred> replyTo) implements Command {}
 
     /** The outcomes, in the order of the moves. */
-    public record Transferred(List<Errors> outcomes) {}
+    public record Transferred(List<Errors> outcomes) implements BrokerService.Message {}
 
     private TransferResponder() {}
 

@@ -1,13 +1,14 @@
 package barnabas.management;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Scheduler;
+import barnabas.broker.BrokerService;
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
-import barnabas.metadata.BrokerImage;
+import barnabas.management.GroupsResponder.Described;
+import barnabas.management.GroupsResponder.Listed;
+import barnabas.management.GroupsResponder.Measured;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,60 +23,44 @@ import org.apache.kafka.common.protocol.Errors;
  * coordinates, so this class asks the {@link GroupsResponder} of every broker. Thread-safe.
  */
 final class ClusterGroups {
-    private static final Views.Groups NOT_TOLD = new Views.Groups(List.of(), true, null);
+    private final ClusterView cluster;
+    private final GroupResponders responders;
+    private final BrokerService<GroupsResponder.Command> service;
 
-    private final ManagementServices services;
-    private final GroupResponders doors;
-
-    ClusterGroups(ManagementServices services, Scheduler scheduler) {
-        this.services = services;
-        this.doors = new GroupResponders(services, scheduler);
+    ClusterGroups(ClusterView cluster) {
+        this.cluster = cluster;
+        this.responders = new GroupResponders(cluster);
+        this.service = responders.service();
     }
 
     /**
      * The first {@code limit} groups of the cluster after the name {@code after}, in order of their names. A broker
      * that does not answer in time is left out.
      */
-    CompletionStage<Views.Groups> groups(int limit, String after) {
-        MetadataImage image = services.metadata().image();
-        List<CompletableFuture<Views.Groups>> pages = new ArrayList<>();
-        for (BrokerImage broker : image.brokers().values()) {
-            if (services.leaders().isAlive(broker.id())) {
-                pages.add(doors.ask(
-                                broker.id(),
-                                (ActorRef<GroupsResponder.Listed> replyTo) ->
-                                        new GroupsResponder.ListGroups(limit, after, replyTo))
-                        .handle((listed, late) -> listed == null ? NOT_TOLD : listed.groups()));
-            }
-        }
-        if (!isLed(services, Topic.GROUP_METADATA_TOPIC_NAME)) {
-            pages.add(CompletableFuture.completedFuture(NOT_TOLD));
-        }
-        return CompletableFuture.allOf(pages.toArray(CompletableFuture[]::new))
-                .thenApply(done -> GroupPages.merge(
-                        pages.stream().map(CompletableFuture::join).toList(), limit));
-    }
-
-    /** Whether all partitions of an internal topic have a leader, and with it a coordinator. */
-    static boolean isLed(ManagementServices services, String name) {
-        TopicImage topic = services.metadata().image().topic(name);
-        return topic == null
-                || topic.partitions().stream()
-                        .allMatch(partition -> services.leaders().leader(topic, partition.partition()) != null);
+    CompletionStage<NamedPage<Views.GroupSummary>> groups(int limit, String after) {
+        boolean lacksCoordinator = cluster.lacksLeader(Topic.GROUP_METADATA_TOPIC_NAME);
+        return service.<Listed>askAll(
+                        cluster.online(), replyTo -> new GroupsResponder.ListGroups(limit, after, replyTo))
+                .thenApply(answers -> NamedPage.merge(
+                        answers.told().values().stream()
+                                .map(Listed::groups)
+                                .map(page -> new NamedPage<>(page.groups(), page.incomplete(), page.next()))
+                                .toList(),
+                        lacksCoordinator || !answers.silent().isEmpty(),
+                        Views.GroupSummary::name,
+                        limit));
     }
 
     /**
      * The group, or null with NONE if it does not exist. Any other error says why its coordinator could not be asked.
      */
     CompletionStage<GroupsReader.Found> group(String id) {
-        Leader coordinator = doors.coordinator(id);
+        Leader coordinator = responders.coordinator(id);
         if (coordinator == null) {
-            Errors error = doors.partitionOf(id) == null ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE;
+            Errors error = responders.partitionOf(id) == null ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE;
             return CompletableFuture.completedFuture(new GroupsReader.Found(error, null));
         }
-        return doors.ask(
-                        coordinator.broker(),
-                        (ActorRef<GroupsResponder.Described> replyTo) -> new GroupsResponder.DescribeGroup(id, replyTo))
+        return service.<Described>ask(coordinator.broker(), replyTo -> new GroupsResponder.DescribeGroup(id, replyTo))
                 .thenCompose(this::measured)
                 .exceptionally(late -> new GroupsReader.Found(Errors.REQUEST_TIMED_OUT, null));
     }
@@ -96,7 +81,7 @@ final class ClusterGroups {
                 .forEach(partition -> topics.putIfAbsent(partition.replaceFirst("-\\d+$", ""), new TreeMap<>()));
         group.offsets().forEach(offset -> topics.computeIfAbsent(offset.topic(), any -> new TreeMap<>())
                 .put(offset.partition(), offset));
-        MetadataImage image = services.metadata().image();
+        MetadataImage image = cluster.image();
         topics.forEach((name, offsets) -> {
             TopicImage topic = image.topic(name);
             for (int partition = 0;
@@ -114,13 +99,10 @@ final class ClusterGroups {
     private CompletionStage<List<Views.GroupOffset>> measured(List<Views.GroupOffset> offsets) {
         Views.GroupOffset[] measured = offsets.toArray(Views.GroupOffset[]::new);
         List<Integer> places = IntStream.range(0, measured.length).boxed().toList();
-        return CompletableFuture.allOf(
-                        GroupResponders.byLeader(
-                                        places,
-                                        place -> doors.leader(measured[place].topic(), measured[place].partition()))
-                                .stream()
-                                .map(part -> measure(part.leader(), part.asked(), measured))
-                                .toArray(CompletableFuture[]::new))
+        return GroupResponders.askLeaders(
+                        places,
+                        place -> cluster.leader(measured[place].topic(), measured[place].partition()),
+                        (leader, asked) -> measure(leader, asked, measured))
                 .thenApply(done -> List.of(measured));
     }
 
@@ -130,16 +112,12 @@ final class ClusterGroups {
                 .map(place -> offsets[place])
                 .map(offset -> new GroupsResponder.Position(offset.topic(), offset.partition(), offset.committed()))
                 .toList();
-        return doors.ask(
-                        leader,
-                        (ActorRef<GroupsResponder.Measured> replyTo) ->
-                                new GroupsResponder.MeasureLags(positions, replyTo))
-                .handle((answer, late) -> {
-                    for (int i = 0; answer != null && i < places.size(); i++) {
+        return service.<Measured>ask(leader, replyTo -> new GroupsResponder.MeasureLags(positions, replyTo))
+                .thenAccept(answer -> {
+                    for (int i = 0; i < places.size(); i++) {
                         int place = places.get(i);
                         offsets[place] = offsets[place].behind(answer.lags().get(i));
                     }
-                    return answer;
                 });
     }
 }

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
@@ -8,12 +9,12 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
-import barnabas.model.PartitionId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,15 +37,31 @@ final class ClusterHealth {
         int behind;
     }
 
-    private final ManagementServices services;
+    private final ClusterView cluster;
+    private final Supplier<@Nullable String> waitsFor;
 
-    ClusterHealth(ManagementServices services) {
-        this.services = services;
+    ClusterHealth(ClusterView cluster, Supplier<@Nullable String> waitsFor) {
+        this.cluster = cluster;
+        this.waitsFor = waitsFor;
+    }
+
+    Views.Brokers brokers() {
+        MetadataImage image = cluster.image();
+        List<Views.Broker> brokers = image.brokers().values().stream()
+                .map(broker -> new Views.Broker(
+                        broker.id().value(),
+                        broker.host(),
+                        broker.port(),
+                        broker.rack(),
+                        cluster.leaders().isAlive(broker.id())))
+                .sorted(Comparator.comparingInt(Views.Broker::id))
+                .toList();
+        return new Views.Brokers(image.clusterId(), controller(), brokers);
     }
 
     Views.Cluster cluster() {
-        MetadataImage image = services.metadata().image();
-        PartitionStatuses standings = new PartitionStatuses(services.leaders(), image);
+        MetadataImage image = cluster.image();
+        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         Map<BrokerId, Load> loads = new TreeMap<>();
         image.brokers().keySet().forEach(id -> loads.put(id, new Load()));
         List<Views.Troubled> troubled = new ArrayList<>();
@@ -67,7 +84,7 @@ final class ClusterHealth {
         return new Views.Cluster(
                 image.clusterId(),
                 controller(),
-                services.self().value(),
+                cluster.self().value(),
                 image.topics().size(),
                 partitions,
                 underReplicated,
@@ -77,7 +94,7 @@ final class ClusterHealth {
                         .map(broker -> load(broker, loads.getOrDefault(broker.id(), new Load())))
                         .toList(),
                 troubled,
-                services.waitsFor().get());
+                waitsFor.get());
     }
 
     private static void count(Map<BrokerId, Load> loads, PartitionImage partition, PartitionStatus standing) {
@@ -105,12 +122,12 @@ final class ClusterHealth {
      * {@code after} has the form {@code orders-3}. Null if the broker does not exist.
      */
     Views.@Nullable BrokerDetail broker(BrokerId id, int limit, String after) {
-        MetadataImage image = services.metadata().image();
+        MetadataImage image = cluster.image();
         BrokerImage broker = image.brokers().get(id);
         if (broker == null) {
             return null;
         }
-        PartitionStatuses standings = new PartitionStatuses(services.leaders(), image);
+        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         Place from = Place.parse(after);
         Map<BrokerId, Load> loads = new TreeMap<>();
         List<Views.Hosted> hosted = new ArrayList<>();
@@ -175,15 +192,15 @@ final class ClusterHealth {
                 broker.host(),
                 broker.port(),
                 broker.rack(),
-                services.leaders().isAlive(broker.id()),
+                cluster.leaders().isAlive(broker.id()),
                 load.leads,
                 load.replicas,
                 load.behind);
     }
 
     private @Nullable Integer controller() {
-        Leader controller = services.leaders().leader(PartitionId.METADATA);
-        return controller == null ? null : controller.broker().value();
+        BrokerId controller = cluster.controller();
+        return controller == null ? null : controller.value();
     }
 
     private static @Nullable Integer leader(PartitionStatus standing) {

@@ -1,9 +1,8 @@
 package barnabas.management;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Scheduler;
-import akka.actor.typed.javadsl.AskPattern;
 import barnabas.broker.Answers;
+import barnabas.broker.BrokerService;
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.management.MessagesResponder.Batches;
 import barnabas.management.MessagesResponder.Command;
@@ -37,12 +36,12 @@ final class ClusterMessages {
     /** The most partitions in one question, so that it fits into one message. */
     private static final int ASKED_AT_ONCE = 200;
 
-    private final ManagementServices services;
-    private final Scheduler scheduler;
+    private final ClusterView cluster;
+    private final BrokerService<Command> service;
 
-    ClusterMessages(ManagementServices services, Scheduler scheduler) {
-        this.services = services;
-        this.scheduler = scheduler;
+    ClusterMessages(ClusterView cluster) {
+        this.cluster = cluster;
+        this.service = new BrokerService<>(cluster, MessagesResponder.NAME, MessagesResponder.LEVEL, ANSWER_MAX);
     }
 
     /**
@@ -71,11 +70,11 @@ final class ClusterMessages {
 
     /** Adds to each message of a transaction how that has ended, if its partition's leader says so. Never fails. */
     CompletionStage<List<Views.Message>> withOutcomes(TopicImage topic, List<Views.Message> messages) {
-        boolean allAnswer = services.metadata().image().featureLevel() >= MessagesResponder.OUTCOMES_LEVEL;
+        boolean allAnswer = cluster.image().featureLevel() >= MessagesResponder.OUTCOMES_LEVEL;
         Map<BrokerId, Map<Integer, Transactional>> questions = new HashMap<>();
         for (int place = 0; place < messages.size(); place++) {
             Views.Message message = messages.get(place);
-            BrokerId broker = allAnswer ? reader(topic, message.partition()) : services.self();
+            BrokerId broker = allAnswer ? reader(topic, message.partition()) : cluster.self();
             if (message.producerId() != null && broker != null) {
                 questions
                         .computeIfAbsent(broker, first -> new LinkedHashMap<>())
@@ -84,9 +83,9 @@ final class ClusterMessages {
         }
         return Answers.of(
                         questions.keySet(),
-                        broker -> ask(
+                        broker -> service.<Outcomes>ask(
                                 broker,
-                                (ActorRef<Outcomes> replyTo) -> new MessagesResponder.FindOutcomes(
+                                replyTo -> new MessagesResponder.FindOutcomes(
                                         topic.name(),
                                         List.copyOf(questions
                                                 .getOrDefault(broker, Map.of())
@@ -107,14 +106,12 @@ final class ClusterMessages {
 
     /** During an upgrade, the leader may have an older version. Then the replica on this broker is read. */
     private @Nullable BrokerId reader(TopicImage topic, int partition) {
-        Leader leader = services.leaders().leader(topic, partition);
-        return leader == null
-                ? null
-                : services.messageDoors().apply(leader.broker()) == null ? services.self() : leader.broker();
+        Leader leader = cluster.leaders().leader(topic, partition);
+        return leader == null ? null : service.isAvailableOn(leader.broker()) ? leader.broker() : cluster.self();
     }
 
     private CompletionStage<List<Part>> read(BrokerId broker, String topic, List<Position> from) {
-        return ask(broker, (ActorRef<Batches> replyTo) -> new MessagesResponder.Read(topic, from, 0, replyTo))
+        return service.<Batches>ask(broker, replyTo -> new MessagesResponder.Read(topic, from, 0, replyTo))
                 .thenCompose(batches -> {
                     Part first =
                             batches.parts().isEmpty() ? null : batches.parts().get(0);
@@ -136,9 +133,7 @@ final class ClusterMessages {
 
     /** Requests the rest of a batch that is larger than an answer. Returns false if a compaction has replaced it. */
     private CompletionStage<Boolean> complete(BrokerId broker, String topic, List<Position> only, ByteBuffer all) {
-        return ask(
-                        broker,
-                        (ActorRef<Batches> replyTo) -> new MessagesResponder.Read(topic, only, all.position(), replyTo))
+        return service.<Batches>ask(broker, replyTo -> new MessagesResponder.Read(topic, only, all.position(), replyTo))
                 .thenCompose(batches -> {
                     Part next =
                             batches.parts().isEmpty() ? null : batches.parts().get(0);
@@ -154,26 +149,17 @@ final class ClusterMessages {
 
     /** Appends a batch to a partition. Fails if it is unknown whether that has happened. */
     CompletionStage<Written> write(TopicImage topic, int partition, ByteBuffer batch) {
-        Leader leader = services.leaders().leader(topic, partition);
+        Leader leader = cluster.leaders().leader(topic, partition);
         if (leader == null) {
             return CompletableFuture.completedFuture(new Written(Errors.LEADER_NOT_AVAILABLE, -1, null));
         }
-        if (services.messageDoors().apply(leader.broker()) == null) {
+        if (!service.isAvailableOn(leader.broker())) {
             return CompletableFuture.completedFuture(new Written(
                     Errors.UNSUPPORTED_VERSION,
                     -1,
                     "broker " + leader.broker() + " leads the partition and has an older version"));
         }
-        return ask(
-                leader.broker(),
-                (ActorRef<Written> replyTo) -> new MessagesResponder.Write(topic.name(), partition, batch, replyTo));
-    }
-
-    private <A> CompletionStage<A> ask(BrokerId broker, akka.japi.function.Function<ActorRef<A>, Command> question) {
-        ActorRef<Command> door = services.messageDoors().apply(broker);
-        return door == null
-                ? CompletableFuture.failedFuture(
-                        new IllegalStateException("broker=" + broker + " is not a member of the cluster"))
-                : AskPattern.ask(door, question, ANSWER_MAX, scheduler);
+        return service.<Written>ask(
+                leader.broker(), replyTo -> new MessagesResponder.Write(topic.name(), partition, batch, replyTo));
     }
 }

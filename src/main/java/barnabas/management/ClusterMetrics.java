@@ -1,24 +1,31 @@
 package barnabas.management;
 
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
-import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Metrics on the state of the cluster. If a partition's value is the same on every broker, only the partition's leader
  * reports it, so that scraping all brokers counts nothing twice. If a value differs between replicas, each broker
  * reports that of its own replica.
  */
-final class ClusterMetrics {
+record ClusterMetrics(
+        ClusterView cluster,
+        ReplicaDirectory replicas,
+        ToIntFunction<TopicImage> minInSyncOf,
+        BooleanSupplier serving) {
     private static final String REPLICA_MANAGER = "kafka_server_replicamanager_";
     private static final String CONTROLLER = "kafka_controller_kafkacontroller_";
 
@@ -33,18 +40,10 @@ final class ClusterMetrics {
         int partitions;
     }
 
-    private final ManagementServices services;
-    private final BrokerId self;
-
-    ClusterMetrics(ManagementServices services) {
-        this.services = services;
-        this.self = services.self();
-    }
-
     void add(Families families) {
-        MetadataImage image = services.metadata().image();
+        MetadataImage image = cluster.image();
         brokers(families, image);
-        PartitionStatuses standings = new PartitionStatuses(services.leaders(), image);
+        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         Totals totals = new Totals();
         for (TopicImage topic : image.topics().values()) {
             families.gauge(
@@ -53,7 +52,7 @@ final class ClusterMetrics {
                     topic.partitions().size(),
                     "topic",
                     topic.name());
-            int minInSync = services.minInSync().applyAsInt(topic);
+            int minInSync = minInSyncOf.applyAsInt(topic);
             for (PartitionImage partition : topic.partitions()) {
                 add(families, standings, topic, partition, minInSync, totals);
             }
@@ -63,7 +62,7 @@ final class ClusterMetrics {
 
     private void brokers(Families families, MetadataImage image) {
         List<BrokerImage> alive = image.brokers().values().stream()
-                .filter(broker -> services.leaders().isAlive(broker.id()))
+                .filter(broker -> cluster.leaders().isAlive(broker.id()))
                 .toList();
         families.gauge("kafka_brokers", "Brokers that are online, as far as this one knows.", alive.size());
         for (BrokerImage broker : alive) {
@@ -86,7 +85,7 @@ final class ClusterMetrics {
             Totals totals) {
         PartitionStatus standing = standings.of(topic, partition);
         Leader leader = standing.leader();
-        Replica replica = services.replicas().find(new PartitionId(topic.name(), partition.partition(), topic.id()));
+        Replica replica = replicas.find(new PartitionId(topic.name(), partition.partition(), topic.id()));
         Labels labels = Labels.of("topic", topic.name(), "partition", Integer.toString(partition.partition()));
         totals.partitions++;
         totals.leaderless += leader == null ? 1 : 0;
@@ -95,7 +94,7 @@ final class ClusterMetrics {
             totals.damaged += replica.damaged() ? 1 : 0;
             ofReplica(families, replica, labels);
         }
-        if (leader != null && leader.broker().equals(self)) {
+        if (leader != null && leader.broker().equals(cluster.self())) {
             totals.led++;
             totals.underReplicated += standing.isUnderReplicated(partition) ? 1 : 0;
             totals.underMinIsr += standing.inSync().size() < minInSync ? 1 : 0;
@@ -178,8 +177,7 @@ final class ClusterMetrics {
                 REPLICA_MANAGER + "underminisrpartitioncount",
                 "Partitions that this broker leads and that have fewer than min.insync.replicas in sync.",
                 totals.underMinIsr);
-        Leader controller = services.leaders().leader(PartitionId.METADATA);
-        boolean controls = controller != null && controller.broker().equals(self);
+        boolean controls = cluster.self().equals(cluster.controller());
         families.gauge(CONTROLLER + "activecontrollercount", "1 on the controller.", controls ? 1 : 0);
         families.gauge(
                 CONTROLLER + "offlinepartitionscount",
@@ -196,9 +194,6 @@ final class ClusterMetrics {
                 "kafka_controller_controllerstats_uncleanleaderelections",
                 "Always 0: a replica that lacks committed records is never elected.",
                 0);
-        families.gauge(
-                "barnabas_serving",
-                "1 while this broker serves its clients.",
-                services.serving().getAsBoolean() ? 1 : 0);
+        families.gauge("barnabas_serving", "1 while this broker serves its clients.", serving.getAsBoolean() ? 1 : 0);
     }
 }

@@ -1,9 +1,8 @@
 package barnabas.management;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Scheduler;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.http.javadsl.model.StatusCodes;
+import barnabas.broker.BrokerService;
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.management.TransactionsResponder.Command;
@@ -12,12 +11,10 @@ import barnabas.management.TransactionsResponder.Listed;
 import barnabas.management.TransactionsResponder.Open;
 import barnabas.management.TransactionsResponder.OpenTransaction;
 import barnabas.management.TransactionsResponder.Outcome;
-import barnabas.metadata.BrokerImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,69 +35,43 @@ final class ClusterTransactions {
     private static final Duration ABORT_MAX = Duration.ofSeconds(10);
 
     private static final int OPEN_MAX = 10_000;
-    private static final Views.Transactions NONE = new Views.Transactions(List.of(), false, null);
-    private static final Views.Transactions NOT_TOLD = new Views.Transactions(List.of(), true, null);
 
-    private final ManagementServices services;
-    private final Scheduler scheduler;
+    private final ClusterView cluster;
+    private final BrokerService<Command> service;
 
-    ClusterTransactions(ManagementServices services, Scheduler scheduler) {
-        this.services = services;
-        this.scheduler = scheduler;
-    }
-
-    /** Fails if the broker cannot answer, or has not answered in time. */
-    private <A> CompletableFuture<A> ask(
-            BrokerId broker, Duration within, akka.japi.function.Function<ActorRef<A>, Command> question) {
-        ActorRef<Command> door = services.transactionDoors().apply(broker);
-        return door == null
-                ? CompletableFuture.failedFuture(new IllegalStateException(
-                        "broker=" + broker + " is not a member of the cluster, or has an older version"))
-                : AskPattern.ask(door, question, within, scheduler).toCompletableFuture();
+    ClusterTransactions(ClusterView cluster) {
+        this.cluster = cluster;
+        this.service =
+                new BrokerService<>(cluster, TransactionsResponder.NAME, TransactionsResponder.LEVEL, ANSWER_MAX);
     }
 
     /**
      * The first {@code limit} matching ids of the cluster after {@code after}, in their order. A broker that does not
      * answer in time is left out.
      */
-    CompletionStage<Views.Transactions> transactions(TransactionFilter filter, int limit, String after) {
-        if (services.metadata().image().topic(Topic.TRANSACTION_STATE_TOPIC_NAME) == null) {
-            return CompletableFuture.completedFuture(NONE);
+    CompletionStage<NamedPage<Views.TransactionSummary>> transactions(
+            TransactionFilter filter, int limit, String after) {
+        if (cluster.image().topic(Topic.TRANSACTION_STATE_TOPIC_NAME) == null) {
+            return CompletableFuture.completedFuture(new NamedPage<>(List.of(), false, null));
         }
-        List<CompletableFuture<Views.Transactions>> pages = new ArrayList<>();
-        for (BrokerImage broker : services.metadata().image().brokers().values()) {
-            if (services.leaders().isAlive(broker.id())) {
-                pages.add(ask(
-                                broker.id(),
-                                ANSWER_MAX,
-                                (ActorRef<Listed> replyTo) ->
-                                        new TransactionsResponder.ListTransactions(filter, limit, after, replyTo))
-                        .handle((listed, late) -> listed == null ? NOT_TOLD : listed.transactions()));
-            }
-        }
-        if (!ClusterGroups.isLed(services, Topic.TRANSACTION_STATE_TOPIC_NAME)) {
-            pages.add(CompletableFuture.completedFuture(NOT_TOLD));
-        }
-        return CompletableFuture.allOf(pages.toArray(CompletableFuture[]::new))
-                .thenApply(done ->
-                        merged(pages.stream().map(CompletableFuture::join).toList(), limit));
-    }
-
-    private static Views.Transactions merged(List<Views.Transactions> pages, int limit) {
-        List<NamedPage<Views.TransactionSummary>> named = pages.stream()
-                .map(page -> new NamedPage<>(page.transactions(), page.next()))
-                .toList();
-        NamedPage<Views.TransactionSummary> merged = NamedPage.merge(named, Views.TransactionSummary::id, limit);
-        return new Views.Transactions(
-                merged.items(), pages.stream().anyMatch(Views.Transactions::incomplete), merged.next());
+        boolean lacksCoordinator = cluster.lacksLeader(Topic.TRANSACTION_STATE_TOPIC_NAME);
+        return service.<Listed>askAll(
+                        cluster.online(),
+                        replyTo -> new TransactionsResponder.ListTransactions(filter, limit, after, replyTo))
+                .thenApply(answers -> NamedPage.merge(
+                        answers.told().values().stream()
+                                .map(Listed::transactions)
+                                .map(page -> new NamedPage<>(page.transactions(), page.incomplete(), page.next()))
+                                .toList(),
+                        lacksCoordinator || !answers.silent().isEmpty(),
+                        Views.TransactionSummary::id,
+                        limit));
     }
 
     /** The id's transaction. Fails with a {@link Refusal} if there is none, or if it cannot be read now. */
     CompletionStage<Views.Transaction> transaction(String id) {
-        return ask(
-                        coordinator(id),
-                        ANSWER_MAX,
-                        (ActorRef<Described> replyTo) -> new TransactionsResponder.DescribeTransaction(id, replyTo))
+        return service.<Described>ask(
+                        coordinator(id), replyTo -> new TransactionsResponder.DescribeTransaction(id, replyTo))
                 .handle((described, late) -> {
                     if (described == null || described.error() != Errors.NONE) {
                         throw silent(id);
@@ -115,10 +86,8 @@ final class ClusterTransactions {
 
     /** Aborts the id's open transaction, and fences its producer. Fails with a {@link Refusal}. */
     CompletionStage<Views.AbortedTransaction> abort(String id) {
-        return ask(
-                        coordinator(id),
-                        ABORT_MAX,
-                        (ActorRef<Outcome> replyTo) -> new TransactionsResponder.AbortTransaction(id, replyTo))
+        return service.within(ABORT_MAX)
+                .<Outcome>ask(coordinator(id), replyTo -> new TransactionsResponder.AbortTransaction(id, replyTo))
                 .handle((outcome, late) -> {
                     switch (outcome == null ? Errors.REQUEST_TIMED_OUT : outcome.error()) {
                         case NONE -> {
@@ -142,12 +111,11 @@ final class ClusterTransactions {
     }
 
     private BrokerId coordinator(String id) {
-        PartitionId partition =
-                TransactionCoordinators.partitionOf(services.metadata().image(), id);
+        PartitionId partition = TransactionCoordinators.partitionOf(cluster.image(), id);
         if (partition == null) {
             throw unknown(id);
         }
-        Leader leader = services.leaders().leader(partition);
+        Leader leader = cluster.leaders().leader(partition);
         if (leader == null) {
             throw silent(id);
         }
@@ -179,9 +147,9 @@ final class ClusterTransactions {
      * asked again.
      */
     private CompletionStage<Views.PartitionTransactions> joined(
-            String topic, int partition, Open first, Views.Transactions page) {
+            String topic, int partition, Open first, NamedPage<Views.TransactionSummary> page) {
         Map<Long, Views.TransactionSummary> known = new HashMap<>();
-        page.transactions().forEach(transaction -> known.put(transaction.producerId(), transaction));
+        page.items().forEach(transaction -> known.put(transaction.producerId(), transaction));
         boolean complete = !page.incomplete() && page.next() == null;
         return first.transactions().stream().allMatch(open -> known.containsKey(open.producerId()))
                 ? CompletableFuture.completedFuture(view(first, known, complete))
@@ -189,17 +157,15 @@ final class ClusterTransactions {
     }
 
     private CompletionStage<Open> open(String name, int partition) {
-        TopicImage topic = services.metadata().image().topic(name);
+        TopicImage topic = cluster.image().topic(name);
         if (topic == null || topic.partition(partition) == null) {
             throw new Refusal(StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.");
         }
-        Leader leader = services.leaders().leader(topic, partition);
+        Leader leader = cluster.leaders().leader(topic, partition);
         CompletableFuture<Open> answer = leader == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("no leader"))
-                : ask(
-                        leader.broker(),
-                        ANSWER_MAX,
-                        (ActorRef<Open> replyTo) -> new TransactionsResponder.ListOpen(name, partition, replyTo));
+                : service.<Open>ask(
+                        leader.broker(), replyTo -> new TransactionsResponder.ListOpen(name, partition, replyTo));
         return answer.handle((open, late) -> {
             if (open == null || open.error() != Errors.NONE) {
                 throw new Refusal(

@@ -57,7 +57,7 @@ final class ConsumerLag {
                     ? inFile.read(0, inFile.size())
                     : found.records();
             RecordCursor records =
-                    new RecordCursor(batches, offset, aborted(found), false, PartRecords.DECOMPRESSED_MAX);
+                    new RecordCursor(batches, offset, aborted(found), false, RequestLimits.DECOMPRESSED_MAX);
             LogRecord first = records.next();
             if (first != null) {
                 return Math.max(0, nowMs - first.timestamp()) / 1000.0;

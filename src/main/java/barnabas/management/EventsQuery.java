@@ -34,11 +34,11 @@ record EventsQuery(EventFilter filter, @Nullable BrokerId broker, boolean follow
         }
         boolean follow = parameters.containsKey("follow") && !"false".equals(parameters.get("follow"));
         String topic = parameters.get("topic");
-        int partition = (int) Numbers.of(parameters, "partition", 0, Integer.MAX_VALUE, -1);
+        int partition = (int) Parameters.number(parameters, "partition", 0, Integer.MAX_VALUE, -1);
         if (partition >= 0 && topic == null) {
             throw Refusal.badRequest("The parameter partition needs the parameter topic.");
         }
-        int broker = (int) Numbers.of(parameters, "broker", 0, Integer.MAX_VALUE, -1);
+        int broker = (int) Parameters.number(parameters, "broker", 0, Integer.MAX_VALUE, -1);
         EventFilter filter = new EventFilter(
                 topic,
                 partition,
@@ -46,7 +46,7 @@ record EventsQuery(EventFilter filter, @Nullable BrokerId broker, boolean follow
                 kinds(parameters.get("kind")),
                 since(parameters.get("since")),
                 -1,
-                (int) Numbers.of(parameters, "limit", 1, LIMIT_MAX, LIMIT_DEFAULT));
+                (int) Parameters.number(parameters, "limit", 1, LIMIT_MAX, LIMIT_DEFAULT));
         return new EventsQuery(filter, broker < 0 ? null : new BrokerId(broker), follow);
     }
 

@@ -1,13 +1,16 @@
 package barnabas.management;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Scheduler;
-import akka.actor.typed.javadsl.AskPattern;
+import barnabas.broker.BrokerService;
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.coordinator.group.GroupCoordinators;
-import barnabas.metadata.TopicImage;
+import barnabas.management.GroupsResponder.At;
+import barnabas.management.GroupsResponder.Extent;
+import barnabas.management.GroupsResponder.Located;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
+import barnabas.model.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +18,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,64 +32,85 @@ import org.jspecify.annotations.Nullable;
 final class GroupResponders {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
-    private final ManagementServices services;
-    private final Scheduler scheduler;
+    private final ClusterView cluster;
+    private final BrokerService<GroupsResponder.Command> service;
 
-    GroupResponders(ManagementServices services, Scheduler scheduler) {
-        this.services = services;
-        this.scheduler = scheduler;
+    GroupResponders(ClusterView cluster) {
+        this.cluster = cluster;
+        this.service = new BrokerService<>(cluster, GroupsResponder.NAME, FeatureLevel.FIRST, ANSWER_MAX);
     }
 
-    /** Asks a broker. Fails if the broker is no member of the Akka cluster, or has not answered after five seconds. */
-    <A> CompletableFuture<A> ask(
-            BrokerId broker, akka.japi.function.Function<ActorRef<A>, GroupsResponder.Command> question) {
-        ActorRef<GroupsResponder.Command> door = services.groupDoors().apply(broker);
-        return door == null
-                ? CompletableFuture.failedFuture(
-                        new IllegalStateException("broker=" + broker + " is not a member of the cluster"))
-                : AskPattern.ask(door, question, ANSWER_MAX, scheduler).toCompletableFuture();
+    BrokerService<GroupsResponder.Command> service() {
+        return service;
     }
 
     /** The partition that stores a group, null while there is no {@code __consumer_offsets}. */
     @Nullable PartitionId partitionOf(String group) {
-        return GroupCoordinators.partitionOf(services.metadata().image(), group);
+        return GroupCoordinators.partitionOf(cluster.image(), group);
     }
 
     /** The broker that coordinates a group, null while there is none. */
     @Nullable Leader coordinator(String group) {
         PartitionId partition = partitionOf(group);
-        return partition == null ? null : services.leaders().leader(partition);
+        return partition == null ? null : cluster.leaders().leader(partition);
     }
-
-    /** The leader of a partition, null if it has none or does not exist. */
-    @Nullable Leader leader(String name, int partition) {
-        TopicImage topic = services.metadata().image().topic(name);
-        return topic == null ? null : services.leaders().leader(topic, partition);
-    }
-
-    /** A part of the questions for one leader, small enough for one message. */
-    record Part<T>(BrokerId leader, List<T> asked) {}
 
     /**
-     * Divides questions about partitions among the partitions' leaders.
+     * Asks the leaders of partitions for their offsets. Never fails. A partition is left out if it has no leader, or if
+     * that does not respond or cannot tell.
+     *
+     * @param timestamp as in {@link GroupsResponder.Locate}
+     */
+    CompletionStage<Map<TopicPartition, Extent>> extents(
+            Collection<TopicPartition> partitions, @Nullable Long timestamp) {
+        Map<TopicPartition, Extent> known = new ConcurrentHashMap<>();
+        return askLeaders(
+                        partitions,
+                        partition -> cluster.leader(partition.topic(), partition.partition()),
+                        (leader, asked) -> {
+                            List<At> places = asked.stream()
+                                    .map(at -> new At(at.topic(), at.partition()))
+                                    .toList();
+                            return service.<Located>ask(
+                                            leader, replyTo -> new GroupsResponder.Locate(places, timestamp, replyTo))
+                                    .thenAccept(located -> {
+                                        for (int i = 0; i < asked.size(); i++) {
+                                            if (located.extents().get(i).error() == Errors.NONE) {
+                                                known.put(
+                                                        asked.get(i),
+                                                        located.extents().get(i));
+                                            }
+                                        }
+                                    });
+                        })
+                .thenApply(done -> known);
+    }
+
+    /**
+     * Divides questions about partitions among the partitions' leaders, in parts that fit into one message. Completes
+     * when each part has been answered or has failed, and never fails.
      *
      * @param leader returns the leader of the partition that an item is about; items without a leader are left out
      */
-    static <T> List<Part<T>> byLeader(Collection<T> items, Function<T, @Nullable Leader> leader) {
-        Map<BrokerId, List<T>> all = new LinkedHashMap<>();
+    static <T> CompletionStage<?> askLeaders(
+            Collection<T> items,
+            Function<T, @Nullable Leader> leader,
+            BiFunction<BrokerId, List<T>, CompletableFuture<?>> ask) {
+        Map<BrokerId, List<T>> byLeader = new LinkedHashMap<>();
         for (T item : items) {
             Leader of = leader.apply(item);
             if (of != null) {
-                all.computeIfAbsent(of.broker(), broker -> new ArrayList<>()).add(item);
+                byLeader.computeIfAbsent(of.broker(), broker -> new ArrayList<>())
+                        .add(item);
             }
         }
-        List<Part<T>> parts = new ArrayList<>();
-        all.forEach((broker, its) -> {
+        List<CompletableFuture<?>> parts = new ArrayList<>();
+        byLeader.forEach((broker, its) -> {
             for (int from = 0; from < its.size(); from += GroupsResponder.MEASURED_AT_ONCE) {
                 int to = Math.min(its.size(), from + GroupsResponder.MEASURED_AT_ONCE);
-                parts.add(new Part<>(broker, its.subList(from, to)));
+                parts.add(ask.apply(broker, its.subList(from, to)));
             }
         });
-        return parts;
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).exceptionally(silent -> null);
     }
 }

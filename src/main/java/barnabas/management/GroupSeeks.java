@@ -1,25 +1,25 @@
 package barnabas.management;
 
-import akka.actor.typed.ActorRef;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
+import barnabas.broker.BrokerService;
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
-import barnabas.broker.MetadataCache;
+import barnabas.management.GroupsResponder.Described;
+import barnabas.management.GroupsResponder.Outcome;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.StartPosition;
 import barnabas.model.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
@@ -36,12 +36,14 @@ final class GroupSeeks {
      */
     static final int PARTITIONS_MAX = 5000;
 
-    private final MetadataCache metadata;
-    private final GroupResponders doors;
+    private final ClusterView cluster;
+    private final GroupResponders responders;
+    private final BrokerService<GroupsResponder.Command> service;
 
-    GroupSeeks(MetadataCache metadata, GroupResponders doors) {
-        this.metadata = metadata;
-        this.doors = doors;
+    GroupSeeks(ClusterView cluster) {
+        this.cluster = cluster;
+        this.responders = new GroupResponders(cluster);
+        this.service = responders.service();
     }
 
     /**
@@ -73,9 +75,7 @@ final class GroupSeeks {
 
     /** Deletes the group and all its offsets. */
     CompletionStage<Views.DeletedGroup> delete(String group) {
-        return doors.ask(
-                        coordinator(group),
-                        (ActorRef<GroupsResponder.Outcome> replyTo) -> new GroupsResponder.DeleteGroup(group, replyTo))
+        return service.<Outcome>ask(coordinator(group), replyTo -> new GroupsResponder.DeleteGroup(group, replyTo))
                 .handle((outcome, late) -> {
                     require(group, outcome);
                     return new Views.DeletedGroup(group);
@@ -83,10 +83,7 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> committed(Visitor visitor, String group) {
-        return doors.ask(
-                        coordinator(group),
-                        (ActorRef<GroupsResponder.Described> replyTo) ->
-                                new GroupsResponder.DescribeGroup(group, replyTo))
+        return service.<Described>ask(coordinator(group), replyTo -> new GroupsResponder.DescribeGroup(group, replyTo))
                 .handle((described, late) -> {
                     if (described == null || described.error() != Errors.NONE) {
                         throw notNow(group);
@@ -123,14 +120,14 @@ final class GroupSeeks {
     private Set<TopicPartition> named(SeekOrder order) {
         Set<TopicPartition> named = new TreeSet<>();
         for (String name : order.topics()) {
-            TopicImage topic = metadata.image().topic(name);
+            TopicImage topic = cluster.image().topic(name);
             if (topic == null) {
                 throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
             }
             topic.partitions().forEach(partition -> named.add(new TopicPartition(name, partition.partition())));
         }
         for (TopicPartition at : order.partitions()) {
-            TopicImage topic = metadata.image().topic(at.topic());
+            TopicImage topic = cluster.image().topic(at.topic());
             if (topic == null || topic.partition(at.partition()) == null) {
                 throw new Refusal(StatusCodes.NOT_FOUND, "There is no partition '" + at + "'.");
             }
@@ -152,42 +149,23 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> located(Set<TopicPartition> partitions, StartPosition to) {
-        Map<TopicPartition, Long> found = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(GroupResponders.byLeader(partitions, this::leader).stream()
-                        .map(part -> locate(part.leader(), part.asked(), to, found))
-                        .toArray(CompletableFuture[]::new))
-                .thenApply(done -> new TreeMap<>(found));
-    }
-
-    private Leader leader(TopicPartition partition) {
-        Leader leader = doors.leader(partition.topic(), partition.partition());
-        if (leader == null) {
-            throw unknownExtent(partition);
+        for (TopicPartition partition : partitions) {
+            if (cluster.leader(partition.topic(), partition.partition()) == null) {
+                throw unknownExtent(partition);
+            }
         }
-        return leader;
-    }
-
-    private CompletableFuture<?> locate(
-            BrokerId leader, List<TopicPartition> partitions, StartPosition to, Map<TopicPartition, Long> found) {
         Long timestamp = to instanceof StartPosition.AtTimestamp at ? at.epochMs() : null;
-        List<GroupsResponder.At> places = partitions.stream()
-                .map(at -> new GroupsResponder.At(at.topic(), at.partition()))
-                .toList();
-        return doors.ask(
-                        leader,
-                        (ActorRef<GroupsResponder.Located> replyTo) ->
-                                new GroupsResponder.Locate(places, timestamp, replyTo))
-                .handle((located, late) -> {
-                    for (int i = 0; i < partitions.size(); i++) {
-                        GroupsResponder.Extent extent =
-                                located == null ? null : located.extents().get(i);
-                        if (extent == null || extent.error() != Errors.NONE) {
-                            throw unknownExtent(partitions.get(i));
-                        }
-                        found.put(partitions.get(i), to.resolve(extent.start(), extent.end(), extent.atTimestamp()));
-                    }
-                    return located;
-                });
+        return responders.extents(partitions, timestamp).thenApply(extents -> {
+            SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
+            for (TopicPartition partition : partitions) {
+                GroupsResponder.Extent extent = extents.get(partition);
+                if (extent == null) {
+                    throw unknownExtent(partition);
+                }
+                offsets.put(partition, to.resolve(extent.start(), extent.end(), extent.atTimestamp()));
+            }
+            return offsets;
+        });
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> stored(
@@ -198,10 +176,8 @@ final class GroupSeeks {
         List<GroupsResponder.Position> positions = new ArrayList<>();
         offsets.forEach(
                 (at, offset) -> positions.add(new GroupsResponder.Position(at.topic(), at.partition(), offset)));
-        return doors.ask(
-                        coordinator(group),
-                        (ActorRef<GroupsResponder.Outcome> replyTo) ->
-                                new GroupsResponder.CommitOffsets(group, positions, replyTo))
+        return service.<Outcome>ask(
+                        coordinator(group), replyTo -> new GroupsResponder.CommitOffsets(group, positions, replyTo))
                 .handle((outcome, late) -> {
                     require(group, outcome);
                     return offsets;
@@ -209,7 +185,7 @@ final class GroupSeeks {
     }
 
     private BrokerId coordinator(String group) {
-        Leader coordinator = doors.coordinator(group);
+        Leader coordinator = responders.coordinator(group);
         if (coordinator == null) {
             throw notNow(group);
         }

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
@@ -42,14 +41,11 @@ final class GroupsReader {
     private final GroupCoordinators coordinators;
     private final MetadataCache metadata;
     private final ReplicaDirectory replicas;
-    private final LongSupplier nowMs;
 
-    GroupsReader(
-            GroupCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, LongSupplier nowMs) {
+    GroupsReader(GroupCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas) {
         this.coordinators = coordinators;
         this.metadata = metadata;
         this.replicas = replicas;
-        this.nowMs = nowMs;
     }
 
     /**
@@ -200,7 +196,7 @@ final class GroupsReader {
     /** The lag according to the replica on this broker, unknown if there is none. */
     Views.Lag lag(String name, int partition, long committed) {
         Replica replica = replica(name, partition);
-        return replica == null ? Views.Lag.UNKNOWN : ConsumerLag.of(replica, committed, nowMs.getAsLong());
+        return replica == null ? Views.Lag.UNKNOWN : ConsumerLag.of(replica, committed, System.currentTimeMillis());
     }
 
     /**
@@ -246,7 +242,6 @@ final class GroupsReader {
     }
 
     private @Nullable Replica replica(String name, int partition) {
-        TopicImage topic = metadata.image().topic(name);
-        return topic == null ? null : replicas.find(new PartitionId(name, partition, topic.id()));
+        return replicas.find(metadata.image(), name, partition);
     }
 }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
+import barnabas.broker.BrokerService;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.coordinator.group.GroupCoordinators;
@@ -28,10 +29,10 @@ public final class GroupsResponder {
     /** The most positions in one question. Each takes the reading of a record. */
     static final int MEASURED_AT_ONCE = 200;
 
-    public sealed interface Command {}
+    public sealed interface Command extends BrokerService.Message {}
 
     /** A response, which may be large. */
-    sealed interface Answer {}
+    sealed interface Answer extends BrokerService.CompressedMessage {}
 
     /** Requests a page of groups. The response is {@link Listed}. */
     record ListGroups(int limit, String after, ActorRef<Listed> replyTo) implements Command {}
@@ -93,7 +94,7 @@ public final class GroupsResponder {
      */
     public static Behavior<Command> create(
             GroupCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, Executor blocking) {
-        GroupsReader reader = new GroupsReader(coordinators, metadata, replicas, System::currentTimeMillis);
+        GroupsReader reader = new GroupsReader(coordinators, metadata, replicas);
         GroupsWriter writer = new GroupsWriter(coordinators, metadata);
         Behavior<Command> door = Behaviors.receive(Command.class)
                 .onMessage(ListGroups.class, list -> {

@@ -6,12 +6,16 @@ import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.server.Directives;
+import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Creates responses in JSON. */
 final class Json {
@@ -23,9 +27,23 @@ final class Json {
         return response(StatusCodes.OK, view);
     }
 
+    static Route respond(Object view) {
+        return Directives.complete(ok(view));
+    }
+
+    /** If the stage fails with a {@link Refusal}, that is the response. */
+    static Route respondLater(CompletionStage<?> view) {
+        return Directives.completeWithFuture(view.thenApply(Json::ok));
+    }
+
     /** @param sentence the error message for people */
     static HttpResponse failure(StatusCode status, String sentence) {
         return response(status, new Views.Failure(sentence));
+    }
+
+    /** An error response for a handler that returns a stage. */
+    static CompletionStage<HttpResponse> refuse(StatusCode status, String sentence) {
+        return CompletableFuture.completedFuture(failure(status, sentence));
     }
 
     /** @param json sent without changes */

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.MediaTypes;
 import akka.http.javadsl.model.StatusCodes;
@@ -12,8 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * A POST route with a small JSON body. It accepts no other content type. The response names the fields that had no
- * effect, in {@code ignored}.
+ * Reads the small JSON body of a POST request. It accepts no other content type. The response names the fields that had
+ * no effect, in {@code ignored}.
  */
 final class JsonPost extends AllDirectives {
     private static final long BODY_BYTES_MAX = 64 * 1024;
@@ -32,18 +33,15 @@ final class JsonPost extends AllDirectives {
     }
 
     /** @param answer gets a missing node if the body is empty, and responds with a JSON object */
-    Route route(Function<JsonNode, CompletionStage<HttpResponse>> answer) {
-        return post(() -> extractRequest(
-                request -> request.entity().getContentLengthOption().orElse(0) > BODY_BYTES_MAX
-                        ? extractActorSystem(
-                                system -> completeWithFuture(UnusedBody.refuse(request, TOO_LARGE, system)))
-                        : withSizeLimit(BODY_BYTES_MAX, () -> body(answer))));
-    }
-
-    private Route body(Function<JsonNode, CompletionStage<HttpResponse>> answer) {
-        return entity(
-                Unmarshaller.forMediaType(MediaTypes.APPLICATION_JSON, Unmarshaller.entityToByteString()),
-                body -> completeWithFuture(answer(JsonBody.parse(body.toArrayUnsafe(), fields), answer)));
+    Route route(HttpRequest request, Function<JsonNode, CompletionStage<HttpResponse>> answer) {
+        if (request.entity().getContentLengthOption().orElse(0) > BODY_BYTES_MAX) {
+            return extractActorSystem(system -> completeWithFuture(UnusedBody.refuse(request, TOO_LARGE, system)));
+        }
+        return withSizeLimit(
+                BODY_BYTES_MAX,
+                () -> entity(
+                        Unmarshaller.forMediaType(MediaTypes.APPLICATION_JSON, Unmarshaller.entityToByteString()),
+                        body -> completeWithFuture(answer(JsonBody.parse(body.toArrayUnsafe(), fields), answer))));
     }
 
     private static CompletionStage<HttpResponse> answer(

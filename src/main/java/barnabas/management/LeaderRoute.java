@@ -1,9 +1,11 @@
 package barnabas.management;
 
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
+import barnabas.broker.MetadataCache;
+import barnabas.broker.Transfers;
 import barnabas.broker.Transfers.Move;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
@@ -12,7 +14,6 @@ import barnabas.model.PartitionId;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -20,37 +21,32 @@ import org.apache.kafka.common.protocol.Errors;
  * {@code POST /api/topics/TOPIC/partitions/N/leader} with {@code {"broker":2}} makes another broker the partition's
  * leader.
  */
-final class LeaderRoute {
+record LeaderRoute(MetadataCache metadata, Transfers transfers) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private final ManagementServices services;
-
-    LeaderRoute(ManagementServices services) {
-        this.services = services;
-    }
-
-    Route route(String topic, int partition) {
-        return new JsonPost("broker").route(body -> transfer(topic, partition, body));
+    Route transfer(HttpRequest request, String topic, int partition) {
+        return new JsonPost("broker").route(request, body -> transfer(topic, partition, body));
     }
 
     private CompletionStage<HttpResponse> transfer(String name, int partition, JsonNode body) {
         int to = broker(body.path("broker"));
         if (to < 0) {
-            return failure(StatusCodes.BAD_REQUEST, "The body must name the new leader, for example {\"broker\":2}.");
+            return Json.refuse(
+                    StatusCodes.BAD_REQUEST, "The body must name the new leader, for example {\"broker\":2}.");
         }
-        TopicImage topic = services.metadata().image().topic(name);
+        TopicImage topic = metadata.image().topic(name);
         PartitionImage places = topic == null ? null : topic.partition(partition);
         if (topic == null || places == null) {
-            return failure(StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.");
+            return Json.refuse(StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.");
         }
         if (!places.replicas().contains(new BrokerId(to))) {
-            return failure(
+            return Json.refuse(
                     StatusCodes.CONFLICT,
                     "Broker " + to + " has no replica of this partition. Its replicas are on brokers "
                             + places.replicas() + ".");
         }
         PartitionId id = new PartitionId(name, partition, topic.id());
-        return services.transfers()
+        return transfers
                 .transfer(List.of(new Move(id, new BrokerId(to))), TIMEOUT)
                 .thenApply(outcomes -> response(outcomes.get(0), to));
     }
@@ -71,9 +67,5 @@ final class LeaderRoute {
     /** The broker's number, -1 if the body contains none. */
     private static int broker(JsonNode broker) {
         return broker.isInt() && broker.asInt() >= 0 ? broker.asInt() : -1;
-    }
-
-    private static CompletionStage<HttpResponse> failure(StatusCode status, String sentence) {
-        return CompletableFuture.completedFuture(Json.failure(status, sentence));
     }
 }

@@ -1,20 +1,26 @@
 package barnabas.management;
 
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
+import barnabas.broker.ReplicaDirectory;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.group.GroupView;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
+import barnabas.metrics.Meters;
 import barnabas.metrics.TopicMeter;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Measures the load of this broker, such as its processor time, its traffic and the lag of its groups. Thread-safe. */
 final class LoadReader {
@@ -24,30 +30,40 @@ final class LoadReader {
      */
     static final int NAMED_MAX = 500;
 
-    private final LoadResponder.Parts parts;
+    private final ClusterView cluster;
+    private final GroupCoordinators coordinators;
     private final GroupsReader groups;
+    private final Meters meters;
+    private final Supplier<Optional<String>> clockDoubt;
     private final long startNanos = System.nanoTime();
 
-    LoadReader(LoadResponder.Parts parts) {
-        this.parts = parts;
-        this.groups =
-                new GroupsReader(parts.coordinators(), parts.metadata(), parts.replicas(), System::currentTimeMillis);
+    LoadReader(
+            ClusterView cluster,
+            GroupCoordinators coordinators,
+            ReplicaDirectory replicas,
+            Meters meters,
+            Supplier<Optional<String>> clockDoubt) {
+        this.cluster = cluster;
+        this.coordinators = coordinators;
+        this.groups = new GroupsReader(coordinators, cluster.metadata(), replicas);
+        this.meters = meters;
+        this.clockDoubt = clockDoubt;
     }
 
     CompletionStage<Views.BrokerLoad> read(Executor blocking) {
-        return parts.coordinators().views().thenApplyAsync(views -> read(views.groups()), blocking);
+        return coordinators.views().thenApplyAsync(views -> read(views.groups()), blocking);
     }
 
     private Views.BrokerLoad read(List<GroupView> coordinated) {
-        Map<String, TopicMeter> topics = parts.meters().topics();
+        Map<String, TopicMeter> topics = meters.topics();
         Led led = led();
         return new Views.BrokerLoad(
-                parts.self().value(),
+                cluster.self().value(),
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos),
                 0,
                 0,
                 process(),
-                parts.meters().connections(),
+                meters.connections(),
                 led.partitions(),
                 led.underReplicated(),
                 topics.values().stream().mapToLong(TopicMeter::bytesIn).sum(),
@@ -62,7 +78,7 @@ final class LoadReader {
                         .sorted(Comparator.comparingLong(LoadReader::lag).reversed())
                         .limit(NAMED_MAX)
                         .toList(),
-                parts.clockDoubt().get().orElse(null));
+                clockDoubt.get().orElse(null));
     }
 
     private static Views.ProcessLoad process() {
@@ -82,15 +98,15 @@ final class LoadReader {
     private record Led(int partitions, int underReplicated) {}
 
     private Led led() {
-        MetadataImage image = parts.metadata().image();
-        PartitionStatuses standings = new PartitionStatuses(parts.leaders(), image);
+        MetadataImage image = cluster.image();
+        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         int led = 0;
         int underReplicated = 0;
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {
                 PartitionStatus standing = standings.of(topic, partition);
                 Leader leader = standing.leader();
-                if (leader != null && leader.broker().equals(parts.self())) {
+                if (leader != null && leader.broker().equals(cluster.self())) {
                     led++;
                     underReplicated += standing.isUnderReplicated(partition) ? 1 : 0;
                 }

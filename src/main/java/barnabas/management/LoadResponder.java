@@ -4,13 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
-import barnabas.broker.Leaders;
-import barnabas.broker.MetadataCache;
-import barnabas.broker.ReplicaDirectory;
-import barnabas.coordinator.group.GroupCoordinators;
-import barnabas.metrics.Meters;
-import barnabas.model.BrokerId;
-import java.util.Optional;
+import barnabas.broker.BrokerService;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -22,38 +16,25 @@ public final class LoadResponder {
      */
     public static final String NAME = "load";
 
-    public sealed interface Command {}
+    public sealed interface Command extends BrokerService.Message {}
 
     /** Requests the load. The response is {@link Told}. */
     record Tell(ActorRef<Told> replyTo) implements Command {}
 
     /** @param timeMs this broker's time when it answered */
-    record Told(long timeMs, Views.BrokerLoad load) {}
-
-    /**
-     * The parts of this broker from which the load is read.
-     *
-     * @param clockDoubt why nothing is deleted by age at the moment; empty while the broker trusts its clock
-     */
-    public record Parts(
-            BrokerId self,
-            Leaders leaders,
-            MetadataCache metadata,
-            ReplicaDirectory replicas,
-            GroupCoordinators coordinators,
-            Meters meters,
-            Supplier<Optional<String>> clockDoubt) {}
+    record Told(long timeMs, Views.BrokerLoad load) implements BrokerService.CompressedMessage {}
 
     private LoadResponder() {}
 
     /**
      * Answers from this broker's own state.
      *
+     * @param readers called when the actor starts, which is where the uptime counts from
      * @param blocking threads on which thousands of partitions may be checked
      */
-    public static Behavior<Command> create(Parts parts, Executor blocking) {
+    static Behavior<Command> create(Supplier<LoadReader> readers, Executor blocking) {
         return Behaviors.supervise(Behaviors.<Command>setup(context -> {
-                    LoadReader reader = new LoadReader(parts);
+                    LoadReader reader = readers.get();
                     return Behaviors.receive(Command.class)
                             .onMessage(Tell.class, tell -> {
                                 reader.read(blocking).thenAccept(load -> tell.replyTo()

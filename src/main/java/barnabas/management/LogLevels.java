@@ -1,8 +1,10 @@
 package barnabas.management;
 
+import static barnabas.management.Json.respond;
+
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
-import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import barnabas.logging.LoggerLevels;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,7 +17,7 @@ import java.util.regex.Pattern;
  * {@code {"logger":"barnabas.partition","level":"DEBUG"}} changes a level on this broker until it stops. With
  * {@code "level":null} the logger takes its parent's level again.
  */
-final class LogLevels extends AllDirectives {
+final class LogLevels {
     /** The most loggers with a level of their own. Each stays in memory. */
     private static final int LEVELS_MAX = 200;
 
@@ -24,10 +26,12 @@ final class LogLevels extends AllDirectives {
 
     private final LoggerLevels loggers = LoggerLevels.ofProcess();
 
-    Route route() {
-        return concat(
-                get(() -> complete(Json.ok(new Views.LogLevels(loggers.own())))),
-                new JsonPost("logger", "level").route(this::change));
+    Route list() {
+        return respond(new Views.LogLevels(loggers.own()));
+    }
+
+    Route change(HttpRequest request) {
+        return new JsonPost("logger", "level").route(request, this::change);
     }
 
     private CompletionStage<HttpResponse> change(JsonNode body) {
@@ -36,19 +40,17 @@ final class LogLevels extends AllDirectives {
         boolean known = wanted.isTextual() && LoggerLevels.isLevel(wanted.asText());
         boolean takesBack = wanted.isNull() && !name.equals(LoggerLevels.ROOT);
         if (!NAME.matcher(name).matches() || !(known || takesBack) || body.size() != 2) {
-            return refused(
+            return Json.refuse(
+                    StatusCodes.BAD_REQUEST,
                     "Expected a body like {\"logger\":\"barnabas.partition\",\"level\":\"DEBUG\"}. The logger is root,"
                             + " or begins with barnabas, akka or org.apache.kafka. The level is OFF, ERROR, WARN, INFO,"
                             + " DEBUG or TRACE, or null to remove it, except for root.");
         }
         if (known && loggers.own().size() >= LEVELS_MAX && !loggers.own().containsKey(name)) {
-            return refused("Too many loggers have their own level. Limit: " + LEVELS_MAX + ".");
+            return Json.refuse(
+                    StatusCodes.BAD_REQUEST, "Too many loggers have their own level. Limit: " + LEVELS_MAX + ".");
         }
         loggers.set(name, known ? wanted.asText() : null);
         return CompletableFuture.completedFuture(Json.ok(new Views.LogLevels(loggers.own())));
-    }
-
-    private static CompletionStage<HttpResponse> refused(String sentence) {
-        return CompletableFuture.completedFuture(Json.failure(StatusCodes.BAD_REQUEST, sentence));
     }
 }

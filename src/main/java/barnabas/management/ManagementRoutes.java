@@ -1,6 +1,8 @@
 package barnabas.management;
 
 import akka.actor.typed.ActorSystem;
+import akka.http.javadsl.model.HttpMethod;
+import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Uri;
@@ -10,56 +12,37 @@ import akka.japi.function.Function;
 import akka.management.javadsl.AkkaManagement;
 import akka.management.javadsl.ManagementRouteProviderSettings;
 import barnabas.management.console.Console;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** Combines everything that the management port serves into one route. */
 final class ManagementRoutes extends AllDirectives {
-    private final ApiRoutes api;
-    private final HealthRoutes health;
-    private final MessagesRoute messages;
-    private final MetricsRoute metrics;
+    /** The health checks among Akka's routes. */
+    private static final Set<String> UNRESTRICTED = Set.of("/alive", "/ready");
+
+    private final Route endpoints;
     private final LazyHandler console;
 
     /**
      * @param writable whether the console shows forms that change something
      * @param rendering threads that may block
      */
-    ManagementRoutes(ManagementServices services, boolean writable, ActorSystem<?> system, Executor rendering) {
-        GroupsReader groups = new GroupsReader(
-                services.coordinators(), services.metadata(), services.replicas(), System::currentTimeMillis);
-        this.api = new ApiRoutes(
-                new ClusterReader(services),
-                new ClusterGroups(services, system.scheduler()),
-                new LeaderRoute(services),
-                new VotersRoute(services),
-                new TopicChanges(services),
-                new GroupChanges(services, system.scheduler()),
-                new EventsRoute(services.events(), system),
-                new LoadRoute(services, system.scheduler()),
-                new TransactionsRoute(services, system.scheduler()));
-        this.health = new HealthRoutes(
-                new ClusterHealth(services),
-                new ClusterTraffic(services, system.scheduler()),
-                services.securityWarnings());
-        this.messages = new MessagesRoute(services, system);
-        this.metrics = new MetricsRoute(services, groups, rendering);
+    ManagementRoutes(List<Subject> subjects, boolean writable, ActorSystem<?> system, Executor rendering) {
+        this.endpoints = Endpoint.anyOf(Stream.concat(subjects.stream(), Stream.of(new OpenApi()))
+                .flatMap(subject -> subject.endpoints().stream())
+                .toList());
         this.console = new LazyHandler(() -> console(writable, system, rendering), rendering);
     }
 
     /** The console calls the API for its visitor, and therefore shows what this one may see. */
     private Console console(boolean writable, ActorSystem<?> system, Executor threads) {
-        Function<HttpRequest, CompletionStage<HttpResponse>> permitted = new RoutePermissions(api().function(system));
+        Function<HttpRequest, CompletionStage<HttpResponse>> api = endpoints.function(system);
         return Console.create(
-                (visit, request) -> permitted.apply(Visitor.of(visit).noteOn(request)), writable, system, threads);
-    }
-
-    private Route api() {
-        return handleExceptions(Refusal.ANSWERED, () -> concat(api.routes(), health.routes(), messages.routes()));
-    }
-
-    private Route console() {
-        return extractUnmatchedPath(path -> Console.serves(path) ? handle(console) : reject());
+                (visit, request) -> api.apply(Visitor.of(visit).noteOn(request)), writable, system, threads);
     }
 
     /**
@@ -73,6 +56,21 @@ final class ManagementRoutes extends AllDirectives {
         Route akka = AkkaManagement.get(system)
                 .getRoutes(defaults ->
                         ManagementRouteProviderSettings.create(contactPoint).withReadOnly(defaults.readOnly()));
-        return concat(api(), metrics.route(), console(), akka);
+        return concat(
+                endpoints,
+                extractMethod(method ->
+                        extractUnmatchedPath(path -> others(method, path, akka).route())));
+    }
+
+    /** Akka's routes cannot name their permissions. So whatever matches no endpoint needs that of the cluster. */
+    private Guarded others(HttpMethod method, String path, Route akka) {
+        if (Console.serves(path)) {
+            return Guarded.checksEachResource(request -> handle(console));
+        }
+        if (UNRESTRICTED.contains(path)) {
+            return Guarded.unrestricted(request -> akka);
+        }
+        boolean reads = method.equals(HttpMethods.GET) || method.equals(HttpMethods.HEAD);
+        return Guarded.requiresOnCluster(reads ? AclOperation.DESCRIBE : AclOperation.ALTER, request -> akka);
     }
 }

@@ -6,16 +6,16 @@ import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.ServerBuilder;
-import akka.http.javadsl.model.HttpRequest;
-import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Uri;
-import akka.japi.function.Function;
+import akka.http.javadsl.server.Route;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,32 +41,34 @@ public final class ManagementServer {
      *
      * <p>The other brokers know this one by {@code akka.management.http.hostname} and the port that was bound.
      *
+     * @param serving whether this broker serves its clients; {@code /ready} combines this with akka-management's checks
      * @param visitors the users who may use the port besides the one of {@code access}
      * @param tls null for plain HTTP
      */
     public static CompletionStage<ManagementServer> start(
             ActorSystem<?> system,
-            ManagementServices services,
+            List<Subject> subjects,
+            BooleanSupplier serving,
             Access access,
             Visitors visitors,
             @Nullable Tls tls,
             String host,
             int port) {
-        ServingCheck.Serving.of(system.classicSystem()).answer(services.serving());
+        ServingCheck.Serving.of(system.classicSystem()).answer(serving);
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
         HttpConnections connections = new HttpConnections(system);
+        Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
         LazyHandler handler = new LazyHandler(
-                () -> handler(
-                        system,
-                        services,
-                        access,
-                        visitors,
-                        connections,
-                        access.identifiesClients() || tls != null
-                                ? HostHeaderCheck.ANY
-                                : names(system, host, bound.join()),
-                        contactPoint(system, tls != null, bound.join())),
-                system.dispatchers().lookup(DispatcherSelector.blocking()));
+                () -> {
+                    Route routes = new ManagementRoutes(subjects, access.writable(), system, blocking)
+                            .all(system, contactPoint(system, tls != null, bound.join()));
+                    HostHeaderCheck names = access.identifiesClients() || tls != null
+                            ? HostHeaderCheck.ANY
+                            : names(system, host, bound.join());
+                    return new AccessFilter(
+                            access, visitors, names, connections.admitting(routes.function(system)), blocking, system);
+                },
+                blocking);
         ServerBuilder server = Http.get(system).newServerAt(host, port).adaptSettings(connections::addTo);
         return (tls == null ? server : server.enableHttps(tls.server()))
                 .bind(connections.hearing(handler))
@@ -102,27 +104,6 @@ public final class ManagementServer {
         String host = hostname(system);
         return Uri.create((encrypted ? "https://" : "http://") + (host.indexOf(':') < 0 ? host : "[" + host + "]"))
                 .port(bound.getPort());
-    }
-
-    private static Function<HttpRequest, CompletionStage<HttpResponse>> handler(
-            ActorSystem<?> system,
-            ManagementServices services,
-            Access access,
-            Visitors visitors,
-            HttpConnections connections,
-            HostHeaderCheck names,
-            Uri contactPoint) {
-        Executor slow = system.dispatchers().lookup(DispatcherSelector.blocking());
-        return new AccessFilter(
-                access,
-                visitors,
-                names,
-                connections.admitting(
-                        new RoutePermissions(new ManagementRoutes(services, access.writable(), system, slow)
-                                .all(system, contactPoint)
-                                .function(system))),
-                slow,
-                system);
     }
 
     private static void warnWhenOpen(ActorSystem<?> system, Access access, InetSocketAddress bound) {

@@ -2,16 +2,17 @@ package barnabas.management;
 
 import akka.Done;
 import akka.NotUsed;
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.StatusCodes;
 import akka.japi.Pair;
 import akka.stream.javadsl.Source;
+import barnabas.broker.ClusterView;
 import barnabas.management.GroupsResponder.Extent;
 import barnabas.management.MessagesResponder.Part;
 import barnabas.management.MessagesResponder.Written;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
+import barnabas.model.TopicPartition;
 import barnabas.records.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -45,16 +45,16 @@ final class MessageReader {
 
     private static final Duration FOLLOWED_EVERY = Duration.ofMillis(500);
 
-    private final ManagementServices services;
+    private final ClusterView cluster;
     private final ActorSystem<?> system;
     private final GroupResponders offsets;
     private final ClusterMessages messages;
 
-    MessageReader(ManagementServices services, ActorSystem<?> system) {
-        this.services = services;
+    MessageReader(ClusterView cluster, ActorSystem<?> system) {
+        this.cluster = cluster;
         this.system = system;
-        this.offsets = new GroupResponders(services, system.scheduler());
-        this.messages = new ClusterMessages(services, system.scheduler());
+        this.offsets = new GroupResponders(cluster);
+        this.messages = new ClusterMessages(cluster);
     }
 
     CompletionStage<Views.Messages> read(TopicImage topic, MessagesQuery query) {
@@ -87,7 +87,7 @@ final class MessageReader {
         for (PartitionImage partition : topic.partitions()) {
             int number = partition.partition();
             if (only < 0 || only == number) {
-                boolean isLed = services.leaders().leader(topic, number) != null;
+                boolean isLed = cluster.leaders().leader(topic, number) != null;
                 (isLed ? chosen.led() : chosen.leaderless()).add(number);
             }
         }
@@ -96,14 +96,12 @@ final class MessageReader {
 
     /** The start and end offsets of partitions. A leader that was just elected does not know them at once. */
     private CompletionStage<Map<Integer, Extent>> extents(TopicImage topic, List<Integer> partitions, long untilNanos) {
-        Map<Integer, Extent> known = new ConcurrentHashMap<>();
-        CompletableFuture<?>[] asked =
-                GroupResponders.byLeader(
-                                partitions, partition -> services.leaders().leader(topic, partition))
-                        .stream()
-                        .map(part -> locate(topic, part).thenAccept(known::putAll))
-                        .toArray(CompletableFuture[]::new);
-        return CompletableFuture.allOf(asked).thenCompose(done -> {
+        List<TopicPartition> asked = partitions.stream()
+                .map(partition -> new TopicPartition(topic.name(), partition))
+                .toList();
+        return offsets.extents(asked, null).thenCompose(answered -> {
+            Map<Integer, Extent> known = new HashMap<>();
+            answered.forEach((partition, extent) -> known.put(partition.partition(), extent));
             List<Integer> left = partitions.stream()
                     .filter(partition -> !known.containsKey(partition))
                     .toList();
@@ -118,27 +116,6 @@ final class MessageReader {
                 return known;
             });
         });
-    }
-
-    /** The offsets of those partitions that the leader can tell. None if it does not respond. */
-    private CompletableFuture<Map<Integer, Extent>> locate(TopicImage topic, GroupResponders.Part<Integer> part) {
-        List<GroupsResponder.At> partitions = part.asked().stream()
-                .map(partition -> new GroupsResponder.At(topic.name(), partition))
-                .toList();
-        return offsets.ask(
-                        part.leader(),
-                        (ActorRef<GroupsResponder.Located> replyTo) ->
-                                new GroupsResponder.Locate(partitions, null, replyTo))
-                .handle((located, late) -> {
-                    Map<Integer, Extent> known = new HashMap<>();
-                    List<Extent> extents = located == null ? List.of() : located.extents();
-                    for (int i = 0; i < extents.size(); i++) {
-                        if (extents.get(i).error() == Errors.NONE) {
-                            known.put(part.asked().get(i), extents.get(i));
-                        }
-                    }
-                    return known;
-                });
     }
 
     private static Refusal unreadable(TopicImage topic, int partition) {
@@ -208,7 +185,7 @@ final class MessageReader {
     /** The records at these offsets, and where to continue. Empty if the topic does not exist any more. */
     private CompletionStage<Optional<Pair<Map<Integer, Long>, Source<ReadRecord, NotUsed>>>> follow(
             TopicImage topic, Map<Integer, Long> from) {
-        if (services.metadata().image().topic(topic.id()) == null) {
+        if (cluster.image().topic(topic.id()) == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return messages.read(topic, from).thenCompose(parts -> {

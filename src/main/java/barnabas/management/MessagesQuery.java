@@ -32,7 +32,7 @@ record MessagesQuery(int partition, long from, long before, int limit, String fi
                         "There is no parameter '" + name + "'. Use before, bytes, filter, limit, offset or partition.");
             }
         }
-        int partition = (int) Numbers.of(parameters, "partition", 0, Integer.MAX_VALUE, -1);
+        int partition = (int) Parameters.number(parameters, "partition", 0, Integer.MAX_VALUE, -1);
         long from = from(parameters);
         if (from >= 0 && partition < 0) {
             throw Refusal.badRequest("The parameter offset needs the parameter partition.");
@@ -47,17 +47,17 @@ record MessagesQuery(int partition, long from, long before, int limit, String fi
         return new MessagesQuery(
                 partition,
                 from,
-                Numbers.of(parameters, "before", 0, Long.MAX_VALUE, Long.MAX_VALUE),
-                (int) Numbers.of(parameters, "limit", 1, LIMIT_MAX, LIMIT_DEFAULT),
+                Parameters.number(parameters, "before", 0, Long.MAX_VALUE, Long.MAX_VALUE),
+                (int) Parameters.number(parameters, "limit", 1, LIMIT_MAX, LIMIT_DEFAULT),
                 filter,
-                (int) Numbers.of(parameters, "bytes", 1, BYTES_MAX, BYTES_DEFAULT));
+                (int) Parameters.number(parameters, "bytes", 1, BYTES_MAX, BYTES_DEFAULT));
     }
 
     private static long from(Map<String, String> parameters) {
         return switch (parameters.getOrDefault("offset", "latest")) {
             case "latest" -> LATEST;
             case "earliest" -> EARLIEST;
-            default -> Numbers.of(parameters, "offset", 0, Long.MAX_VALUE, LATEST);
+            default -> Parameters.number(parameters, "offset", 0, Long.MAX_VALUE, LATEST);
         };
     }
 }

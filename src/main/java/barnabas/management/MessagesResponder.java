@@ -4,12 +4,11 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
+import barnabas.broker.BrokerService;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
-import barnabas.model.PartitionId;
 import barnabas.partition.FetchResult;
 import barnabas.partition.ProduceResult;
 import barnabas.partition.Replica;
@@ -47,10 +46,10 @@ public final class MessagesResponder {
     private static final short ACKS_ALL = -1;
     private static final int ANY_EPOCH = -1;
 
-    public sealed interface Command {}
+    public sealed interface Command extends BrokerService.Message {}
 
     /** A response, which may be large. */
-    sealed interface Answer {}
+    sealed interface Answer extends BrokerService.Message {}
 
     record Position(int partition, long offset) {}
 
@@ -96,8 +95,7 @@ public final class MessagesResponder {
     public record Parts(
             MetadataCache metadata, ReplicaDirectory replicas, ProduceGate gate, Meters meters, Executor blocking) {
         private @Nullable Replica replica(String name, int partition) {
-            TopicImage topic = metadata.image().topic(name);
-            return topic == null ? null : replicas.find(new PartitionId(name, partition, topic.id()));
+            return replicas.find(metadata.image(), name, partition);
         }
     }
 

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A part of a list that is sorted by names.
  *
+ * @param incomplete whether a broker has not answered, or does not know all of its items yet
  * @param next the name of the last item, null if nothing follows it
  */
-record NamedPage<T>(List<T> items, @Nullable String next) {
+record NamedPage<T>(List<T> items, boolean incomplete, @Nullable String next) {
     /** A page ends after about this many characters of names, because it must fit into one message between brokers. */
     private static final int CHARACTERS = 256 * 1024;
 
@@ -33,14 +34,17 @@ record NamedPage<T>(List<T> items, @Nullable String next) {
             characters += name.apply(item).length();
             page.add(item);
         }
-        return new NamedPage<>(page, page.size() == rest.size() ? null : name.apply(page.get(page.size() - 1)));
+        return new NamedPage<>(page, false, page.size() == rest.size() ? null : name.apply(page.get(page.size() - 1)));
     }
 
     /**
      * The first {@code limit} items of the pages that several brokers have returned. A broker whose page was cut may
      * have further items behind its last one, so the merged page ends at the first such place.
+     *
+     * @param missing whether there is a broker whose page is not among them
      */
-    static <T> NamedPage<T> merge(Collection<NamedPage<T>> pages, Function<T, String> name, int limit) {
+    static <T> NamedPage<T> merge(
+            Collection<NamedPage<T>> pages, boolean missing, Function<T, String> name, int limit) {
         NavigableMap<String, T> items = new TreeMap<>();
         String toldUpTo = null;
         for (NamedPage<T> page : pages) {
@@ -50,7 +54,10 @@ record NamedPage<T>(List<T> items, @Nullable String next) {
         List<T> first = (toldUpTo == null ? items : items.headMap(toldUpTo, true))
                 .values().stream().limit(limit).toList();
         boolean all = toldUpTo == null && first.size() == items.size();
-        return new NamedPage<>(first, all || first.isEmpty() ? null : name.apply(first.get(first.size() - 1)));
+        return new NamedPage<>(
+                first,
+                missing || pages.stream().anyMatch(NamedPage::incomplete),
+                all || first.isEmpty() ? null : name.apply(first.get(first.size() - 1)));
     }
 
     /** The smaller of two names. Null means the end, and is larger than every name. */

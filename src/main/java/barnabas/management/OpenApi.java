@@ -1,19 +1,24 @@
 package barnabas.management;
 
+import static akka.http.javadsl.server.Directives.complete;
+import static barnabas.management.Endpoint.api;
+import static barnabas.management.Endpoint.get;
+import static barnabas.management.Guarded.unrestricted;
+
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.server.AllDirectives;
-import akka.http.javadsl.server.Route;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** {@code GET /api/openapi.json} describes {@code /api} for programs (OpenAPI 3.1). */
-final class OpenApi extends AllDirectives {
+final class OpenApi implements Subject {
     private static final String RESOURCE = "openapi.json";
 
-    Route route() {
-        return path(RESOURCE, () -> get(() -> complete(Description.ANSWER)));
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(get(api(RESOURCE), unrestricted(request -> complete(Description.ANSWER))));
     }
 
     /** Read from the jar at the first request, so that the broker's start does not wait for it. */

@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one partition's batches, one at a time. A batch is decompressed when its first record is read. */
 final class PartRecords implements Iterator<ReadRecord> {
-    /** A batch of some kilobytes can expand to any size. Several requests read at the same time. */
-    static final int DECOMPRESSED_MAX =
-            (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 32);
-
     private final String topic;
     private final int partition;
     private final RecordCursor cursor;
@@ -31,7 +27,7 @@ final class PartRecords implements Iterator<ReadRecord> {
     PartRecords(String topic, Part part, long from) {
         this.topic = topic;
         this.partition = part.partition();
-        this.cursor = new RecordCursor(part.bytes().duplicate(), from, List.of(), true, DECOMPRESSED_MAX);
+        this.cursor = new RecordCursor(part.bytes().duplicate(), from, List.of(), true, RequestLimits.DECOMPRESSED_MAX);
     }
 
     /** The offset after the last batch; {@code from} if there is none. */

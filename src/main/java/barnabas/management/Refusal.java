@@ -10,7 +10,7 @@ final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** Sends the response, whether a route throws the exception or a future of the route fails with it. */
-    static final ExceptionHandler ANSWERED = ExceptionHandler.newBuilder()
+    static final ExceptionHandler HANDLER = ExceptionHandler.newBuilder()
             .match(
                     Refusal.class,
                     refusal -> Directives.complete(Json.failure(refusal.status, String.valueOf(refusal.getMessage()))))

@@ -4,9 +4,9 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
-import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import barnabas.access.Permissions;
+import barnabas.broker.MetadataCache;
 import barnabas.controller.ControllerApi;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.NewTopic;
@@ -20,41 +20,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes topics. {@code POST /api/topics} with {@code {"name":"orders","partitions":3}} creates one, and
  * {@code DELETE /api/topics/TOPIC} deletes it. {@code POST /api/topics/TOPIC/partitions/N/replicas} with
  * {@code {"replicas":[1,2,3]}} moves a partition.
  */
-final class TopicChanges extends AllDirectives {
+final class TopicChanges {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final String NAME = "name";
     private static final String PARTITIONS = "partitions";
     private static final String REPLICATION_FACTOR = "replicationFactor";
     private static final String CONFIGS = "configs";
 
-    private final ManagementServices services;
+    private final MetadataCache metadata;
+    private final Supplier<@Nullable ControllerApi> controllerApi;
 
-    TopicChanges(ManagementServices services) {
-        this.services = services;
+    TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> controllerApi) {
+        this.metadata = metadata;
+        this.controllerApi = controllerApi;
     }
 
-    Route create() {
-        return extractRequest(request ->
-                new JsonPost(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS).route(body -> create(request, body)));
+    Route create(HttpRequest request) {
+        return new JsonPost(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS)
+                .route(request, body -> create(request, body));
     }
 
-    Route delete(String topic) {
-        return delete(() -> completeWithFuture(remove(topic)));
-    }
-
-    Route move(String topic, int partition) {
-        return new JsonPost("replicas").route(body -> move(topic, partition, body));
+    Route move(HttpRequest request, String topic, int partition) {
+        return new JsonPost("replicas").route(request, body -> move(topic, partition, body));
     }
 
     private CompletionStage<HttpResponse> create(HttpRequest request, JsonNode body) {
@@ -71,7 +70,7 @@ final class TopicChanges extends AllDirectives {
                 || !isCount(partitions)
                 || !isCount(factor)
                 || !(body.path(CONFIGS).isObject() || body.path(CONFIGS).isMissingNode())) {
-            return refused(
+            return Json.refuse(
                     StatusCodes.BAD_REQUEST,
                     "Expected a body like {\"name\":\"orders\",\"partitions\":3,\"replicationFactor\":3,"
                             + "\"configs\":{\"retention.ms\":\"86400000\"}}. Only the name is required.");
@@ -114,10 +113,10 @@ final class TopicChanges extends AllDirectives {
                 : refusal(topic.outcome());
     }
 
-    private CompletionStage<HttpResponse> remove(String name) {
-        TopicImage topic = services.metadata().image().topic(name);
+    CompletionStage<HttpResponse> delete(String name) {
+        TopicImage topic = metadata.image().topic(name);
         if (topic == null) {
-            return refused(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            return Json.refuse(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
         }
         return asked(controller -> controller
                 .deleteTopics(List.of(topic.id()), TIMEOUT)
@@ -134,7 +133,7 @@ final class TopicChanges extends AllDirectives {
             replicas.add(new BrokerId(broker.asInt()));
         }
         if (replicas.isEmpty() || body.size() != 1) {
-            return refused(
+            return Json.refuse(
                     StatusCodes.BAD_REQUEST,
                     "The body must list the brokers for the replicas, for example {\"replicas\":[1,2,3]}.");
         }
@@ -144,9 +143,9 @@ final class TopicChanges extends AllDirectives {
     }
 
     private CompletionStage<HttpResponse> asked(Function<ControllerApi, CompletionStage<HttpResponse>> what) {
-        ControllerApi controller = services.controller().get();
+        ControllerApi controller = controllerApi.get();
         return controller == null
-                ? refused(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.")
+                ? Json.refuse(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.")
                 : what.apply(controller);
     }
 
@@ -165,9 +164,5 @@ final class TopicChanges extends AllDirectives {
                     default -> StatusCodes.BAD_REQUEST;
                 };
         return Json.failure(status, message);
-    }
-
-    private static CompletionStage<HttpResponse> refused(StatusCode status, String sentence) {
-        return CompletableFuture.completedFuture(Json.failure(status, sentence));
     }
 }

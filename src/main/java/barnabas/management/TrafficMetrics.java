@@ -8,14 +8,8 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Metrics on this broker's traffic: requests by API, and Kafka's own metrics by topic. */
-final class TrafficMetrics {
+record TrafficMetrics(Meters meters) {
     private static final String TOPIC = "topic";
-
-    private final Meters meters;
-
-    TrafficMetrics(Meters meters) {
-        this.meters = meters;
-    }
 
     void add(Families families) {
         families.gauge("barnabas_connections", "Open connections of Kafka clients.", meters.connections());

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import barnabas.broker.BrokerService;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import java.time.Duration;
@@ -25,9 +26,9 @@ public final class TrafficResponder extends AbstractBehavior<TrafficResponder.Co
     public sealed interface Command {}
 
     /** Requests the samples after a time. The response is {@link Answer}. */
-    public record Ask(long sinceMs, ActorRef<Answer> replyTo) implements Command {}
+    public record Ask(long sinceMs, ActorRef<Answer> replyTo) implements Command, BrokerService.Message {}
 
-    record Answer(Views.BrokerTraffic traffic) {}
+    record Answer(Views.BrokerTraffic traffic) implements BrokerService.Message {}
 
     private record Look() implements Command {}
 

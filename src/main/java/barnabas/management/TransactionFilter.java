@@ -23,7 +23,7 @@ record TransactionFilter(String contains, boolean open, long olderThanMs, @Nulla
     /** @throws Refusal if a parameter is wrong */
     static TransactionFilter parse(Map<String, String> parameters) {
         String topic = parameters.get("topic");
-        int partition = (int) Numbers.of(parameters, "partition", 0, Integer.MAX_VALUE, -1);
+        int partition = (int) Parameters.number(parameters, "partition", 0, Integer.MAX_VALUE, -1);
         if (partition >= 0 && topic == null) {
             throw Refusal.badRequest("The parameter partition needs the parameter topic.");
         }
@@ -34,7 +34,7 @@ record TransactionFilter(String contains, boolean open, long olderThanMs, @Nulla
         return new TransactionFilter(
                 parameters.getOrDefault("contains", ""),
                 open.equals("true"),
-                Numbers.of(parameters, "olderThanMs", 0, Long.MAX_VALUE, 0),
+                Parameters.number(parameters, "olderThanMs", 0, Long.MAX_VALUE, 0),
                 topic,
                 partition);
     }

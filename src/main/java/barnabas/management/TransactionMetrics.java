@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.broker.ReplicaDirectory;
 import barnabas.metrics.TransactionMeter;
 import barnabas.model.TopicPartition;
 import barnabas.partition.Replica;
@@ -24,19 +25,23 @@ final class TransactionMetrics {
     /** The last stable offset of a partition, and when it was there first. */
     private record Standstill(long offset, long sinceNanos) {}
 
-    private final ManagementServices services;
+    private final ReplicaDirectory replicas;
+    private final TransactionMeter meter;
+    private final Duration timeoutMax;
     private final LongSupplier nanos;
     private Map<TopicPartition, Standstill> standstills = Map.of();
 
     /** @param nanos a monotonic clock */
-    TransactionMetrics(ManagementServices services, LongSupplier nanos) {
-        this.services = services;
+    TransactionMetrics(ReplicaDirectory replicas, TransactionMeter meter, Duration timeoutMax, LongSupplier nanos) {
+        this.replicas = replicas;
+        this.meter = meter;
+        this.timeoutMax = timeoutMax;
         this.nanos = nanos;
     }
 
     /** @param open the open transactions that this broker coordinates */
     void add(Families families, List<TransactionView> open) {
-        coordinated(families, services.meters().transactions());
+        coordinated(families);
         families.gauge("barnabas_transactions_open", "Open transactions that this broker coordinates.", open.size());
         oldest(open, System.currentTimeMillis())
                 .forEach((topic, ageMs) -> families.gauge(
@@ -60,7 +65,7 @@ final class TransactionMetrics {
     private void ofReaders(Families families) {
         Map<TopicPartition, Standstill> behind = new HashMap<>();
         Map<String, Long> undecided = new TreeMap<>();
-        for (Replica replica : services.replicas().all()) {
+        for (Replica replica : replicas.all()) {
             Replica.Snapshot snapshot = replica.snapshot();
             long records = snapshot.latestOffset() - snapshot.lastStableOffset();
             if (snapshot.leading() && records > 0) {
@@ -90,13 +95,13 @@ final class TransactionMetrics {
             return before != null && before.offset() == now.offset() ? before : now;
         });
         standstills = behind;
-        long limitNanos = services.transactionTimeoutMax().plus(LATE).toNanos();
+        long limitNanos = timeoutMax.plus(LATE).toNanos();
         return behind.values().stream()
                 .filter(standstill -> nanos.getAsLong() - standstill.sinceNanos() > limitNanos)
                 .count();
     }
 
-    private static void coordinated(Families families, TransactionMeter meter) {
+    private void coordinated(Families families) {
         families.counter("barnabas_transactions_begun", "Transactions begun.", meter.begunCount());
         families.counter("barnabas_transactions_committed", "Transactions committed.", meter.committedCount());
         aborted(families, "producer", meter.abortedCount());

@@ -7,9 +7,7 @@ import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.management.TransactionsResponder.Described;
 import barnabas.management.TransactionsResponder.Open;
 import barnabas.management.TransactionsResponder.OpenTransaction;
-import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
-import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.Replica;
 import barnabas.transaction.Caller;
@@ -20,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,25 +32,19 @@ final class TransactionsReader {
     private final TransactionCoordinators coordinators;
     private final MetadataCache metadata;
     private final ReplicaDirectory replicas;
-    private final LongSupplier nowMs;
 
     TransactionsReader(
-            BrokerId self,
-            TransactionCoordinators coordinators,
-            MetadataCache metadata,
-            ReplicaDirectory replicas,
-            LongSupplier nowMs) {
+            BrokerId self, TransactionCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas) {
         this.self = self;
         this.coordinators = coordinators;
         this.metadata = metadata;
         this.replicas = replicas;
-        this.nowMs = nowMs;
     }
 
     /** The first {@code limit} matching ids after {@code after} that this broker coordinates, in their order. */
     CompletionStage<Views.Transactions> transactions(TransactionFilter filter, int limit, String after) {
         return coordinators.views().thenApply(views -> {
-            long now = nowMs.getAsLong();
+            long now = System.currentTimeMillis();
             List<TransactionView> admitted = views.transactions().stream()
                     .filter(transaction -> filter.admits(transaction, now))
                     .toList();
@@ -125,8 +116,7 @@ final class TransactionsReader {
 
     /** The open transactions of a partition that this broker leads. */
     CompletionStage<Open> open(String name, int partition) {
-        TopicImage topic = metadata.image().topic(name);
-        Replica replica = topic == null ? null : replicas.find(new PartitionId(name, partition, topic.id()));
+        Replica replica = replicas.find(metadata.image(), name, partition);
         if (replica == null || !replica.snapshot().leading()) {
             return CompletableFuture.completedFuture(new Open(Errors.NOT_LEADER_OR_FOLLOWER, 0, 0, List.of()));
         }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
+import barnabas.broker.BrokerService;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.coordinator.transaction.TransactionCoordinators;
@@ -27,10 +28,10 @@ public final class TransactionsResponder {
     /** Brokers answer from this feature level on. */
     public static final int LEVEL = 2;
 
-    public sealed interface Command {}
+    public sealed interface Command extends BrokerService.Message {}
 
     /** A response, which may be large. */
-    sealed interface Answer {}
+    sealed interface Answer extends BrokerService.CompressedMessage {}
 
     /** Requests a page of transactional ids. The response is {@link Listed}. */
     record ListTransactions(TransactionFilter filter, int limit, String after, ActorRef<Listed> replyTo)
@@ -77,8 +78,7 @@ public final class TransactionsResponder {
     /** Answers from the coordinators and replicas of this broker. */
     public static Behavior<Command> create(
             BrokerId self, TransactionCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas) {
-        TransactionsReader reader =
-                new TransactionsReader(self, coordinators, metadata, replicas, System::currentTimeMillis);
+        TransactionsReader reader = new TransactionsReader(self, coordinators, metadata, replicas);
         Behavior<Command> door = Behaviors.receive(Command.class)
                 .onMessage(ListTransactions.class, list -> {
                     reader.transactions(list.filter(), list.limit(), list.after())

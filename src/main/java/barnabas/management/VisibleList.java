@@ -7,7 +7,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a visitor may see of a list that is sorted by names. The brokers that have the items do not know the visitor. So
@@ -17,20 +16,14 @@ import org.jspecify.annotations.Nullable;
  * @param visible tests a name
  */
 record VisibleList<T>(
-        BiFunction<Integer, String, CompletionStage<Page<T>>> all,
+        BiFunction<Integer, String, CompletionStage<NamedPage<T>>> all,
         Function<T, String> name,
         Predicate<String> visible) {
-    /**
-     * @param incomplete whether a broker has not answered
-     * @param next the name of the last item; null on the last page
-     */
-    record Page<T>(List<T> items, boolean incomplete, @Nullable String next) {}
-
-    CompletionStage<Page<T>> page(int limit, String after) {
+    CompletionStage<NamedPage<T>> page(int limit, String after) {
         return all.apply(limit, after).thenCompose(first -> fill(limit, new ArrayList<>(), false, first));
     }
 
-    private CompletionStage<Page<T>> fill(int limit, List<T> found, boolean wasIncomplete, Page<T> read) {
+    private CompletionStage<NamedPage<T>> fill(int limit, List<T> found, boolean wasIncomplete, NamedPage<T> read) {
         List<T> shown = read.items().stream()
                 .filter(item -> visible.test(name.apply(item)))
                 .toList();
@@ -38,13 +31,13 @@ record VisibleList<T>(
         boolean incomplete = wasIncomplete || read.incomplete();
         String next = read.next();
         if (found.size() > limit) {
-            return CompletableFuture.completedFuture(
-                    new Page<>(List.copyOf(found.subList(0, limit)), incomplete, name.apply(found.get(limit - 1))));
+            return CompletableFuture.completedFuture(new NamedPage<>(
+                    List.copyOf(found.subList(0, limit)), incomplete, name.apply(found.get(limit - 1))));
         }
         // If nothing in a page is hidden, its next is not either.
         if (next == null || shown.size() == read.items().size()) {
-            return CompletableFuture.completedFuture(new Page<>(found, incomplete, next));
+            return CompletableFuture.completedFuture(new NamedPage<>(found, incomplete, next));
         }
-        return all.apply(ApiRoutes.PAGE_MAX, next).thenCompose(more -> fill(limit, found, incomplete, more));
+        return all.apply(RequestLimits.PAGE_MAX, next).thenCompose(more -> fill(limit, found, incomplete, more));
     }
 }

@@ -51,7 +51,7 @@ record Visitor(Permissions may, BooleanSupplier authenticated) {
     }
 
     /** The message of a refusal. */
-    String lacks(Wanted wanted) {
+    private String lacks(Wanted wanted) {
         return may.client().principal().getName() + " needs an ACL for " + wanted.operation() + " on "
                 + (wanted.type() == ResourceType.CLUSTER ? "the cluster" : wanted.type() + " '" + wanted.name() + "'")
                 + ".";

@@ -1,9 +1,12 @@
 package barnabas.management;
 
+import static barnabas.management.Json.respond;
+
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
-import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.controller.ControllerApi;
 import barnabas.model.BrokerId;
@@ -14,33 +17,43 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code GET /api/cluster/voters} lists all brokers, and whether each is to vote on the cluster's metadata.
  * {@code POST} with {@code {"add":4}} or {@code {"remove":2}} adds or removes a voter (rule M2 in docs/replication.md).
  */
-final class VotersRoute extends AllDirectives {
+final class VotersRoute {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private final ManagementServices services;
+    private final ClusterView cluster;
+    private final Supplier<@Nullable ControllerApi> controllerApi;
+    private final Supplier<List<BrokerId>> intendedVoters;
 
-    VotersRoute(ManagementServices services) {
-        this.services = services;
+    VotersRoute(
+            ClusterView cluster,
+            Supplier<@Nullable ControllerApi> controllerApi,
+            Supplier<List<BrokerId>> intendedVoters) {
+        this.cluster = cluster;
+        this.controllerApi = controllerApi;
+        this.intendedVoters = intendedVoters;
     }
 
-    Route route() {
-        return concat(
-                get(() -> complete(Json.ok(new Views.Voters(voters())))),
-                new JsonPost("add", "remove").route(this::change));
+    Route list() {
+        return respond(new Views.Voters(voters()));
+    }
+
+    Route change(HttpRequest request) {
+        return new JsonPost("add", "remove").route(request, this::change);
     }
 
     private List<Views.Voter> voters() {
-        Leader leader = services.leaders().leader(PartitionId.METADATA);
+        Leader leader = cluster.leaders().leader(PartitionId.METADATA);
         Set<BrokerId> inStep = leader == null ? Set.of() : leader.inSync();
-        List<BrokerId> shall = services.voters().get();
-        Set<BrokerId> all = new TreeSet<>(services.metadata().image().brokers().keySet());
+        List<BrokerId> shall = intendedVoters.get();
+        Set<BrokerId> all = new TreeSet<>(cluster.registered());
         all.addAll(shall);
         return all.stream()
                 .map(broker -> {
@@ -56,7 +69,7 @@ final class VotersRoute extends AllDirectives {
 
     /** The leader announces only voters as in sync. So a broker that is in sync votes, even if it is to be removed. */
     private String state(BrokerId broker, boolean leads, boolean inStep, boolean shall) {
-        if (!services.leaders().isAlive(broker)) {
+        if (!cluster.leaders().isAlive(broker)) {
             return "away";
         }
         if (leads) {
@@ -74,14 +87,13 @@ final class VotersRoute extends AllDirectives {
         // Jackson would read true as 1, and 1.5 too.
         int broker = named.isInt() || named.isTextual() ? named.asInt(-1) : -1;
         if (broker < 0 || asked.size() != 1) {
-            return CompletableFuture.completedFuture(Json.failure(
+            return Json.refuse(
                     StatusCodes.BAD_REQUEST,
-                    "The body must name one broker, for example {\"add\":4} or {\"remove\":2}."));
+                    "The body must name one broker, for example {\"add\":4} or {\"remove\":2}.");
         }
-        ControllerApi controller = services.controller().get();
+        ControllerApi controller = controllerApi.get();
         if (controller == null) {
-            return CompletableFuture.completedFuture(
-                    Json.failure(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again."));
+            return Json.refuse(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.");
         }
         return controller
                 .changeMetadataVoters(new BrokerId(broker), add, TIMEOUT)

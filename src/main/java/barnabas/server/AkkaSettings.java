@@ -1,5 +1,7 @@
 package barnabas.server;
 
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import barnabas.cluster.BrokerRoles;
 import barnabas.journal.PartitionJournalActor;
 import barnabas.server.NodeConfig.Endpoint;
@@ -8,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /**
  * Akka's configuration for a broker. It consists of the settings below {@code barnabas.akka}, moved to the root, and of
@@ -26,6 +29,11 @@ final class AkkaSettings {
     static final String BLOCKING_DISPATCHER = "barnabas.blocking-dispatcher";
 
     private AkkaSettings() {}
+
+    /** The threads that may block. */
+    static Executor blocking(ActorSystem<?> system) {
+        return system.dispatchers().lookup(DispatcherSelector.fromConfig(BLOCKING_DISPATCHER));
+    }
 
     static Config of(NodeConfig node) {
         Config all = node.config();

@@ -50,7 +50,7 @@ class ConsoleFormsTest extends ManagementTestBase {
                 .replay(created(ORDERS)));
         node.leaders.leads(OFFSETS, 1, 1, 1);
         node.leaders.leads(ORDERS, 1, 1, 1);
-        node.groupDoors.put(ONE, node.system.systemActorOf(door(), "forms", Props.empty()));
+        node.responds(ONE, GroupsResponder.NAME, node.system.systemActorOf(door(), "forms", Props.empty()));
     }
 
     private static TopicCreated created(PartitionId partition) {
@@ -196,7 +196,7 @@ class ConsoleFormsTest extends ManagementTestBase {
         try (TestNode other = new TestNode("")) {
             other.metadata.publish(node.metadata.image());
             other.leaders.leads(OFFSETS, 1, 1, 1);
-            other.groupDoors.put(ONE, other.system.systemActorOf(door(), "forms", Props.empty()));
+            other.responds(ONE, GroupsResponder.NAME, other.system.systemActorOf(door(), "forms", Props.empty()));
             ManagementServer readOnly = other.start(new Access("", "", false), 0);
 
             assertThat(page(other.get(readOnly, "/groups/kitchen"), 200).select("form[method=post]"))

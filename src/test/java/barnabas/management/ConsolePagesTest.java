@@ -57,9 +57,9 @@ class ConsolePagesTest extends ManagementTestBase {
     @BeforeAll
     static void recordEvents() {
         events = EventLog.open(dir, 1, 1 << 20, InstantSource.system());
-        ActorRef<EventResponder.Command> door =
-                node.system.systemActorOf(EventResponder.create(events, Runnable::run), "events", Props.empty());
-        node.door = broker -> broker.equals(ONE) ? door : null;
+        ActorRef<EventResponder.Command> door = node.system.systemActorOf(
+                EventResponder.create(events::find, Runnable::run), "recorded-events", Props.empty());
+        node.responds(ONE, EventResponder.NAME, door);
         long now = System.currentTimeMillis();
         events.tell(Event.of(EventKind.BROKER_DOUBTED, now - 60_000, "its heartbeats have stopped")
                 .with("of", "broker 2"));
@@ -214,7 +214,10 @@ class ConsolePagesTest extends ManagementTestBase {
                 })
                 .onAnyMessage(message -> Behaviors.same())
                 .build();
-        node.groupDoors.put(ONE, node.system.systemActorOf(door, "groups-" + System.nanoTime(), Props.empty()));
+        node.responds(
+                ONE,
+                GroupsResponder.NAME,
+                node.system.systemActorOf(door, "groups-" + System.nanoTime(), Props.empty()));
     }
 
     @Test
@@ -343,6 +346,6 @@ class ConsolePagesTest extends ManagementTestBase {
                 })
                 .onAnyMessage(message -> Behaviors.same())
                 .build();
-        node.groupDoors.put(ONE, node.system.systemActorOf(door, "many-groups", Props.empty()));
+        node.responds(ONE, GroupsResponder.NAME, node.system.systemActorOf(door, "many-groups", Props.empty()));
     }
 }

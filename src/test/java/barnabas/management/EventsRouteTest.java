@@ -9,6 +9,8 @@ import barnabas.broker.EventResponder;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.EventLog;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.model.BrokerId;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.InputStream;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.kafka.common.Uuid;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,20 +38,21 @@ class EventsRouteTest extends ManagementTestBase {
 
     private EventLog one;
     private EventLog two;
-    private @Nullable ActorRef<EventResponder.Command> doorOfTwo;
 
     @BeforeEach
     void open() {
         one = EventLog.open(dir.resolve("one"), 1, 1 << 20, InstantSource.system());
         two = EventLog.open(dir.resolve("two"), 2, 1 << 20, InstantSource.system());
-        ActorRef<EventResponder.Command> doorOfOne = door(one);
-        doorOfTwo = door(two);
-        node.door = broker -> broker.equals(new BrokerId(1)) ? doorOfOne : doorOfTwo;
+        node.responds(new BrokerId(1), EventResponder.NAME, door(one));
+        node.responds(new BrokerId(2), EventResponder.NAME, door(two));
+        node.metadata.publish(MetadataImage.EMPTY.replay(
+                new BrokerRegistered(new BrokerId(2), 1, new Uuid(0, 2), "127.0.0.1", 9093, null)));
+        node.leaders.online(2);
     }
 
     private static ActorRef<EventResponder.Command> door(EventLog log) {
         return node.system.systemActorOf(
-                EventResponder.create(log, Runnable::run), "door-" + System.nanoTime(), Props.empty());
+                EventResponder.create(log::find, Runnable::run), "door-" + System.nanoTime(), Props.empty());
     }
 
     @Test
@@ -76,7 +80,7 @@ class EventsRouteTest extends ManagementTestBase {
 
     @Test
     void anOfflineBrokerIsListedAsSilent() {
-        doorOfTwo = null;
+        node.leaders.offline(2);
         one.tell(elected(1000, 1));
         awaitEvents("/api/events", 1);
 

@@ -71,7 +71,7 @@ class GroupSeekRouteTest {
                 new TopicPartition("orders", 0), FULL.topicId(), new Snapshot(1, true, 100, 0, 100), 1));
         two.replicas.opened(
                 new FixedReplica(new TopicPartition("orders", 1), CUT.topicId(), new Snapshot(1, true, 70, 50, 70), 1));
-        one.groupDoors.put(TWO, overTheNetwork());
+        one.responds(TWO, GroupsResponder.NAME, overTheNetwork());
         coordinate();
         server = one.start(0);
         Awaitility.await("the brokers are connected")
@@ -91,7 +91,7 @@ class GroupSeekRouteTest {
     }
 
     private static ActorRef<GroupsResponder.Command> overTheNetwork() {
-        ActorRef<GroupsResponder.Command> there = two.groupDoors.get(ONE);
+        ActorRef<GroupsResponder.Command> there = two.responder(ONE, GroupsResponder.NAME);
         String address = ActorRefResolver.get(two.system).toSerializationFormat(there);
         return ActorRefResolver.get(one.system).resolveActorRef(address);
     }

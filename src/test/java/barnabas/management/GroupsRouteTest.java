@@ -103,7 +103,7 @@ class GroupsRouteTest {
         node.leaders.leads(new PartitionId("__consumer_offsets", 0, OFFSETS), 1, 1, 1);
         node.leaders.leads(new PartitionId("__consumer_offsets", 1, OFFSETS), 2, 1, 2);
         node.leaders.leads(new PartitionId("orders", 0, ORDERS), 2, 1, 2);
-        node.groupDoors.put(TWO, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
+        node.responds(TWO, GroupsResponder.NAME, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
         server = node.start(0);
         coordinate();
     }
@@ -287,7 +287,7 @@ class GroupsRouteTest {
     @Test
     void lagsAreMeasuredOnThreadsThatMayBlock() {
         List<Runnable> blocking = new CopyOnWriteArrayList<>();
-        GroupsReader reader = new GroupsReader(node.coordinators, node.metadata, node.replicas, () -> 0);
+        GroupsReader reader = new GroupsReader(node.coordinators, node.metadata, node.replicas);
 
         CompletableFuture<List<Views.Group>> all = reader.all(blocking::add).toCompletableFuture();
 

@@ -57,7 +57,7 @@ class LoadRouteTest {
                 .replay(new TopicCreated(WHOLE.topicId(), "orders", partitions, Map.of())));
         node.leaders.leads(WHOLE, 1, 1, 1, 2);
         node.leaders.leads(MISSING, 1, 1, 1);
-        node.loadDoors.put(TWO, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
+        node.responds(TWO, LoadResponder.NAME, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
         node.meters.topic("orders").produced(3, 300);
         node.meters.topic("orders").fetched(200);
         node.meters.connectionOpened();

@@ -2,8 +2,6 @@ package barnabas.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.typed.Props;
-import barnabas.broker.ProduceGate;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
@@ -44,18 +42,7 @@ class MessagesRouteTest {
                 .replay(new TopicCreated(
                         NOTES.topicId(), NOTES.topic(), List.of(new PartitionImage(0, List.of(TWO))), Map.of())));
         node.leaders.leads(NOTES, 2, 1, 2);
-        node.groupDoors.put(TWO, node.groupDoors.get(new BrokerId(1)));
-        node.messageDoors.put(
-                new BrokerId(1),
-                node.system.systemActorOf(
-                        MessagesResponder.create(new MessagesResponder.Parts(
-                                node.metadata,
-                                node.replicas,
-                                new ProduceGate(),
-                                node.meters,
-                                node.system.executionContext())),
-                        MessagesResponder.NAME,
-                        Props.empty()));
+        node.responds(TWO, GroupsResponder.NAME, node.responder(new BrokerId(1), GroupsResponder.NAME));
         node.replicas.opened(replica());
         server = node.start(0);
     }

@@ -120,7 +120,8 @@ class MetricsRouteTest extends ManagementTestBase {
                 0);
         node.replicas.opened(orders);
         AtomicLong nanos = new AtomicLong();
-        TransactionMetrics metrics = new TransactionMetrics(node.services(), nanos::get);
+        TransactionMetrics metrics =
+                new TransactionMetrics(node.replicas, node.meters.transactions(), Duration.ofMinutes(15), nanos::get);
         String late = "kafka_server_replicamanager_partitionswithlatetransactionscount";
         String undecided = "barnabas_transaction_undecided_records";
 

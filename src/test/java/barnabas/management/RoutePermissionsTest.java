@@ -142,6 +142,46 @@ class RoutePermissionsTest {
         assertThat(send(method, path, "anna:pears").statusCode()).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {
+                "GET, /api/topics/a, DESCRIBE on TOPIC 'a'",
+                "DELETE, /api/topics/a, DELETE on TOPIC 'a'",
+                "GET, /api/topics/a/messages, READ on TOPIC 'a'",
+                "GET, /api/topics/a/messages/stream, READ on TOPIC 'a'",
+                "POST, /api/topics/a/messages, WRITE on TOPIC 'a'",
+                "GET, /api/topics/a/partitions/0/transactions, READ on TOPIC 'a'",
+                "POST, /api/topics/a/partitions/0/leader, ALTER on the cluster",
+                "POST, /api/topics/a/partitions/0/replicas, ALTER on the cluster",
+                "GET, /api/groups/a, DESCRIBE on GROUP 'a'",
+                "DELETE, /api/groups/a, DELETE on GROUP 'a'",
+                "POST, /api/groups/a/offsets, READ on GROUP 'a'",
+                "GET, /api/transactions/a, DESCRIBE on TRANSACTIONAL_ID 'a'",
+                "POST, /api/transactions/a/abort, WRITE on TRANSACTIONAL_ID 'a'",
+                "GET, /api/cluster/voters, DESCRIBE on the cluster",
+                "POST, /api/cluster/voters, ALTER on the cluster",
+                "GET, /api/log-levels, DESCRIBE_CONFIGS on the cluster",
+                "POST, /api/log-levels, ALTER_CONFIGS on the cluster",
+                "GET, /api/events/stream, DESCRIBE on the cluster",
+                "GET, /metrics, DESCRIBE on the cluster",
+                "GET, /api/castles, DESCRIBE on the cluster",
+                "PUT, /cluster, ALTER on the cluster"
+            })
+    void eachRouteRequiresThePermissionOfItsKafkaApi(String method, String path, String permission) {
+        assertThat(send(method, path, "bert:pears").body()).contains("bert needs an ACL for " + permission + ".");
+    }
+
+    @Test
+    void aBodyOfTheWrongTypeIsRefusedByItsOwnRouteAndNotForAnotherPermission() {
+        HttpResponse<String> answer = node.send(TestNode.request(server, "/api/topics")
+                .header("Authorization", TestNode.basic("bert:pears"))
+                .header("Content-Type", "text/plain")
+                .POST(BodyPublishers.ofString("orders")));
+
+        assertThat(answer.statusCode()).isEqualTo(415);
+    }
+
     @Test
     void aRefusalSaysWhatIsMissing() throws Exception {
         assertThat(send("DELETE", "/api/topics/orders", "anna:pears").body())

@@ -19,7 +19,6 @@ import barnabas.access.oauth.SigningKeys;
 import barnabas.broker.EventResponder;
 import barnabas.broker.MemoryCoordinator;
 import barnabas.broker.MemoryTransactions;
-import barnabas.broker.ProduceGate;
 import barnabas.coordinator.Origin;
 import barnabas.events.EventLog;
 import barnabas.group.GroupRequest;
@@ -103,17 +102,9 @@ final class SecuredNode implements AutoCloseable {
                 node.replicas,
                 (partition, request, holdsLease) -> CompletableFuture.completedFuture(Errors.NONE),
                 node.meters.transactions()));
-        node.messageDoors.put(
-                ONE,
-                spawn(MessagesResponder.create(new MessagesResponder.Parts(
-                        node.metadata,
-                        node.replicas,
-                        new ProduceGate(),
-                        node.meters,
-                        node.system.executionContext()))));
         events = EventLog.open(folder.resolve("events"), 1, 1 << 20, InstantSource.system());
-        ActorRef<EventResponder.Command> responder = spawn(EventResponder.create(events, Runnable::run));
-        node.door = broker -> broker.equals(ONE) ? responder : null;
+        ActorRef<EventResponder.Command> responder = spawn(EventResponder.create(events::find, Runnable::run));
+        node.responds(ONE, EventResponder.NAME, responder);
         Path keys = Files.writeString(folder.resolve("keys.json"), provider.jwks());
         node.visitors = new Visitors(
                 new KnownUsers(Users.NONE, () -> users),

@@ -10,10 +10,10 @@ import barnabas.access.Authorizer;
 import barnabas.access.CertificateNames;
 import barnabas.access.KnownUsers;
 import barnabas.access.Users;
-import barnabas.broker.ClusterEvents;
-import barnabas.broker.EventResponder;
+import barnabas.broker.ClusterView;
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
+import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.Transfers;
 import barnabas.controller.ControllerApi;
@@ -21,9 +21,11 @@ import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.Event;
+import barnabas.events.EventLog;
 import barnabas.log.FlushCounters;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
+import barnabas.server.ManagementSubjects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
@@ -42,14 +44,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A node with production settings on free ports, without a broker. The test sets the data that it serves. */
 final class TestNode implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final BrokerId SELF = new BrokerId(1);
 
     final ActorSystem<Void> system;
     final MetadataCache metadata = new MetadataCache();
@@ -63,16 +66,13 @@ final class TestNode implements AutoCloseable {
     volatile Transfers transfers = (moves, timeout) -> {
         throw new AssertionError("unexpected transfer of a leadership");
     };
-    final Map<BrokerId, ActorRef<GroupsResponder.Command>> groupDoors = new ConcurrentHashMap<>();
-    final Map<BrokerId, ActorRef<LoadResponder.Command>> loadDoors = new ConcurrentHashMap<>();
-    final Map<BrokerId, ActorRef<TrafficResponder.Ask>> trafficDoors = new ConcurrentHashMap<>();
-    final Map<BrokerId, ActorRef<MessagesResponder.Command>> messageDoors = new ConcurrentHashMap<>();
-    final Map<BrokerId, ActorRef<TransactionsResponder.Command>> transactionDoors = new ConcurrentHashMap<>();
-    /** The actor that returns the events of a broker, null for an offline broker. */
-    volatile Function<BrokerId, @Nullable ActorRef<EventResponder.Command>> door = broker -> null;
+    /** The actors of the brokers, by broker and name. Broker 1 has those of all subjects, and a test adds others. */
+    private final Map<Map.Entry<BrokerId, String>, ActorRef<?>> responders = new ConcurrentHashMap<>();
+
+    private final List<Subject> subjects;
 
     volatile @Nullable ControllerApi controller;
-    final FakeLeaders leaders = new FakeLeaders(new BrokerId(1), replicas);
+    final FakeLeaders leaders = new FakeLeaders(SELF, replicas);
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -93,62 +93,61 @@ final class TestNode implements AutoCloseable {
                         .withFallback(node.withOnlyPath("blocking-dispatcher").atPath("barnabas"))
                         .withFallback(ConfigFactory.defaultReference())
                         .resolve());
-        groupDoors.put(
-                new BrokerId(1),
-                system.systemActorOf(
-                        GroupsResponder.create(coordinators, metadata, replicas, system.executionContext()),
-                        GroupsResponder.NAME,
-                        Props.empty()));
-        transactionDoors.put(
-                new BrokerId(1),
-                system.systemActorOf(
-                        TransactionsResponder.create(new BrokerId(1), transactionCoordinators, metadata, replicas),
-                        TransactionsResponder.NAME,
-                        Props.empty()));
-        loadDoors.put(
-                new BrokerId(1),
-                system.systemActorOf(
-                        LoadResponder.create(
-                                new LoadResponder.Parts(
-                                        new BrokerId(1),
-                                        leaders,
-                                        metadata,
-                                        replicas,
-                                        coordinators,
-                                        meters,
-                                        Optional::empty),
-                                system.executionContext()),
-                        LoadResponder.NAME,
-                        Props.empty()));
+        ClusterView cluster = new ClusterView(
+                SELF, metadata, leaders, broker -> OptionalInt.empty(), this::responder, system.scheduler());
+        this.subjects = new ManagementSubjects(
+                        system,
+                        cluster,
+                        replicas,
+                        coordinators,
+                        transactionCoordinators,
+                        () -> controller,
+                        List::of,
+                        (moves, timeout) -> transfers.transfer(moves, timeout),
+                        new ProduceGate(),
+                        meters,
+                        new FlushCounters(),
+                        filter -> new EventLog.Found(List.of(), 0),
+                        topic -> 1,
+                        Duration.ofMinutes(15),
+                        new Status(),
+                        system.executionContext())
+                .create();
+        subjects.forEach(subject -> subject.responders()
+                .forEach(
+                        (name, behavior) -> responds(SELF, name, system.systemActorOf(behavior, name, Props.empty()))));
     }
 
-    ManagementServices services() {
-        return new ManagementServices(
-                new BrokerId(1),
-                metadata,
-                replicas,
-                leaders,
-                (moves, timeout) -> transfers.transfer(moves, timeout),
-                coordinators,
-                transactionCoordinators,
-                groupDoors::get,
-                loadDoors::get,
-                trafficDoors::get,
-                messageDoors::get,
-                transactionDoors::get,
-                List::of,
-                () -> controller,
-                meters,
-                new FlushCounters(),
-                new ClusterEvents(
-                        () -> List.of(new BrokerId(1), new BrokerId(2)),
-                        broker -> door.apply(broker),
-                        system.scheduler()),
-                topic -> 1,
-                Duration.ofMinutes(15),
-                () -> serving,
-                () -> waitsFor,
-                () -> List.of("the port is open"));
+    private final class Status implements ManagementSubjects.Status {
+        @Override
+        public boolean isReady() {
+            return serving;
+        }
+
+        @Override
+        public @Nullable String waitsFor() {
+            return waitsFor;
+        }
+
+        @Override
+        public Optional<String> clockDoubt() {
+            return Optional.empty();
+        }
+
+        @Override
+        public List<String> securityWarnings() {
+            return List.of("the port is open");
+        }
+    }
+
+    /** Sets the actor that a broker has under a name. */
+    void responds(BrokerId broker, String name, ActorRef<?> responder) {
+        responders.put(Map.entry(broker, name), responder);
+    }
+
+    <C> @Nullable ActorRef<C> responder(BrokerId broker, String name) {
+        ActorRef<?> responder = responders.get(Map.entry(broker, name));
+        return responder == null ? null : responder.unsafeUpcast();
     }
 
     final List<Event> refusals = new CopyOnWriteArrayList<>();
@@ -169,7 +168,7 @@ final class TestNode implements AutoCloseable {
     }
 
     ManagementServer start(Access access, @Nullable Tls tls, int port) throws Exception {
-        return ManagementServer.start(system, services(), access, visitors, tls, "127.0.0.1", port)
+        return ManagementServer.start(system, subjects, () -> serving, access, visitors, tls, "127.0.0.1", port)
                 .toCompletableFuture()
                 .get(10, SECONDS);
     }

@@ -90,7 +90,7 @@ class TransactionsRouteTest {
         node.leaders.leads(COORDINATED, 1, 1, 1);
         node.leaders.leads(new PartitionId("__transaction_state", 1, STATE), 2, 1, 2);
         node.leaders.leads(new PartitionId("orders", 0, ORDERS), 2, 1, 2);
-        node.transactionDoors.put(TWO, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
+        node.responds(TWO, TransactionsResponder.NAME, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
         server = node.start(0);
         node.system.systemActorOf(
                 MemoryTransactions.create(

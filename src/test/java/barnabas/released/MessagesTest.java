@@ -11,10 +11,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import com.typesafe.config.Config;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +34,10 @@ import scala.util.Try;
 class MessagesTest {
     /** The ids of Akka's serializers. */
     private static final Map<Integer, ObjectMapper> FORMATS = Map.of(31, new ObjectMapper(), 33, new CBORMapper());
+
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("barnabas");
 
     private static final ActorSystem<Void> SYSTEM = Peer.start();
 
@@ -97,13 +106,25 @@ class MessagesTest {
     private static Stream<Class<?>> bound() {
         return Peer.SETTINGS.getObject("akka.actor.serialization-bindings").keySet().stream()
                 .sorted()
-                .map(name -> {
+                .<Class<?>>map(name -> {
                     try {
                         return Class.forName(name);
                     } catch (ClassNotFoundException e) {
                         throw new IllegalStateException("application.conf binds a class that does not exist", e);
                     }
-                });
+                })
+                .flatMap(MessagesTest::messages)
+                .distinct();
+    }
+
+    /** Any record can implement an interface that is not sealed. */
+    private static Stream<Class<?>> messages(Class<?> bound) {
+        return bound.isRecord() || bound.isSealed()
+                ? Stream.of(bound)
+                : CLASSES.stream()
+                        .filter(type -> type.isRecord() && type.isAssignableTo(bound))
+                        .sorted(Comparator.comparing(JavaClass::getName))
+                        .map(JavaClass::reflect);
     }
 
     @Test

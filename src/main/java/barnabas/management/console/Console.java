@@ -7,7 +7,6 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.function.Function;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -17,9 +16,6 @@ import java.util.concurrent.Executor;
  */
 public final class Console implements Function<HttpRequest, CompletionStage<HttpResponse>> {
     private static final long serialVersionUID = 1L;
-
-    private static final Set<String> PLACES =
-            Set.of("topics", "groups", "transactions", "brokers", "events", "live", "assets");
 
     /**
      * These headers make sure that text from records and names stays text, even if the escaping should fail. The
@@ -69,8 +65,8 @@ public final class Console implements Function<HttpRequest, CompletionStage<Http
     /** Whether the console serves this path. */
     public static boolean serves(String path) {
         int end = path.indexOf('/', 1);
-        return path.equals("/")
-                || (path.startsWith("/") && PLACES.contains(path.substring(1, end < 0 ? path.length() : end)));
+        String first = path.startsWith("/") ? path.substring(1, end < 0 ? path.length() : end) : "";
+        return path.equals("/") || ConsoleRoutes.MENU.contains(first) || ConsoleRoutes.NOT_IN_MENU.contains(first);
     }
 
     @Override

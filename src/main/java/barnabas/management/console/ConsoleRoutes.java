@@ -12,12 +12,20 @@ import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.RejectionHandler;
 import akka.http.javadsl.server.Route;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** The routes of the console: its pages, forms, live updates and files. */
 final class ConsoleRoutes extends AllDirectives {
+    /** The entries of the menu after the overview. Each is also the path of its page, and the name of its template. */
+    static final List<String> MENU = List.of("topics", "groups", "transactions", "events");
+
+    /** The first segments of the other paths. */
+    static final Set<String> NOT_IN_MENU = Set.of("brokers", "live", "assets");
+
     /** The largest form. */
     static final long FORM_BYTES_MAX = 256 * 1024;
 

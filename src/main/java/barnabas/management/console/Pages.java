@@ -19,20 +19,22 @@ import org.jspecify.annotations.Nullable;
  * Renders templates into responses. This happens on threads of its own, because it would hold up actors. Thread-safe.
  */
 final class Pages {
-    /** The entry of the main menu that is highlighted for each template. */
-    private static final Map<String, String> HERE = Map.ofEntries(
-            Map.entry("overview", "overview"),
-            Map.entry("broker", "overview"),
-            Map.entry("topics", "topics"),
-            Map.entry("topic", "topics"),
-            Map.entry("messages", "topics"),
-            Map.entry("message", "topics"),
-            Map.entry("groups", "groups"),
-            Map.entry("group", "groups"),
-            Map.entry("seek", "groups"),
-            Map.entry("transactions", "transactions"),
-            Map.entry("transaction", "transactions"),
-            Map.entry("events", "events"));
+    /** The entry of the menu that is highlighted for a template that is not an entry itself. */
+    private static final Map<String, String> HERE = Map.of(
+            "broker",
+            "overview",
+            "topic",
+            "topics",
+            "messages",
+            "topics",
+            "message",
+            "topics",
+            "group",
+            "groups",
+            "seek",
+            "groups",
+            "transaction",
+            "transactions");
 
     private final Templates templates;
     private final boolean writable;
@@ -92,7 +94,8 @@ final class Pages {
     String html(String template, Map<String, ? extends @Nullable Object> model) {
         Map<String, @Nullable Object> all = new HashMap<>(model);
         all.put("writable", writable);
-        all.put("here", HERE.getOrDefault(template, ""));
+        all.put("menu", ConsoleRoutes.MENU);
+        all.put("here", HERE.getOrDefault(template, template));
         return templates.render(template, all);
     }
 

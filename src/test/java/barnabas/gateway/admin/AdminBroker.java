@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 import barnabas.access.Authorizer;
 import barnabas.broker.ClusterTransfers;
+import barnabas.broker.ClusterView;
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.LocalMarkers;
 import barnabas.broker.MetadataCache;
@@ -143,9 +144,13 @@ public final class AdminBroker implements AutoCloseable {
                         leaders,
                         firstLeaders,
                         new ClusterTransfers(
-                                leaders,
-                                broker -> doors,
-                                Adapter.toTyped(system).scheduler(),
+                                new ClusterView(
+                                        SELF,
+                                        cache,
+                                        leaders,
+                                        broker -> OptionalInt.empty(),
+                                        (broker, name) -> doors,
+                                        Adapter.toTyped(system).scheduler()),
                                 system.dispatcher()),
                         client,
                         authorization,

@@ -1,19 +1,33 @@
 package barnabas.management;
 
+import static akka.http.javadsl.server.Directives.complete;
+import static akka.http.javadsl.server.Directives.completeOK;
+import static akka.http.javadsl.server.Directives.completeWithFuture;
+import static akka.http.javadsl.server.Directives.optionalHeaderValueByName;
+import static barnabas.management.Endpoint.api;
+import static barnabas.management.Endpoint.get;
+import static barnabas.management.Guarded.requiresOnCluster;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
+
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
 import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.sse.ServerSentEvent;
-import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import akka.japi.Pair;
 import akka.pattern.Patterns;
 import akka.stream.javadsl.Source;
 import barnabas.broker.ClusterEvents;
+import barnabas.broker.ClusterView;
+import barnabas.broker.EventResponder;
 import barnabas.events.Event;
+import barnabas.events.EventFilter;
 import barnabas.events.EventJson;
+import barnabas.events.EventLog;
 import barnabas.events.KeptEvent;
 import barnabas.model.BrokerId;
 import java.time.Duration;
@@ -23,6 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -31,7 +47,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * {@code ?follow}, sends new ones as server-sent events. A client that reconnects with {@code Last-Event-ID} continues
  * where its former stream ended.
  */
-final class EventsRoute extends AllDirectives {
+public final class EventsApi implements Subject {
     /** The most streams at once. Each asks all brokers twice a second. */
     static final int STREAMS_MAX = 50;
 
@@ -45,24 +61,36 @@ final class EventsRoute extends AllDirectives {
     private final ClusterEvents events;
     private final ActorSystem<?> system;
     private final StreamPlaces streams;
+    private final Behavior<EventResponder.Command> responder;
 
-    EventsRoute(ClusterEvents events, ActorSystem<?> system) {
-        this.events = events;
+    /**
+     * @param log searches this broker's events
+     * @param blocking threads that may read files
+     */
+    public EventsApi(
+            ClusterView cluster, Function<EventFilter, EventLog.Found> log, ActorSystem<?> system, Executor blocking) {
+        this.events = new ClusterEvents(cluster);
         this.system = system;
         this.streams = new StreamPlaces(STREAMS_MAX, system);
+        this.responder = EventResponder.create(log, blocking);
     }
 
-    Route route() {
-        return pathPrefix(
-                "events",
-                () -> get(() -> extractRequest(request -> parameterMap(parameters -> {
-                    EventsQuery query = EventsQuery.parse(parameters);
-                    Visitor visitor = Visitor.of(request);
-                    return concat(
-                            pathEnd(() ->
-                                    query.follow() ? stream(visitor, query) : completeWithFuture(last(visitor, query))),
-                            path("stream", () -> stream(visitor, query)));
-                }))));
+    @Override
+    public Map<String, Behavior<?>> responders() {
+        return Map.of(EventResponder.NAME, responder);
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(api("events"), requiresOnCluster(DESCRIBE, request -> query(request, false))),
+                get(api("events").slash("stream"), requiresOnCluster(DESCRIBE, request -> query(request, true))));
+    }
+
+    private Route query(HttpRequest request, boolean follow) {
+        EventsQuery query = EventsQuery.parse(Parameters.of(request));
+        Visitor visitor = Visitor.of(request);
+        return follow || query.follow() ? stream(visitor, query) : completeWithFuture(last(visitor, query));
     }
 
     private CompletionStage<HttpResponse> last(Visitor visitor, EventsQuery query) {

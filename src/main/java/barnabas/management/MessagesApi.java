@@ -1,17 +1,32 @@
 package barnabas.management;
 
-import static akka.http.javadsl.server.PathMatchers.segment;
+import static akka.http.javadsl.server.Directives.complete;
+import static akka.http.javadsl.server.Directives.completeOK;
+import static akka.http.javadsl.server.Directives.completeWithFuture;
+import static barnabas.management.Endpoint.TOPIC_PATH;
+import static barnabas.management.Endpoint.get;
+import static barnabas.management.Endpoint.post;
+import static barnabas.management.Guarded.requires;
+import static org.apache.kafka.common.acl.AclOperation.READ;
+import static org.apache.kafka.common.acl.AclOperation.WRITE;
+import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
 import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.sse.ServerSentEvent;
-import akka.http.javadsl.server.AllDirectives;
+import akka.http.javadsl.server.PathMatcher1;
 import akka.http.javadsl.server.Route;
 import akka.stream.javadsl.Source;
+import barnabas.broker.ClusterView;
+import barnabas.broker.ProduceGate;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.metadata.TopicImage;
+import barnabas.metrics.Meters;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -32,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * {@code GET /api/topics/TOPIC/messages} returns records of a topic. {@code GET .../messages/stream} sends new records
  * as server-sent events. {@code POST} writes one: {@code {"key":"k","value":"v","headers":{"a":"b"},"partition":0}}.
  */
-final class MessagesRoute extends AllDirectives {
+public final class MessagesApi implements Subject {
     /** The most requests that read at once. Each has its own connections and buffers. */
     static final int READERS_MAX = 4;
 
@@ -50,41 +66,47 @@ final class MessagesRoute extends AllDirectives {
             "Expected a body like {\"key\":\"k\",\"value\":\"v\",\"headers\":{\"a\":\"b\"},\"partition\":0}."
                     + " Only the value is required, and it may be null.";
 
-    private final ManagementServices services;
+    private final ClusterView cluster;
     private final MessageReader reader;
     private final Semaphore readers = new Semaphore(READERS_MAX);
     private final StreamPlaces tails;
+    private final MessagesResponder.Parts local;
 
-    MessagesRoute(ManagementServices services, ActorSystem<?> system) {
-        this.services = services;
-        this.reader = new MessageReader(services, system);
+    /** @param blocking threads that may read from the disk */
+    public MessagesApi(
+            ClusterView cluster,
+            ReplicaDirectory replicas,
+            ProduceGate gate,
+            Meters meters,
+            ActorSystem<?> system,
+            Executor blocking) {
+        this.cluster = cluster;
+        this.reader = new MessageReader(cluster, system);
         this.tails = new StreamPlaces(TAILS_MAX, system);
+        this.local = new MessagesResponder.Parts(cluster.metadata(), replicas, gate, meters, blocking);
     }
 
-    Route routes() {
-        return concat(
-                path(
-                        segment("api").slash("topics").slash(segment()).slash("messages"),
-                        topic -> concat(
-                                get(() -> asked(topic, this::read)),
-                                new JsonPost("key", "value", "headers", "partition")
-                                        .route(body -> write(topic, body)))),
-                path(
-                        segment("api")
-                                .slash("topics")
-                                .slash(segment())
-                                .slash("messages")
-                                .slash("stream"),
-                        topic -> get(() -> asked(topic, this::tail))));
+    @Override
+    public Map<String, Behavior<?>> responders() {
+        return Map.of(MessagesResponder.NAME, MessagesResponder.create(local));
     }
 
-    private Route asked(String name, BiFunction<TopicImage, MessagesQuery, Route> answer) {
-        return parameterMap((Map<String, String> parameters) -> {
-            MessagesQuery query = MessagesQuery.parse(parameters);
-            TopicImage topic = services.metadata().image().topic(name);
-            HttpResponse missing = missing(topic, name, query.partition());
-            return topic == null || missing != null ? complete(missing) : answer.apply(topic, query);
-        });
+    @Override
+    public List<Endpoint> endpoints() {
+        PathMatcher1<String> messages = TOPIC_PATH.slash("messages");
+        return List.of(
+                get(messages, topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::read))),
+                post(messages, topic -> requires(WRITE, TOPIC, topic, request -> write(request, topic))),
+                get(
+                        messages.slash("stream"),
+                        topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::tail))));
+    }
+
+    private Route query(HttpRequest request, String name, BiFunction<TopicImage, MessagesQuery, Route> answer) {
+        MessagesQuery query = MessagesQuery.parse(Parameters.of(request));
+        TopicImage topic = cluster.image().topic(name);
+        HttpResponse missing = missing(topic, name, query.partition());
+        return topic == null || missing != null ? complete(missing) : answer.apply(topic, query);
     }
 
     /** An error response, or null if topic and partition exist. */
@@ -155,6 +177,10 @@ final class MessagesRoute extends AllDirectives {
 
     // writing
 
+    private Route write(HttpRequest request, String topic) {
+        return new JsonPost("key", "value", "headers", "partition").route(request, body -> write(topic, body));
+    }
+
     private CompletionStage<HttpResponse> write(String name, JsonNode body) {
         JsonNode partition = body.path("partition");
         boolean anywhere = partition.isMissingNode() || partition.isNull();
@@ -162,9 +188,9 @@ final class MessagesRoute extends AllDirectives {
                 || !isText(body.path("value"), false)
                 || !(anywhere || (partition.isInt() && partition.asInt() >= 0))
                 || !areHeaders(body.path("headers"))) {
-            return CompletableFuture.completedFuture(Json.failure(StatusCodes.BAD_REQUEST, SHAPE));
+            return Json.refuse(StatusCodes.BAD_REQUEST, SHAPE);
         }
-        TopicImage topic = services.metadata().image().topic(name);
+        TopicImage topic = cluster.image().topic(name);
         HttpResponse missing = missing(topic, name, anywhere ? -1 : partition.asInt());
         if (topic == null || missing != null) {
             return CompletableFuture.completedFuture(missing);

@@ -1,13 +1,18 @@
 package barnabas.management;
 
+import akka.http.javadsl.model.HttpRequest;
 import java.util.Map;
 
-/** Parses whole numbers among the parameters of a request. */
-final class Numbers {
-    private Numbers() {}
+/** Reads the query parameters of a request. */
+final class Parameters {
+    private Parameters() {}
+
+    static Map<String, String> of(HttpRequest request) {
+        return request.getUri().query().toMap();
+    }
 
     /** @throws Refusal if the parameter is no number within the bounds; the message names them */
-    static long of(Map<String, String> parameters, String name, long least, long most, long otherwise) {
+    static long number(Map<String, String> parameters, String name, long least, long most, long otherwise) {
         String text = parameters.get(name);
         if (text == null) {
             return otherwise;

@@ -1,8 +1,10 @@
 package barnabas.management;
 
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.config.TopicConfigs;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
@@ -19,39 +21,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads brokers, topics and partitions for {@code /api}, as this broker knows them. Each answer comes from a single
- * metadata image, and is no larger than the requested page.
+ * Reads topics and partitions as this broker knows them. Each answer comes from a single metadata image, and is no larger
+ * than the requested page.
  */
-final class ClusterReader {
-    private final ManagementServices services;
-
-    ClusterReader(ManagementServices services) {
-        this.services = services;
-    }
-
-    Views.Brokers brokers() {
-        MetadataImage image = services.metadata().image();
-        List<Views.Broker> brokers = image.brokers().values().stream()
-                .map(broker -> new Views.Broker(
-                        broker.id().value(),
-                        broker.host(),
-                        broker.port(),
-                        broker.rack(),
-                        services.leaders().isAlive(broker.id())))
-                .sorted(Comparator.comparingInt(Views.Broker::id))
-                .toList();
-        Leader controller = services.leaders().leader(PartitionId.METADATA);
-        return new Views.Brokers(
-                image.clusterId(),
-                controller == null ? null : controller.broker().value(),
-                brokers);
-    }
+record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
 
     /**
      * The first {@code limit} wanted topics after the name {@code after}, in order of their names.
      */
     Views.Topics topics(int limit, String after, Predicate<String> wanted) {
-        MetadataImage image = services.metadata().image();
+        MetadataImage image = cluster.image();
         Map<String, TopicImage> topics = image.topics();
         // Holds the smallest names so far, and one more that shows whether there is a next page.
         PriorityQueue<String> names = new PriorityQueue<>(Comparator.reverseOrder());
@@ -67,7 +46,7 @@ final class ClusterReader {
         sorted.sort(Comparator.naturalOrder());
         boolean more = sorted.size() > limit;
         List<String> page = more ? sorted.subList(0, limit) : sorted;
-        PartitionStatuses standings = new PartitionStatuses(services.leaders(), image);
+        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         return new Views.Topics(
                 page.stream()
                         .map(topics::get)
@@ -95,12 +74,12 @@ final class ClusterReader {
 
     /** The first {@code limit} partitions after {@code after}. Null if the topic does not exist. */
     Views.@Nullable Topic topic(String name, int limit, int after) {
-        MetadataImage image = services.metadata().image();
+        MetadataImage image = cluster.image();
         TopicImage topic = image.topic(name);
         if (topic == null) {
             return null;
         }
-        PartitionStatuses standings = new PartitionStatuses(services.leaders(), image);
+        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         List<Views.Partition> partitions = topic.partitions().stream()
                 .filter(partition -> partition.partition() > after)
                 .limit(limit + 1L)
@@ -120,7 +99,7 @@ final class ClusterReader {
     private Views.Partition partition(PartitionStatuses standings, TopicImage topic, PartitionImage partition) {
         PartitionStatus standing = standings.of(topic, partition);
         Leader leader = standing.leader();
-        Replica replica = services.replicas().find(new PartitionId(topic.name(), partition.partition(), topic.id()));
+        Replica replica = replicas.find(new PartitionId(topic.name(), partition.partition(), topic.id()));
         Replica.Snapshot snapshot = replica == null ? null : replica.snapshot();
         return new Views.Partition(
                 partition.partition(),

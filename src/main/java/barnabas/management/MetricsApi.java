@@ -1,12 +1,22 @@
 package barnabas.management;
 
+import static akka.http.javadsl.server.Directives.completeWithFuture;
+import static akka.http.javadsl.server.PathMatchers.segment;
+import static barnabas.management.Endpoint.get;
+import static barnabas.management.Guarded.requiresOnCluster;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
+
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.server.AllDirectives;
-import akka.http.javadsl.server.Route;
+import barnabas.broker.ClusterView;
+import barnabas.broker.ReplicaDirectory;
+import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
+import barnabas.log.FlushCounters;
+import barnabas.metadata.TopicImage;
+import barnabas.metrics.Meters;
 import barnabas.transaction.TransactionView;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
@@ -15,12 +25,16 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 
 /** {@code /metrics} for Prometheus, in its text format or as OpenMetrics, as the client requests. */
-final class MetricsRoute extends AllDirectives {
+public final class MetricsApi implements Subject {
+
     private final ClusterMetrics cluster;
     private final TrafficMetrics traffic;
     private final DiskMetrics disk;
@@ -29,14 +43,30 @@ final class MetricsRoute extends AllDirectives {
     private final GroupsReader groups;
     private final Executor rendering;
 
-    /** {@code rendering} may block. For a broker that leads ten thousand partitions, the text has 14 MB. */
-    MetricsRoute(ManagementServices services, GroupsReader groups, Executor rendering) {
-        this.cluster = new ClusterMetrics(services);
-        this.traffic = new TrafficMetrics(services.meters());
-        this.disk = new DiskMetrics(services.flushes());
-        this.transactions = new TransactionMetrics(services, System::nanoTime);
-        this.coordinators = services.transactionCoordinators();
-        this.groups = groups;
+    /**
+     * @param minInSync the {@code min.insync.replicas} of a topic on this broker
+     * @param transactionTimeoutMax the largest transaction timeout that a producer may have
+     * @param serving whether this broker serves its clients
+     * @param rendering threads that may block. For a broker that leads ten thousand partitions, the text has 14 MB
+     */
+    public MetricsApi(
+            ClusterView view,
+            ReplicaDirectory replicas,
+            GroupCoordinators groupCoordinators,
+            TransactionCoordinators coordinators,
+            Meters meters,
+            FlushCounters flushes,
+            ToIntFunction<TopicImage> minInSync,
+            Duration transactionTimeoutMax,
+            BooleanSupplier serving,
+            Executor rendering) {
+        this.cluster = new ClusterMetrics(view, replicas, minInSync, serving);
+        this.traffic = new TrafficMetrics(meters);
+        this.disk = new DiskMetrics(flushes);
+        this.transactions =
+                new TransactionMetrics(replicas, meters.transactions(), transactionTimeoutMax, System::nanoTime);
+        this.coordinators = coordinators;
+        this.groups = new GroupsReader(groupCoordinators, view.metadata(), replicas);
         this.rendering = rendering;
     }
 
@@ -50,8 +80,10 @@ final class MetricsRoute extends AllDirectives {
         }
     }
 
-    Route route() {
-        return path("metrics", () -> get(() -> extractRequest(request -> completeWithFuture(scrape(request)))));
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(segment("metrics"), requiresOnCluster(DESCRIBE, request -> completeWithFuture(scrape(request)))));
     }
 
     private CompletionStage<HttpResponse> scrape(HttpRequest request) {

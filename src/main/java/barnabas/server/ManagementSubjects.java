@@ -1,0 +1,91 @@
+package barnabas.server;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import barnabas.broker.ClusterView;
+import barnabas.broker.ProduceGate;
+import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.Transfers;
+import barnabas.controller.ControllerApi;
+import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.coordinator.transaction.TransactionCoordinators;
+import barnabas.events.EventFilter;
+import barnabas.events.EventLog;
+import barnabas.log.FlushCounters;
+import barnabas.management.ClusterApi;
+import barnabas.management.EventsApi;
+import barnabas.management.GroupsApi;
+import barnabas.management.LoadApi;
+import barnabas.management.MessagesApi;
+import barnabas.management.MetricsApi;
+import barnabas.management.Subject;
+import barnabas.management.TopicsApi;
+import barnabas.management.TransactionsApi;
+import barnabas.metadata.TopicImage;
+import barnabas.metrics.Meters;
+import barnabas.model.BrokerId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the subjects of the management port, and gives each the parts of the broker that it uses. The constructors of the
+ * subjects describe these parts. The tests of the port serve the same list, so they cover a new subject too.
+ */
+public record ManagementSubjects(
+        ActorSystem<?> system,
+        ClusterView cluster,
+        ReplicaDirectory replicas,
+        GroupCoordinators groups,
+        TransactionCoordinators transactions,
+        Supplier<@Nullable ControllerApi> controller,
+        Supplier<List<BrokerId>> voters,
+        Transfers transfers,
+        ProduceGate gate,
+        Meters meters,
+        FlushCounters flushes,
+        Function<EventFilter, EventLog.Found> events,
+        ToIntFunction<TopicImage> minInSync,
+        Duration transactionTimeoutMax,
+        Status status,
+        Executor blocking) {
+
+    /** What a broker reports about itself. No method blocks. */
+    public interface Status {
+
+        boolean isReady();
+
+        @Nullable String waitsFor();
+
+        Optional<String> clockDoubt();
+
+        List<String> securityWarnings();
+    }
+
+    public List<Subject> create() {
+        return List.of(
+                new ClusterApi(cluster, controller, voters, status::waitsFor, status::securityWarnings),
+                new TopicsApi(cluster, replicas, controller, transfers),
+                new MessagesApi(cluster, replicas, gate, meters, system, blocking),
+                new GroupsApi(cluster, groups, replicas, blocking),
+                new TransactionsApi(cluster, transactions, replicas),
+                new EventsApi(cluster, events, system, blocking),
+                new LoadApi(cluster, groups, replicas, meters, status::clockDoubt, blocking),
+                new MetricsApi(
+                        cluster,
+                        replicas,
+                        groups,
+                        transactions,
+                        meters,
+                        flushes,
+                        minInSync,
+                        transactionTimeoutMax,
+                        status::isReady,
+                        system.dispatchers().lookup(DispatcherSelector.blocking())));
+    }
+}
