@@ -2,7 +2,7 @@ package barnabas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.architecture.Rooms;
+import barnabas.architecture.PackageTable;
 import barnabas.architecture.Rules;
 import barnabas.architecture.SourceRules;
 import barnabas.architecture.SourceTree;
@@ -15,10 +15,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks the structure of the project. {@link Rooms} contains the table of packages. */
+/** Checks the structure of the project. {@link PackageTable} contains the table of packages. */
 class ArchitectureTest {
-    private static final Rooms ROOMS = new Rooms("barnabas");
-    private static final Rules RULES = new Rules(ROOMS);
+    private static final PackageTable PACKAGES = new PackageTable("barnabas");
+    private static final Rules RULES = new Rules(PACKAGES);
 
     private static JavaClasses classes;
     private static List<Source> sources;
@@ -39,7 +39,7 @@ class ArchitectureTest {
     @Test
     void importsPointDown() {
         RULES.importsPointDown().check(classes);
-        assertThat(SourceRules.importsPointDown(ROOMS, sources)).isEmpty();
+        assertThat(SourceRules.importsPointDown(PACKAGES, sources)).isEmpty();
     }
 
     @Test
@@ -60,7 +60,7 @@ class ArchitectureTest {
     @Test
     void onlyRecordsUsesKafkasRecordInternals() {
         RULES.onlyRecordsUsesRecordInternals().check(classes);
-        assertThat(SourceRules.onlyRecordsImportsRecordInternals(ROOMS, sources))
+        assertThat(SourceRules.onlyRecordsImportsRecordInternals(PACKAGES, sources))
                 .isEmpty();
     }
 

@@ -172,8 +172,8 @@ public final class Login {
     }
 
     /**
-     * Completes when {@link #evaluateToken} can evaluate this token without waiting for an OAuth provider. May take some
-     * milliseconds itself.
+     * Completes when {@link #evaluateToken} can evaluate this token without waiting for an OAuth provider. May take
+     * some milliseconds itself.
      */
     public CompletionStage<Void> prepare(byte[] token) {
         return server instanceof BearerSaslServer bearer

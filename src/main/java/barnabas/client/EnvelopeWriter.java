@@ -244,15 +244,15 @@ abstract class EnvelopeWriter<K, V, P> implements ClientActor.Client {
     @Override
     public void onStopped(@Nullable Failure abrupt) {
         Failure closed = failure == null ? CLOSED : ClientException.failure(failure);
-        Failure why = abrupt == null ? closed : abrupt;
-        ClientException refused = ClientException.of(why);
+        Failure cause = abrupt == null ? closed : abrupt;
+        ClientException refused = ClientException.of(cause);
         synchronized (outboxLock) {
             refusal = refused;
         }
         if (partitioning != null) {
             partitioning.onStopped(refused);
         }
-        sender().abandon(why);
+        sender().abandon(cause);
         for (Slot<K, V, P> slot : takeOutbox()) {
             slot.refuse(refused);
             report(slot);

@@ -119,7 +119,7 @@ final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
 
     /** From now on, batches do not wait for more records. */
     void flush() {
-        sender.hurry();
+        sender.stopLingering();
     }
 
     /** Disconnects, and fails all records without a result. */

@@ -40,8 +40,8 @@ class BootstrapPromise {
 
     sealed interface Step {}
 
-    /** There is nothing to do now. {@code why} is a text for people. */
-    record Wait(String why) implements Step {}
+    /** There is nothing to do now. {@code reason} is a text for people. */
+    record Wait(String reason) implements Step {}
 
     /** These brokers must be asked, each for at most {@code waitMs}. {@link #onReplies} evaluates their replies. */
     record Ask(Request request, Set<String> nodes, long waitMs, long askedMs) implements Step {}

@@ -36,8 +36,8 @@ final class ClusterFormation {
     /** Record the cluster of another broker. */
     record Adopt(String clusterId, List<Voter> founders) implements Step {}
 
-    /** There is nothing to do but wait. {@code why} is a text for people. */
-    record Wait(String why) implements Step {}
+    /** There is nothing to do but wait. {@code reason} is a text for people. */
+    record Wait(String reason) implements Step {}
 
     private record Received(Introduced introduced, long atMs) {}
 

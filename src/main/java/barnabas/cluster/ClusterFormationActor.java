@@ -100,9 +100,9 @@ public final class ClusterFormationActor {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration FRESH = Duration.ofSeconds(3);
     /** Brokers start faster than this. After this time, the log says what the broker waits for. */
-    private static final Duration TELL_AFTER = Duration.ofSeconds(5);
+    private static final Duration REPORT_AFTER = Duration.ofSeconds(5);
 
-    private static final Duration TELL_EVERY = Duration.ofSeconds(30);
+    private static final Duration REPORT_EVERY = Duration.ofSeconds(30);
 
     /** A dead member must not keep this broker from serving for longer. */
     private static final Duration VERIFY_MAX = Duration.ofSeconds(5);
@@ -130,7 +130,7 @@ public final class ClusterFormationActor {
     private Set<String> present = Set.of();
 
     private final long began = System.nanoTime();
-    private long reportAt = began + TELL_AFTER.toNanos();
+    private long reportAt = began + REPORT_AFTER.toNanos();
     private @Nullable Long memberSince;
     private @Nullable Long duplicateSince;
     private boolean recording;
@@ -305,7 +305,7 @@ public final class ClusterFormationActor {
         } else if (step instanceof ClusterFormation.Adopt adopt) {
             storeClusterId(adopt.clusterId(), adopt.founders());
         } else if (step instanceof ClusterFormation.Wait wait) {
-            reportWaiting(wait.why());
+            reportWaiting(wait.reason());
         }
     }
 
@@ -315,7 +315,7 @@ public final class ClusterFormationActor {
             status.waitsFor("waits for its cluster: " + reason);
         }
         if (System.nanoTime() - reportAt > 0) {
-            reportAt = System.nanoTime() + TELL_EVERY.toNanos();
+            reportAt = System.nanoTime() + REPORT_EVERY.toNanos();
             context.getLog().info("this broker waits for its cluster: {}", reason);
         }
     }

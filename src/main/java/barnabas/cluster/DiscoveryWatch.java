@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Bootstrap does not call {@link QuorumJoinDecider#decide}, and keeps the reason to itself.
  *
  * @param waits whether the broker still has no seeds
- * @param tell gets what the broker waits for
+ * @param report gets what the broker waits for
  */
-record DiscoveryWatch(ActorSystem system, BooleanSupplier waits, Consumer<String> tell) {
+record DiscoveryWatch(ActorSystem system, BooleanSupplier waits, Consumer<String> report) {
     static final String SETTINGS = "akka.management.cluster.bootstrap.contact-point-discovery.";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
@@ -39,7 +39,7 @@ record DiscoveryWatch(ActorSystem system, BooleanSupplier waits, Consumer<String
                 .handle(DiscoveryWatch::describeOutcome)
                 .thenAccept(outcome -> {
                     if (waits.getAsBoolean()) {
-                        tell.accept("waits for its seeds from the discovery " + method + ", which " + outcome);
+                        report.accept("waits for its seeds from the discovery " + method + ", which " + outcome);
                         scheduleCheck();
                     }
                 });

@@ -33,7 +33,7 @@ import scala.concurrent.duration.FiniteDuration;
  */
 public class LinkDowning extends DowningProvider {
     private static final Logger LOG = LoggerFactory.getLogger(LinkDowning.class);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Set<MemberStatus> NOT_LET_IN = Set.of(MemberStatus.joining(), MemberStatus.weaklyUp());
 
     /** Called by Akka. */
@@ -86,12 +86,12 @@ public class LinkDowning extends DowningProvider {
 
         @Override
         public void preStart() {
-            timers().startTimerWithFixedDelay("look", new Check(), LOOK_EVERY);
+            timers().startTimerWithFixedDelay("look", new Check(), CHECK_INTERVAL);
         }
 
         @Override
         public Receive createReceive() {
-            return receiveBuilder().match(Check.class, look -> check()).build();
+            return receiveBuilder().match(Check.class, check -> check()).build();
         }
 
         private void check() {

@@ -61,18 +61,18 @@ public final class QuorumJoinDecider implements JoinDecider {
     record Present(Set<Address> nodes) {}
 
     /** This broker must start again, in order to join another cluster. Published on the system's event stream. */
-    public record Leaves(String why) {}
+    public record Leaves(String reason) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorumJoinDecider.class);
 
     static final String BLOCKING_DISPATCHER = "barnabas.blocking-dispatcher";
-    private static final Duration LOOK_OUTSIDE_EVERY = Duration.ofSeconds(5);
+    private static final Duration OTHER_CLUSTER_CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final int OUTSIDE_MAX_MS = 2000;
     private static final int CONNECT_MAX_MS = 500;
     /** Brokers start faster than this. After this time, the log says what the broker waits for. */
-    private static final long TELL_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REPORT_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long TELL_EVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long REPORT_EVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ActorSystem system;
     private final Cluster cluster;
@@ -150,7 +150,7 @@ public final class QuorumJoinDecider implements JoinDecider {
                     join.nodes().stream().map(AddressFromURIString::parse).collect(Collectors.toSet()));
         }
         if (step instanceof BootstrapPromise.Wait wait) {
-            reportWaiting(wait.why());
+            reportWaiting(wait.reason());
         }
         return KeepProbing$.MODULE$;
     }
@@ -163,8 +163,8 @@ public final class QuorumJoinDecider implements JoinDecider {
                             system.actorSelection(node + "/system/" + BootstrapPromiseResponder.NAME),
                             replyTo -> BootstrapPromiseResponder.Ask.of(request, Adapter.toTyped(replyTo)),
                             Duration.ofMillis(waitMs))
-                    .handle((answer, late) -> answer instanceof BootstrapPromiseResponder.Answer said
-                            ? replies.put(node, said.reply())
+                    .handle((answer, late) -> answer instanceof BootstrapPromiseResponder.Answer reply
+                            ? replies.put(node, reply.reply())
                             : null)
                     .toCompletableFuture());
         }
@@ -178,7 +178,7 @@ public final class QuorumJoinDecider implements JoinDecider {
     private void watchForOtherCluster() {
         system.scheduler()
                 .scheduleOnce(
-                        LOOK_OUTSIDE_EVERY,
+                        OTHER_CLUSTER_CHECK_INTERVAL,
                         () -> {
                             if (!status.isServing()) {
                                 askNodesOutside();
@@ -230,8 +230,8 @@ public final class QuorumJoinDecider implements JoinDecider {
     /** In the first seconds, seeds are just busy with their own start. */
     private void diagnose(String seed) {
         if (nowMs() >= SeedStates.SILENT_MS && diagnosed.add(seed)) {
-            requests.failureReason(seed).thenAccept(obstacle -> {
-                obstacle.ifPresent(reason -> promise.onSeedFailed(seed, reason));
+            requests.failureReason(seed).thenAccept(failureReason -> {
+                failureReason.ifPresent(reason -> promise.onSeedFailed(seed, reason));
                 diagnosed.remove(seed);
             });
         }
@@ -282,7 +282,7 @@ public final class QuorumJoinDecider implements JoinDecider {
     /** Logs a new reason soon, and the same one rarely. */
     private synchronized void reportWaiting(String reason) {
         status.waitsFor(reason);
-        if (System.nanoTime() - loggedNanos > (reason.equals(loggedReason) ? TELL_EVERY_NANOS : TELL_AFTER_NANOS)) {
+        if (System.nanoTime() - loggedNanos > (reason.equals(loggedReason) ? REPORT_EVERY_NANOS : REPORT_AFTER_NANOS)) {
             loggedNanos = System.nanoTime();
             loggedReason = reason;
             LOG.info("this broker {}", reason);

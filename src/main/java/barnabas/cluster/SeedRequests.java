@@ -55,10 +55,10 @@ final class SeedRequests {
         if (response.status().isSuccess()) {
             return Optional.empty();
         }
-        String said = Printable.of(
+        String detail = Printable.of(
                 response.body().path("error").asText(response.status().reason()));
         return Optional.of("refuses this broker with status "
-                + response.status().intValue() + " (" + said.substring(0, Math.min(said.length(), TEXT_MAX)) + ")");
+                + response.status().intValue() + " (" + detail.substring(0, Math.min(detail.length(), TEXT_MAX)) + ")");
     }
 
     private Optional<String> of(Throwable failure) {

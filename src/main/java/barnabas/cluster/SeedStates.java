@@ -101,7 +101,8 @@ final class SeedStates {
     }
 
     /**
-     * A request to the seed has failed although its port is not closed. This only changes what {@link #describeMissing} says.
+     * A request to the seed has failed although its port is not closed. This only changes what {@link #describeMissing}
+     * says.
      *
      * @param reason follows the seed's name in a sentence
      */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param reset begin a new log in a new folder (rule M6); then input {@link Input.ResetDone}
  * @param persists pass these batches to the journal, in this order. While a write is under way, collect them for the
  *     next one. Then input {@link Input.Written} and, after the flush, {@link Input.Flushed}
- * @param batchSends appends that need batches: read them from the log, send the append, then input {@link Input.BatchesSent}
+ * @param batchSends appends that need batches: read them from the log, send the append, then input
+ *     {@link Input.BatchesSent}
  * @param messages send these
  * @param highWatermark publish this to readers
  * @param ackThrough answer {@code acks=all} producers whose batches lie below this offset (rules A4, T2)

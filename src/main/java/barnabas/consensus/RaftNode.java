@@ -54,8 +54,8 @@ public final class RaftNode {
      * @param serves whether it leads and has a lease. Only then may it acknowledge batches, return the latest offset,
      *     and answer requests for consumer groups
      * @param knowsLatest whether it serves, and has committed everything that its log held at the election (rule C2)
-     * @param connectedVoters how many voters are in touch, this one included. {@code min.insync.replicas} is compared with it
-     *     before a write (rule A4)
+     * @param connectedVoters how many voters are in touch, this one included. {@code min.insync.replicas} is compared
+     *     with it before a write (rule A4)
      */
     public record Status(
             Kind kind,

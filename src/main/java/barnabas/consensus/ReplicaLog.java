@@ -225,9 +225,9 @@ final class ReplicaLog {
     }
 
     /**
-     * Where this log may match the leader's, if it does not match at {@code requested}: the end of the last epoch here that
-     * the leader may know, like the diverging epoch of KIP-595. The search takes one round trip for each epoch, not for
-     * each batch.
+     * Where this log may match the leader's, if it does not match at {@code requested}: the end of the last epoch here
+     * that the leader may know, like the diverging epoch of KIP-595. The search takes one round trip for each epoch,
+     * not for each batch.
      */
     Position hintFor(Position requested) {
         if (requested.endOffset() < start) {

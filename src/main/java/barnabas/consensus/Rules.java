@@ -95,8 +95,8 @@ public class Rules {
      * A3, section 5.4.2: a majority commits only batches of the leader's own epoch, and all before them. A single voter
      * commits what it has flushed.
      */
-    boolean mayCommit(int epochThere, int term, int voters) {
-        return epochThere == term || voters == 1;
+    boolean mayCommit(int batchEpoch, int term, int voters) {
+        return batchEpoch == term || voters == 1;
     }
 
     /** A2, A3: how much of its own log a leader counts. */

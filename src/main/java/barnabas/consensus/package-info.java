@@ -7,15 +7,15 @@
  * <p>Besides carrying out each output in its order, a driver has these duties:
  *
  * <ul>
- *   <li>{@link barnabas.consensus.Links#ownAnnouncedEpoch()} returns what the last output with a {@code leadership} said, from
- *       that moment on. When the replica has stopped or does not answer any more, the driver withdraws the announcement
- *       and ticks the replica.
+ *   <li>{@link barnabas.consensus.Links#ownAnnouncedEpoch()} returns what the last output with a {@code leadership}
+ *       said, from that moment on. When the replica has stopped or does not answer any more, the driver withdraws the
+ *       announcement and ticks the replica.
  *   <li>A link carries the announcements of leaders reliably, in order, and before the messages of the replicas. A
  *       session begins with the list of all partitions that the broker leads. Messages of replicas may get lost, arrive
  *       twice or arrive late within a session. The replica gets each of them with the session in which it arrived.
  *   <li>A broker that was paused reports this to each {@link barnabas.consensus.LinkWatch} BEFORE it passes anything to
- *       a replica. If {@link barnabas.consensus.LinkWatch#onReceived} says that a session has ended, the driver closes it,
- *       and echoes none of its pings.
+ *       a replica. If {@link barnabas.consensus.LinkWatch#onReceived} says that a session has ended, the driver closes
+ *       it, and echoes none of its pings.
  *   <li>The driver ticks a replica at {@code wakeAtMs}, and when a link that the partition uses connects, disconnects
  *       or begins a session. Nothing else wakes an idle partition.
  *   <li>The driver discards a replica that has resigned, flushes the log's end, and opens a new one from the disk

@@ -29,13 +29,13 @@ final class AppendPlan {
     /** The key that marks the records of a snapshot (rule M8). Other records have no key. */
     private static final byte[] SNAPSHOT_KEY = {'s'};
 
-    private record Promise(ActorRef<Controller.Answer> replyTo, ControllerAnswer answer) {}
+    private record PendingAnswer(ActorRef<Controller.Answer> replyTo, ControllerAnswer answer) {}
 
     /** A batch to append, and the number of offsets that it takes. */
     record Batch(ByteBuffer records, int count) {}
 
     private final Deque<byte[]> values = new ArrayDeque<>();
-    private final List<Promise> promises = new ArrayList<>();
+    private final List<PendingAnswer> pendingAnswers = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private final boolean snapshot;
     private MetadataImage image;
@@ -89,16 +89,16 @@ final class AppendPlan {
         }
         values.addAll(encoded);
         bytes += encoded.stream().mapToInt(value -> value.length).sum();
-        promises.add(new Promise(replyTo, answer));
+        pendingAnswers.add(new PendingAnswer(replyTo, answer));
         return true;
     }
 
     /** Adds events to report once everything is committed. */
-    void toTell(List<Event> happening) {
-        events.addAll(happening);
+    void addEvents(List<Event> newEvents) {
+        events.addAll(newEvents);
     }
 
-    List<Event> toTell() {
+    List<Event> events() {
         return events;
     }
 
@@ -129,7 +129,7 @@ final class AppendPlan {
     }
 
     /** Notes that a batch is in the log. The plan begins at the offset of the first one. */
-    void appended(long baseOffset) {
+    void onAppended(long baseOffset) {
         if (firstOffset < 0) {
             firstOffset = baseOffset;
         }
@@ -140,15 +140,16 @@ final class AppendPlan {
     }
 
     /** Sends the planned answers. Call it when everything is committed and applied. */
-    void keepPromises(long reached) {
-        promises.forEach(promise -> promise.replyTo().tell(new Controller.Answer(promise.answer(), reached)));
+    void sendAnswers(long appliedOffset) {
+        pendingAnswers.forEach(
+                promise -> promise.replyTo().tell(new Controller.Answer(promise.answer(), appliedOffset)));
     }
 
     /**
-     * Sends {@code instead} to all who wait. Call it when the plan has failed, or when it is unknown whether it was
+     * Sends {@code failure} to all who wait. Call it when the plan has failed, or when it is unknown whether it was
      * committed.
      */
-    void breakPromises(ControllerAnswer instead, long reached) {
-        promises.forEach(promise -> promise.replyTo().tell(new Controller.Answer(instead, reached)));
+    void failAnswers(ControllerAnswer failure, long appliedOffset) {
+        pendingAnswers.forEach(promise -> promise.replyTo().tell(new Controller.Answer(failure, appliedOffset)));
     }
 }

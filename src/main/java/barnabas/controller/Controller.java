@@ -89,14 +89,14 @@ public final class Controller {
 
     private enum Wake implements Command {
         REPLICA_CHANGED,
-        LOOK
+        CHECK
     }
 
     /** This broker's leadership of the metadata log. It ends when the replica or its epoch changes. */
-    private record Lead(Replica replica, int epoch, long sinceNanos) {
-        boolean holds(@Nullable Replica living) {
+    private record Leadership(Replica replica, int epoch, long sinceNanos) {
+        boolean isCurrent(@Nullable Replica current) {
             Replica.Snapshot snapshot = replica.snapshot();
-            return living == replica && snapshot.leading() && snapshot.leaderEpoch() == epoch;
+            return current == replica && snapshot.leading() && snapshot.leaderEpoch() == epoch;
         }
     }
 
@@ -109,7 +109,7 @@ public final class Controller {
     private final Decider decider;
     private final RequestQueue queue = new RequestQueue();
     private MetadataImage image = MetadataImage.EMPTY;
-    private long reached;
+    private long appliedOffset;
     private boolean snapshotDue;
 
     private Controller(
@@ -145,55 +145,56 @@ public final class Controller {
             LongSupplier nanos) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             context.setLoggerName(Controller.class);
-            timers.startSingleTimer(Wake.LOOK, Duration.ZERO);
+            timers.startSingleTimer(Wake.CHECK, Duration.ZERO);
             return new Controller(context, timers, settings, metadataReplica, alive, clock, nanos).following();
         }));
     }
 
     /** The controller returns here after each failure, and discards what it had planned. */
     private Behavior<Command> following() {
-        Replica living = watch.look();
-        if (living != null) {
-            Replica.Snapshot snapshot = living.snapshot();
+        Replica current = watch.look();
+        if (current != null) {
+            Replica.Snapshot snapshot = current.snapshot();
             if (snapshot.leading()) {
-                return catchingUp(new Lead(living, snapshot.leaderEpoch(), nanos.getAsLong()), snapshot.logEndOffset());
+                return catchingUp(
+                        new Leadership(current, snapshot.leaderEpoch(), nanos.getAsLong()), snapshot.logEndOffset());
             }
         }
         refuseQueued();
         snapshotDue = false;
-        return events(this::following).build();
+        return commonHandlers(this::following).build();
     }
 
     /**
      * The controller decides nothing until it has applied the whole log. The log may end with records of former leaders
      * and of failed appends.
      */
-    private Behavior<Command> catchingUp(Lead lead, long logEndOffset) {
-        if (!lead.holds(watch.look())) {
+    private Behavior<Command> catchingUp(Leadership leadership, long logEndOffset) {
+        if (!leadership.isCurrent(watch.look())) {
             return following();
         }
-        if (reached < logEndOffset) {
-            return events(() -> catchingUp(lead, logEndOffset)).build();
+        if (appliedOffset < logEndOffset) {
+            return commonHandlers(() -> catchingUp(leadership, logEndOffset)).build();
         }
-        context.getLog().info("broker={} is the controller now, epoch={}", settings.self(), lead.epoch());
-        return deciding(lead);
+        context.getLog().info("broker={} is the controller now, epoch={}", settings.self(), leadership.epoch());
+        return deciding(leadership);
     }
 
-    private Behavior<Command> deciding(Lead lead) {
-        if (!lead.holds(watch.look())) {
+    private Behavior<Command> deciding(Leadership leadership) {
+        if (!leadership.isCurrent(watch.look())) {
             return following();
         }
         if (snapshotDue) {
             snapshotDue = false;
-            return append(lead, AppendPlan.snapshot(image));
+            return append(leadership, AppendPlan.snapshot(image));
         }
-        AppendPlan plan = decideQueued(lead);
-        return plan.isEmpty() ? events(() -> deciding(lead)).build() : append(lead, plan);
+        AppendPlan plan = decideQueued(leadership);
+        return plan.isEmpty() ? commonHandlers(() -> deciding(leadership)).build() : append(leadership, plan);
     }
 
-    private AppendPlan decideQueued(Lead lead) {
+    private AppendPlan decideQueued(Leadership leadership) {
         AppendPlan plan = new AppendPlan(image);
-        if (nanos.getAsLong() - lead.sinceNanos() >= INTERNAL_TOPICS_AFTER.toNanos()) {
+        if (nanos.getAsLong() - leadership.sinceNanos() >= INTERNAL_TOPICS_AFTER.toNanos()) {
             settings.internalTopics()
                     .missing(image, settings.defaults())
                     .ifPresent(topic -> decide(
@@ -219,19 +220,19 @@ public final class Controller {
                             "request={} failed in the controller",
                             request.getClass().getSimpleName(),
                             e);
-            tell(replyTo, refused(Errors.UNKNOWN_SERVER_ERROR, Errors.UNKNOWN_SERVER_ERROR.message()));
+            respond(replyTo, refused(Errors.UNKNOWN_SERVER_ERROR, Errors.UNKNOWN_SERVER_ERROR.message()));
             return;
         }
         long now = clock.millis();
         MetadataEvents.refused(request, decision.answer(), now).forEach(settings.events()::tell);
-        List<Event> happening = MetadataEvents.changes(request, decision.records(), plan.image(), now);
+        List<Event> newEvents = MetadataEvents.changes(request, decision.records(), plan.image(), now);
         if (plan.isEmpty() && decision.records().isEmpty()) {
-            tell(replyTo, decision.answer());
+            respond(replyTo, decision.answer());
         } else if (plan.add(decision.records(), replyTo, decision.answer())) {
-            plan.toTell(happening);
-            warnOfTwo(decision.records());
+            plan.addEvents(newEvents);
+            warnOfTwoVoters(decision.records());
         } else {
-            tell(
+            respond(
                     replyTo,
                     refused(
                             Errors.POLICY_VIOLATION,
@@ -241,7 +242,7 @@ public final class Controller {
     }
 
     /** With two replicas, both are needed for a majority. */
-    private void warnOfTwo(List<MetadataRecord> records) {
+    private void warnOfTwoVoters(List<MetadataRecord> records) {
         for (MetadataRecord record : records) {
             if (record instanceof MetadataRecord.TopicCreated created
                     && created.partitions().get(0).replicas().size() == 2) {
@@ -253,34 +254,34 @@ public final class Controller {
         }
     }
 
-    private Behavior<Command> append(Lead lead, AppendPlan plan) {
+    private Behavior<Command> append(Leadership leadership, AppendPlan plan) {
         AppendPlan.Batch batch = plan.nextBatch(clock.millis());
         context.pipeToSelf(
-                lead.replica().produce(batch.records(), ACKS_ALL, APPEND_TIMEOUT_MS),
+                leadership.replica().produce(batch.records(), ACKS_ALL, APPEND_TIMEOUT_MS),
                 (result, failure) -> new Appended(
                         plan,
                         batch.count(),
                         result != null
                                 ? result
                                 : ProduceResult.refused(Errors.UNKNOWN_SERVER_ERROR, String.valueOf(failure))));
-        return writing(lead, plan);
+        return writing(leadership, plan);
     }
 
-    private Behavior<Command> writing(Lead lead, AppendPlan plan) {
-        if (watch.look() != lead.replica()) {
+    private Behavior<Command> writing(Leadership leadership, AppendPlan plan) {
+        if (watch.look() != leadership.replica()) {
             // The former replica may never answer. If its write arrives late, the log rejects it (rule L6).
-            plan.breakPromises(refused(Errors.REQUEST_TIMED_OUT, "The metadata partition was restarted."), reached);
+            plan.failAnswers(refused(Errors.REQUEST_TIMED_OUT, "The metadata partition was restarted."), appliedOffset);
             return following();
         }
-        return events(() -> writing(lead, plan))
+        return commonHandlers(() -> writing(leadership, plan))
                 .onMessage(
                         Appended.class,
                         appended -> appended.plan() == plan,
-                        appended -> onAppended(lead, plan, appended))
+                        appended -> onAppended(leadership, plan, appended))
                 .build();
     }
 
-    private Behavior<Command> onAppended(Lead lead, AppendPlan plan, Appended appended) {
+    private Behavior<Command> onAppended(Leadership leadership, AppendPlan plan, Appended appended) {
         ProduceResult result = appended.result();
         if (result.error() != Errors.NONE) {
             context.getLog()
@@ -288,16 +289,16 @@ public final class Controller {
                             "metadata append failed, and so do its requests error={} message={}",
                             result.error(),
                             result.message());
-            plan.breakPromises(afterFailure(plan, result), reached);
+            plan.failAnswers(answerAfterFailure(plan, result), appliedOffset);
             return following();
         }
-        plan.appended(result.baseOffset());
+        plan.onAppended(result.baseOffset());
         return plan.hasMoreBatches()
-                ? append(lead, plan)
-                : applying(lead, plan, result.baseOffset() + appended.count());
+                ? append(leadership, plan)
+                : applying(leadership, plan, result.baseOffset() + appended.count());
     }
 
-    private static ControllerAnswer afterFailure(AppendPlan plan, ProduceResult result) {
+    private static ControllerAnswer answerAfterFailure(AppendPlan plan, ProduceResult result) {
         boolean nothingWritten = plan.batchesBegun() == 1
                 && (result.error() == Errors.NOT_ENOUGH_REPLICAS || result.equals(ProduceResult.NOT_WRITTEN));
         String message = String.valueOf(result.message());
@@ -315,24 +316,25 @@ public final class Controller {
         };
     }
 
-    private Behavior<Command> applying(Lead lead, AppendPlan plan, long end) {
-        if (reached < end) {
-            return events(() -> applying(lead, plan, end)).build();
+    private Behavior<Command> applying(Leadership leadership, AppendPlan plan, long end) {
+        if (appliedOffset < end) {
+            return commonHandlers(() -> applying(leadership, plan, end)).build();
         }
-        plan.keepPromises(reached);
+        plan.sendAnswers(appliedOffset);
         long now = clock.millis();
-        plan.toTell().forEach(event -> settings.events().tell(event.took(now - event.timeMs())));
+        plan.events().forEach(event -> settings.events().tell(event.took(now - event.timeMs())));
         if (plan.isSnapshot()) {
             snapshotDue = false; // may have been requested before the replayer had read this snapshot
-            forgetBefore(lead, plan.firstOffset());
+            deleteBeforeSnapshot(leadership, plan.firstOffset());
         }
-        return deciding(lead);
+        return deciding(leadership);
     }
 
     /** Deletes everything before a committed snapshot (rule M8). If that fails, the next snapshot does it. */
-    private void forgetBefore(Lead lead, long snapshot) {
-        context.getLog().info("metadata snapshot at={} epoch={}, deleting the log before it", snapshot, lead.epoch());
-        lead.replica().deleteRecords(snapshot).whenComplete((deleted, failure) -> {
+    private void deleteBeforeSnapshot(Leadership leadership, long snapshot) {
+        context.getLog()
+                .info("metadata snapshot at={} epoch={}, deleting the log before it", snapshot, leadership.epoch());
+        leadership.replica().deleteRecords(snapshot).whenComplete((deleted, failure) -> {
             if (failure != null || deleted.error() != Errors.NONE) {
                 LOG.warn(
                         "cannot delete the metadata log before snapshot={}: {}",
@@ -343,30 +345,30 @@ public final class Controller {
     }
 
     /**
-     * Handles the messages that are the same in all phases. After each of them, {@code again} checks whether the phase
-     * has ended.
+     * Handles the messages that are the same in all phases. After each of them, {@code recheck} checks whether the
+     * phase has ended.
      */
-    private BehaviorBuilder<Command> events(Supplier<Behavior<Command>> again) {
+    private BehaviorBuilder<Command> commonHandlers(Supplier<Behavior<Command>> recheck) {
         return Behaviors.receive(Command.class)
                 .onMessage(Ask.class, ask -> {
                     enqueue(ask);
-                    return again.get();
+                    return recheck.get();
                 })
                 .onMessage(Applied.class, applied -> {
                     image = applied.image();
-                    reached = applied.reached();
-                    return again.get();
+                    appliedOffset = applied.reached();
+                    return recheck.get();
                 })
                 .onMessage(SnapshotDue.class, due -> {
                     snapshotDue = true;
-                    return again.get();
+                    return recheck.get();
                 })
                 .onMessage(Wake.class, wake -> {
                     if (wake == Wake.REPLICA_CHANGED) {
                         watch.rearm();
                     }
-                    Behavior<Command> next = again.get();
-                    timers.startSingleTimer(Wake.LOOK, watch.lookAgain());
+                    Behavior<Command> next = recheck.get();
+                    timers.startSingleTimer(Wake.CHECK, watch.lookAgain());
                     return next;
                 })
                 .onSignal(PostStop.class, stopped -> {
@@ -378,7 +380,7 @@ public final class Controller {
     private void enqueue(Ask ask) {
         long deadline = nanos.getAsLong() + ask.timeout().toNanos();
         if (!queue.offer(new Waiting(ask.request(), deadline, ask.replyTo()))) {
-            tell(
+            respond(
                     ask.replyTo(),
                     refused(Errors.THROTTLING_QUOTA_EXCEEDED, "Too many requests are waiting for the controller."));
         }
@@ -387,15 +389,15 @@ public final class Controller {
     private void refuseQueued() {
         Waiting next = queue.poll(nanos.getAsLong());
         while (next != null) {
-            tell(next.replyTo(), refused(Errors.NOT_CONTROLLER, Errors.NOT_CONTROLLER.message()));
+            respond(next.replyTo(), refused(Errors.NOT_CONTROLLER, Errors.NOT_CONTROLLER.message()));
             next = queue.poll(nanos.getAsLong());
         }
     }
 
-    private void tell(ActorRef<Answer> replyTo, ControllerAnswer answer) {
+    private void respond(ActorRef<Answer> replyTo, ControllerAnswer answer) {
         // If the whole request is refused, nothing was written, and the client need not wait for a newer image. A
         // broker of an older version could wait for ever, because it cannot read the metadata for which it is refused.
-        replyTo.tell(new Answer(answer, answer instanceof ControllerAnswer.Refused ? 0 : reached));
+        replyTo.tell(new Answer(answer, answer instanceof ControllerAnswer.Refused ? 0 : appliedOffset));
     }
 
     private static ControllerAnswer refused(Errors error, String message) {

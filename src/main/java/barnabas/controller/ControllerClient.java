@@ -58,7 +58,7 @@ public final class ControllerClient implements ControllerApi {
     @Override
     public CompletionStage<List<CreatedTopic>> createTopics(
             List<NewTopic> topics, boolean validateOnly, Duration timeout) {
-        return inPieces(topics, RequestBytes::of, timeout, (piece, left) -> ask(
+        return askInChunks(topics, RequestBytes::of, timeout, (piece, left) -> ask(
                         new ControllerRequest.CreateTopics(piece, validateOnly), left)
                 .thenApply(answer -> answer instanceof CreatedTopics created
                         ? created.topics()
@@ -69,33 +69,33 @@ public final class ControllerClient implements ControllerApi {
 
     @Override
     public CompletionStage<List<Outcome>> deleteTopics(List<Uuid> topicIds, Duration timeout) {
-        return inPieces(
+        return askInChunks(
                 topicIds,
                 id -> RequestBytes.OBJECT,
                 timeout,
-                (piece, left) -> outcomes(new ControllerRequest.DeleteTopics(piece), piece.size(), left));
+                (piece, left) -> askForOutcomes(new ControllerRequest.DeleteTopics(piece), piece.size(), left));
     }
 
     @Override
     public CompletionStage<List<Outcome>> createPartitions(
             List<MorePartitions> topics, boolean validateOnly, Duration timeout) {
-        return inPieces(
+        return askInChunks(
                 topics,
                 RequestBytes::of,
                 timeout,
-                (piece, left) ->
-                        outcomes(new ControllerRequest.CreatePartitions(piece, validateOnly), piece.size(), left));
+                (piece, left) -> askForOutcomes(
+                        new ControllerRequest.CreatePartitions(piece, validateOnly), piece.size(), left));
     }
 
     @Override
     public CompletionStage<List<Outcome>> changeConfigs(
             List<ConfigChanges> changes, boolean validateOnly, Duration timeout) {
-        return inPieces(
+        return askInChunks(
                 changes,
                 RequestBytes::of,
                 timeout,
                 (piece, left) ->
-                        outcomes(new ControllerRequest.ChangeConfigs(piece, validateOnly), piece.size(), left));
+                        askForOutcomes(new ControllerRequest.ChangeConfigs(piece, validateOnly), piece.size(), left));
     }
 
     @Override
@@ -108,53 +108,53 @@ public final class ControllerClient implements ControllerApi {
 
     @Override
     public CompletionStage<Outcome> registerBroker(String clusterId, BrokerImage broker, Duration timeout) {
-        return outcomes(new ControllerRequest.RegisterBroker(clusterId, broker, FeatureLevel.NEWEST), 1, timeout)
+        return askForOutcomes(new ControllerRequest.RegisterBroker(clusterId, broker, FeatureLevel.NEWEST), 1, timeout)
                 .thenApply(outcomes -> outcomes.get(0));
     }
 
     @Override
     public CompletionStage<List<Outcome>> alterReassignments(
             List<Reassignment> reassignments, boolean mayChangeCount, Duration timeout) {
-        return inPieces(
+        return askInChunks(
                 reassignments,
                 RequestBytes::of,
                 timeout,
-                (piece, left) ->
-                        outcomes(new ControllerRequest.AlterReassignments(piece, mayChangeCount), piece.size(), left));
+                (piece, left) -> askForOutcomes(
+                        new ControllerRequest.AlterReassignments(piece, mayChangeCount), piece.size(), left));
     }
 
     @Override
     public CompletionStage<List<Outcome>> endReassignments(List<ReplicasMoved> moved, Duration timeout) {
-        return inPieces(
+        return askInChunks(
                 moved,
                 RequestBytes::of,
                 timeout,
-                (piece, left) -> outcomes(new ControllerRequest.EndReassignments(piece), piece.size(), left));
+                (piece, left) -> askForOutcomes(new ControllerRequest.EndReassignments(piece), piece.size(), left));
     }
 
     @Override
     public CompletionStage<Outcome> changeMetadataVoters(BrokerId broker, boolean add, Duration timeout) {
-        return outcomes(new ControllerRequest.ChangeMetadataVoters(broker, add), 1, timeout)
+        return askForOutcomes(new ControllerRequest.ChangeMetadataVoters(broker, add), 1, timeout)
                 .thenApply(outcomes -> outcomes.get(0));
     }
 
     @Override
     public CompletionStage<List<Outcome>> changeAccess(List<AccessChange> changes, Duration timeout) {
-        return inPieces(
+        return askInChunks(
                 changes,
                 RequestBytes::of,
                 timeout,
-                (piece, left) -> outcomes(new ControllerRequest.ChangeAccess(piece), piece.size(), left));
+                (piece, left) -> askForOutcomes(new ControllerRequest.ChangeAccess(piece), piece.size(), left));
     }
 
     @Override
     public CompletionStage<Outcome> raiseFeatureLevel(int level, Duration timeout) {
-        return outcomes(new ControllerRequest.RaiseFeatureLevel(level), 1, timeout)
+        return askForOutcomes(new ControllerRequest.RaiseFeatureLevel(level), 1, timeout)
                 .thenApply(outcomes -> outcomes.get(0));
     }
 
     /** Splits a request into parts that fit into a message between brokers, and sends one after the other. */
-    private static <Q, A> CompletionStage<List<A>> inPieces(
+    private static <Q, A> CompletionStage<List<A>> askInChunks(
             List<Q> all,
             ToLongFunction<Q> bytes,
             Duration timeout,
@@ -170,7 +170,7 @@ public final class ControllerClient implements ControllerApi {
         }
         long deadline = System.nanoTime() + timeout.toNanos();
         List<Q> rest = all.subList(end, all.size());
-        return ask.apply(List.copyOf(all.subList(0, end)), timeout).thenCompose(first -> inPieces(
+        return ask.apply(List.copyOf(all.subList(0, end)), timeout).thenCompose(first -> askInChunks(
                         rest, bytes, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())), ask)
                 .thenApply(others -> {
                     List<A> answers = new ArrayList<>(first);
@@ -179,7 +179,7 @@ public final class ControllerClient implements ControllerApi {
                 }));
     }
 
-    private CompletionStage<List<Outcome>> outcomes(ControllerRequest request, int count, Duration timeout) {
+    private CompletionStage<List<Outcome>> askForOutcomes(ControllerRequest request, int count, Duration timeout) {
         return ask(request, timeout)
                 .thenApply(answer -> answer instanceof Outcomes outcomes
                         ? outcomes.outcomes()

@@ -41,56 +41,58 @@ final class Decider {
 
     Decision<ControllerAnswer> decide(MetadataImage image, ControllerRequest request) {
         if (request instanceof ControllerRequest.CreateTopics create) {
-            return answered(
+            return mapAnswer(
                     new TopicCreation(image, defaults, Uuid::randomUuid, placement)
                             .decide(create.topics(), create.validateOnly()),
                     ControllerAnswer.CreatedTopics::new);
         }
         if (request instanceof ControllerRequest.DeleteTopics delete) {
-            return answered(ClusterChanges.deleteTopics(image, delete.topicIds()), ControllerAnswer.Outcomes::new);
+            return mapAnswer(ClusterChanges.deleteTopics(image, delete.topicIds()), ControllerAnswer.Outcomes::new);
         }
         if (request instanceof ControllerRequest.CreatePartitions create) {
-            return answered(
+            return mapAnswer(
                     new PartitionAddition(image, placement).decide(create.topics(), create.validateOnly()),
                     ControllerAnswer.Outcomes::new);
         }
         if (request instanceof ControllerRequest.ChangeConfigs change) {
-            return answered(
+            return mapAnswer(
                     new ConfigUpdates(image, nodeConfigs, features).decide(change.changes(), change.validateOnly()),
                     ControllerAnswer.Outcomes::new);
         }
         if (request instanceof ControllerRequest.AllocateProducerIds allocate) {
-            return answered(
+            return mapAnswer(
                     ClusterChanges.allocateProducerIds(image, allocate.broker()), ControllerAnswer.ProducerIds::new);
         }
         if (request instanceof ControllerRequest.RegisterBroker register) {
             Outcome admitted =
                     FeatureLevelChange.validateBroker(image, register.broker().id(), register.highestLevel());
             return admitted.succeeded()
-                    ? answered(register(image, register), Decider::one)
+                    ? mapAnswer(register(image, register), Decider::singleOutcome)
                     : Decision.withoutRecords(new ControllerAnswer.Refused(admitted));
         }
         if (request instanceof ControllerRequest.AlterReassignments alter) {
-            return answered(
+            return mapAnswer(
                     new Reassignments(image).alter(alter.reassignments(), alter.mayChangeCount()),
                     ControllerAnswer.Outcomes::new);
         }
         if (request instanceof ControllerRequest.EndReassignments end) {
-            return answered(new Reassignments(image).complete(end.moved()), ControllerAnswer.Outcomes::new);
+            return mapAnswer(new Reassignments(image).complete(end.moved()), ControllerAnswer.Outcomes::new);
         }
         if (request instanceof ControllerRequest.ChangeMetadataVoters change) {
-            return answered(
+            return mapAnswer(
                     change.add()
                             ? MetadataVoters.add(image, founders, change.broker())
                             : MetadataVoters.remove(image, founders, change.broker()),
-                    Decider::one);
+                    Decider::singleOutcome);
         }
         if (request instanceof ControllerRequest.RaiseFeatureLevel raise) {
-            return answered(FeatureLevelChange.raise(image, founders, raise.level(), features), Decider::one);
+            return mapAnswer(
+                    FeatureLevelChange.raise(image, founders, raise.level(), features), Decider::singleOutcome);
         }
         if (request instanceof ControllerRequest.ChangeAccess change) {
-            return answered(
-                    new AccessUpdates(image, Decider::secret).decide(change.changes()), ControllerAnswer.Outcomes::new);
+            return mapAnswer(
+                    new AccessUpdates(image, Decider::newSecret).decide(change.changes()),
+                    ControllerAnswer.Outcomes::new);
         }
         throw new IllegalArgumentException(
                 "unknown request=" + request.getClass().getName());
@@ -114,15 +116,16 @@ final class Decider {
         return new Decision<>(records, registered.answer());
     }
 
-    private static Secret secret() {
+    private static Secret newSecret() {
         return new Secret(Uuid.randomUuid().toString() + Uuid.randomUuid());
     }
 
-    private static ControllerAnswer one(Outcome outcome) {
+    private static ControllerAnswer singleOutcome(Outcome outcome) {
         return new ControllerAnswer.Outcomes(List.of(outcome));
     }
 
-    private static <A> Decision<ControllerAnswer> answered(Decision<A> decision, Function<A, ControllerAnswer> answer) {
+    private static <A> Decision<ControllerAnswer> mapAnswer(
+            Decision<A> decision, Function<A, ControllerAnswer> answer) {
         return new Decision<>(decision.records(), answer.apply(decision.answer()));
     }
 }

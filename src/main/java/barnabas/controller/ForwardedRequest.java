@@ -29,12 +29,12 @@ final class ForwardedRequest {
     private record Answered(Controller.Answer answer) implements Command {}
 
     private enum Wake implements Command {
-        LOOK,
+        CHECK,
         TIME_OVER
     }
 
     /** How soon a request notices a new controller. */
-    private static final Duration LOOK_EVERY = Duration.ofMillis(25);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(25);
 
     /** A follower applies committed records within a few milliseconds (rule A6). */
     private static final Duration APPLIED_EVERY = Duration.ofMillis(4);
@@ -47,7 +47,7 @@ final class ForwardedRequest {
 
     private final TimerScheduler<Command> timers;
     private final RequestForwarder.Forward forward;
-    private final RequestForwarder.Way way;
+    private final RequestForwarder.Route route;
     private final long deadline;
     private final ActorRef<Controller.Answer> replyTo;
 
@@ -55,62 +55,62 @@ final class ForwardedRequest {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             RequestForwarder.Forward forward,
-            RequestForwarder.Way way) {
+            RequestForwarder.Route route) {
         this.timers = timers;
         this.forward = forward;
-        this.way = way;
+        this.route = route;
         this.deadline = System.nanoTime() + forward.timeout().toNanos();
         this.replyTo = context.messageAdapter(Controller.Answer.class, Answered::new);
     }
 
-    static Behavior<Command> create(RequestForwarder.Forward forward, RequestForwarder.Way way) {
+    static Behavior<Command> create(RequestForwarder.Forward forward, RequestForwarder.Route route) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startSingleTimer(Wake.TIME_OVER, forward.timeout());
-            timers.startTimerWithFixedDelay(Wake.LOOK, LOOK_EVERY);
-            return new ForwardedRequest(context, timers, forward, way).seek();
+            timers.startTimerWithFixedDelay(Wake.CHECK, CHECK_INTERVAL);
+            return new ForwardedRequest(context, timers, forward, route).seek();
         }));
     }
 
     private Behavior<Command> seek() {
-        ControllerSeat seat = way.seat().get();
-        return seat == null ? seeking() : ask(seat);
+        ControllerLocation controller = route.location().get();
+        return controller == null ? seeking() : ask(controller);
     }
 
     private Behavior<Command> seeking() {
         return phase(Errors.NOT_CONTROLLER)
-                .onMessageEquals(Wake.LOOK, this::seek)
+                .onMessageEquals(Wake.CHECK, this::seek)
                 .onMessage(Answered.class, late -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> ask(ControllerSeat seat) {
+    private Behavior<Command> ask(ControllerLocation controller) {
         long left = Math.max(1, deadline - System.nanoTime());
-        seat.controller().tell(new Controller.Ask(forward.request(), Duration.ofNanos(left), replyTo));
-        return asking(seat, System.nanoTime() + SILENCE_MAX.toNanos());
+        controller.controller().tell(new Controller.Ask(forward.request(), Duration.ofNanos(left), replyTo));
+        return asking(controller, System.nanoTime() + SILENCE_MAX.toNanos());
     }
 
-    private Behavior<Command> asking(ControllerSeat seat, long silentUntil) {
+    private Behavior<Command> asking(ControllerLocation controller, long answerDeadline) {
         return phase(Errors.REQUEST_TIMED_OUT)
-                .onMessageEquals(Wake.LOOK, () -> look(seat, silentUntil))
+                .onMessageEquals(Wake.CHECK, () -> checkController(controller, answerDeadline))
                 .onMessage(Answered.class, this::onAnswered)
                 .build();
     }
 
     /** Checks whether the controller has died before it answered. */
-    private Behavior<Command> look(ControllerSeat asked, long silentUntil) {
-        ControllerSeat seat = way.seat().get();
-        boolean silent = System.nanoTime() - silentUntil > 0;
+    private Behavior<Command> checkController(ControllerLocation asked, long answerDeadline) {
+        ControllerLocation controller = route.location().get();
+        boolean silent = System.nanoTime() - answerDeadline > 0;
         if (forward.request().repeatable()) {
-            return silent || (seat != null && seat.epoch() != asked.epoch()) ? seek() : Behaviors.same();
+            return silent || (controller != null && controller.epoch() != asked.epoch()) ? seek() : Behaviors.same();
         }
-        return seat != null && seat.epoch() > asked.epoch() ? awaitingLateAnswer() : Behaviors.same();
+        return controller != null && controller.epoch() > asked.epoch() ? awaitingLateAnswer() : Behaviors.same();
     }
 
     private Behavior<Command> awaitingLateAnswer() {
         long until = System.nanoTime() + LATE_ANSWER_MAX.toNanos();
         return phase(Errors.REQUEST_TIMED_OUT)
                 .onMessageEquals(
-                        Wake.LOOK,
+                        Wake.CHECK,
                         () -> System.nanoTime() - until > 0
                                 ? answer(refused(
                                         Errors.REQUEST_TIMED_OUT, "The controller changed before it responded."))
@@ -128,22 +128,24 @@ final class ForwardedRequest {
         return again ? seeking() : apply(answered.answer());
     }
 
-    private Behavior<Command> apply(Controller.Answer given) {
-        if (way.applied().getAsLong() >= given.reached()) {
-            return answer(given.answer());
+    private Behavior<Command> apply(Controller.Answer answer) {
+        if (route.applied().getAsLong() >= answer.reached()) {
+            return answer(answer.answer());
         }
-        timers.startTimerWithFixedDelay(Wake.LOOK, APPLIED_EVERY);
+        timers.startTimerWithFixedDelay(Wake.CHECK, APPLIED_EVERY);
         return phase(Errors.REQUEST_TIMED_OUT)
                 .onMessageEquals(
-                        Wake.LOOK,
-                        () -> way.applied().getAsLong() >= given.reached() ? answer(given.answer()) : Behaviors.same())
+                        Wake.CHECK,
+                        () -> route.applied().getAsLong() >= answer.reached()
+                                ? answer(answer.answer())
+                                : Behaviors.same())
                 .onMessage(Answered.class, late -> Behaviors.same())
                 .build();
     }
 
-    private BehaviorBuilder<Command> phase(Errors whenTimeIsOver) {
+    private BehaviorBuilder<Command> phase(Errors timeoutError) {
         return Behaviors.receive(Command.class)
-                .onMessageEquals(Wake.TIME_OVER, () -> answer(refused(whenTimeIsOver, whenTimeIsOver.message())));
+                .onMessageEquals(Wake.TIME_OVER, () -> answer(refused(timeoutError, timeoutError.message())));
     }
 
     private Behavior<Command> answer(ControllerAnswer answer) {

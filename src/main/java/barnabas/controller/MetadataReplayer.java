@@ -37,19 +37,19 @@ public final class MetadataReplayer {
 
     private enum Wake implements Command {
         REPLICA_CHANGED,
-        LOOK,
-        GO_ON
+        CHECK,
+        CONTINUE
     }
 
     /** Receives each newer image. The replayer calls it on its own thread, so it must return quickly. */
     @FunctionalInterface
     public interface Listener {
         /**
-         * There is a newer image. It contains everything below the offset {@code reached} of the metadata log.
+         * There is a newer image. It contains everything below the offset {@code appliedOffset} of the metadata log.
          *
          * @param records the changes since the previous image, in order; see {@link ImageReplay#replay}
          */
-        void applied(MetadataImage image, List<MetadataRecord> records, long reached);
+        void applied(MetadataImage image, List<MetadataRecord> records, long appliedOffset);
 
         /** A snapshot of the image is due (rule M8). Called after each newer image until there is a snapshot. */
         default void snapshotDue() {}
@@ -61,7 +61,7 @@ public final class MetadataReplayer {
     private final Listener listener;
     private final long snapshotBytes;
     private final ImageReplay replay;
-    private long reached;
+    private long appliedOffset;
 
     private MetadataReplayer(
             ActorContext<Command> context,
@@ -113,11 +113,11 @@ public final class MetadataReplayer {
 
     private void replay() {
         Replica replica = watch.look();
-        timers.startSingleTimer(Wake.LOOK, watch.lookAgain());
-        if (replica == null || replica.snapshot().highWatermark() <= reached) {
+        timers.startSingleTimer(Wake.CHECK, watch.lookAgain());
+        if (replica == null || replica.snapshot().highWatermark() <= appliedOffset) {
             return;
         }
-        FetchResult piece = replica.fetch(reached, -1, PIECE_BYTES, true);
+        FetchResult piece = replica.fetch(appliedOffset, -1, PIECE_BYTES, true);
         if (piece.error() == Errors.OFFSET_OUT_OF_RANGE) {
             skip(piece.logStartOffset());
             return;
@@ -128,32 +128,33 @@ public final class MetadataReplayer {
             List<MetadataRecord> applied = new ArrayList<>();
             apply(piece.records(), applied);
             if (replay.isWhole()) {
-                tell(applied);
+                notifyListener(applied);
             }
-            context.getSelf().tell(Wake.GO_ON);
+            context.getSelf().tell(Wake.CONTINUE);
         }
     }
 
     /** The beginning of the log has been deleted. The snapshot at its new start replaces it. */
     private void skip(long logStart) {
-        if (logStart <= reached) {
-            throw new IllegalStateException("metadata log lacks offset=" + reached + " logStartOffset=" + logStart);
+        if (logStart <= appliedOffset) {
+            throw new IllegalStateException(
+                    "metadata log lacks offset=" + appliedOffset + " logStartOffset=" + logStart);
         }
-        context.getLog().info("metadata replay continues with the snapshot at={} after={}", logStart, reached);
-        reached = logStart;
+        context.getLog().info("metadata replay continues with the snapshot at={} after={}", logStart, appliedOffset);
+        appliedOffset = logStart;
         replay.skip();
-        context.getSelf().tell(Wake.GO_ON);
+        context.getSelf().tell(Wake.CONTINUE);
     }
 
-    private void tell(List<MetadataRecord> applied) {
-        listener.applied(replay.image(), applied, reached);
+    private void notifyListener(List<MetadataRecord> applied) {
+        listener.applied(replay.image(), applied, appliedOffset);
         if (replay.bytesSinceSnapshot() >= Math.max(snapshotBytes, replay.snapshotBytes())) {
             listener.snapshotDue();
         }
     }
 
     private void apply(ByteBuffer records, List<MetadataRecord> applied) {
-        reached = RecordBatches.forEachRecord(records, reached, record -> {
+        appliedOffset = RecordBatches.forEachRecord(records, appliedOffset, record -> {
             ByteBuffer value = record.value();
             if (value != null) {
                 boolean ofSnapshot = record.key() != null;

@@ -39,7 +39,7 @@ public final class ProducerIds {
     private final Deque<CompletableFuture<ProducerId>> waiting = new ArrayDeque<>();
     private final Deque<ProducerIdBlock> blocks = new ArrayDeque<>();
     private long used;
-    private boolean asking;
+    private boolean requestPending;
 
     public ProducerIds(BrokerId self, ControllerApi controller) {
         this.self = self;
@@ -49,12 +49,12 @@ public final class ProducerIds {
     /** Requests a block if few ids are left. */
     public void prepare() {
         synchronized (this) {
-            if (asking || left() > LEFT_MIN) {
+            if (requestPending || remaining() > LEFT_MIN) {
                 return;
             }
-            asking = true;
+            requestPending = true;
         }
-        controller.allocateProducerIds(self, TIMEOUT).whenComplete((block, failure) -> take(block));
+        controller.allocateProducerIds(self, TIMEOUT).whenComplete((block, failure) -> onBlock(block));
     }
 
     /**
@@ -64,8 +64,8 @@ public final class ProducerIds {
     public CompletionStage<ProducerId> next() {
         CompletableFuture<ProducerId> answer = new CompletableFuture<>();
         synchronized (this) {
-            if (left() > 0) {
-                answer.complete(new ProducerId(Errors.NONE, use()));
+            if (remaining() > 0) {
+                answer.complete(new ProducerId(Errors.NONE, takeId()));
             } else if (waiting.size() < WAITING_MAX) {
                 waiting.add(answer);
             } else {
@@ -76,33 +76,33 @@ public final class ProducerIds {
         return answer;
     }
 
-    private void take(@Nullable ProducerIdBlock block) {
-        boolean given = block != null && block.error() == Errors.NONE && block.count() > 0;
+    private void onBlock(@Nullable ProducerIdBlock block) {
+        boolean allocated = block != null && block.error() == Errors.NONE && block.count() > 0;
         List<Runnable> answers = new ArrayList<>();
         synchronized (this) {
-            asking = false;
-            if (given && block != null) {
+            requestPending = false;
+            if (allocated && block != null) {
                 blocks.add(block);
             }
-            while (!waiting.isEmpty() && (!given || left() > 0)) {
+            while (!waiting.isEmpty() && (!allocated || remaining() > 0)) {
                 CompletableFuture<ProducerId> answer = waiting.remove();
-                ProducerId id = given
-                        ? new ProducerId(Errors.NONE, use())
+                ProducerId id = allocated
+                        ? new ProducerId(Errors.NONE, takeId())
                         : ProducerId.refused(Errors.COORDINATOR_LOAD_IN_PROGRESS);
                 answers.add(() -> answer.complete(id));
             }
         }
         answers.forEach(Runnable::run);
-        if (given) {
+        if (allocated) {
             prepare();
         }
     }
 
-    private long left() {
+    private long remaining() {
         return blocks.stream().mapToLong(ProducerIdBlock::count).sum() - used;
     }
 
-    private long use() {
+    private long takeId() {
         ProducerIdBlock block = blocks.element();
         long id = block.first() + used++;
         if (used == block.count()) {

@@ -34,29 +34,29 @@ public final class RequestForwarder {
      * Tells each forwarded request which broker is the controller, and how current this broker's image is. Actors call
      * both functions on their own threads, so they must not block.
      *
-     * @param seat the current controller, null while none is known
+     * @param location the current controller, null while none is known
      * @param applied the offset below which this broker's image contains the whole metadata log
      */
-    record Way(Supplier<@Nullable ControllerSeat> seat, LongSupplier applied) {}
+    record Route(Supplier<@Nullable ControllerLocation> location, LongSupplier applied) {}
 
     private final ActorContext<Command> context;
-    private final Way way;
+    private final Route route;
     private int requests;
     private long bytes;
 
-    private RequestForwarder(ActorContext<Command> context, Way way) {
+    private RequestForwarder(ActorContext<Command> context, Route route) {
         this.context = context;
-        this.way = way;
+        this.route = route;
     }
 
     /**
      * Starts without requests.
      *
-     * @param seat the current controller, null while none is known
+     * @param location the current controller, null while none is known
      * @param applied the offset below which this broker's image contains the whole metadata log
      */
-    public static Behavior<Command> create(Supplier<@Nullable ControllerSeat> seat, LongSupplier applied) {
-        return Behaviors.setup(context -> new RequestForwarder(context, new Way(seat, applied)).forwarding());
+    public static Behavior<Command> create(Supplier<@Nullable ControllerLocation> location, LongSupplier applied) {
+        return Behaviors.setup(context -> new RequestForwarder(context, new Route(location, applied)).forwarding());
     }
 
     private Behavior<Command> forwarding() {
@@ -76,7 +76,7 @@ public final class RequestForwarder {
         }
         requests++;
         bytes += more;
-        context.watchWith(context.spawnAnonymous(ForwardedRequest.create(forward, way)), new Ended(more));
+        context.watchWith(context.spawnAnonymous(ForwardedRequest.create(forward, route)), new Ended(more));
         return Behaviors.same();
     }
 

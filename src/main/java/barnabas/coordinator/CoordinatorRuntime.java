@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <table>
  *   <caption>The result of an append</caption>
- *   <tr><td>committed<td>its promises are sent, then {@link StateMachine#committed}
+ *   <tr><td>committed<td>its answers are sent, then {@link StateMachine#committed}
  *   <tr><td>nothing was written<td>its requests are refused, then {@link StateMachine#failed}
  *   <tr><td>unknown<td>no further step is carried out, and a new state machine reads the log (rule X7)
  * </table>
@@ -165,14 +165,14 @@ public final class CoordinatorRuntime<Q extends CoordinatorRequest<R>, R, W exte
     private void committed(WriteBatch<W> batch, long baseOffset) {
         long offset = baseOffset;
         for (W write : batch.writes()) {
-            write.promises().forEach(this::answer);
+            write.answersOnCommit().forEach(this::answer);
             machine.committed(write, offset);
             offset += write.records().size();
         }
     }
 
     private void fail(W write, Errors error) {
-        write.promises().forEach(promise -> refuse(promise.ticket(), error));
+        write.answersOnCommit().forEach(answer -> refuse(answer.ticket(), error));
         machine.failed(write, error);
     }
 

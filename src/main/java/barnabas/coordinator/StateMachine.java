@@ -45,7 +45,7 @@ public interface StateMachine<Q extends CoordinatorRequest<R>, R, W extends Coor
     /** Names the subject of a write in a log line: {@code group=shop}. */
     String describe(W write);
 
-    /** A write is committed, and its promises have been sent. */
+    /** A write is committed, and its answers have been sent. */
     void committed(W write, long firstOffset);
 
     /** Nothing of a write was appended, and its requests have been refused. */

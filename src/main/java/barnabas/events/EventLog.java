@@ -27,7 +27,7 @@ public final class EventLog implements Events, AutoCloseable {
     private static final int REMEMBERED = 1000;
 
     private static final int WRITTEN_AT_ONCE = 500;
-    private static final long LOOK_MS = 1000;
+    private static final long POLL_MS = 1000;
     private static final long CLOSE_MAX_MS = 2000;
     private static final Event WAKE = Event.of(EventKind.EVENTS_LOST, 0, "");
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
@@ -112,7 +112,7 @@ public final class EventLog implements Events, AutoCloseable {
         List<Event> taken = new ArrayList<>();
         while (!closing || !queue.isEmpty()) {
             try {
-                Event first = queue.poll(LOOK_MS, TimeUnit.MILLISECONDS);
+                Event first = queue.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (first != null) {
                     taken.add(first);
                     queue.drainTo(taken, WRITTEN_AT_ONCE - 1);

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * complete. The next one follows only while complete requests use less than a quarter of the limit. So all requests
  * together exceed the limit by one request at most, and by what each connection was reading when the budget ran out.
  *
- * <p>The connection that may read on can keep all others waiting, if its client stalls. {@link #overdueWaiter} finds it, and
- * the caller closes it. Thread-safe.
+ * <p>The connection that may read on can keep all others waiting, if its client stalls. {@link #overdueWaiter} finds
+ * it, and the caller closes it. Thread-safe.
  */
 final class ByteBudget {
     /** A connection that waits for bytes. After {@link #wake} it calls {@link #mayRead} again. */

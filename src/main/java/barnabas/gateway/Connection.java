@@ -39,9 +39,9 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     /** Approximate memory for each field of a parsed request. */
     private static final int FIELD_BYTES = 32;
     /** One response takes at most a quarter of the bytes that are left for all. */
-    private static final int ROOM_SHARE = 4;
+    private static final int RESPONSE_BYTES_SHARE = 4;
     /** With less room than this, a fetch should wait instead of returning a few records. */
-    private static final int ROOM_MIN = 64 << 10;
+    private static final int RESPONSE_BYTES_MIN = 64 << 10;
 
     private static final int LENGTH_BYTES = 4;
 
@@ -52,7 +52,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         /** The connection may be able to read or handle more. */
         READ,
         /** The client has waited long enough, after it had exceeded a quota. */
-        GO_ON,
+        CONTINUE,
         /** All responses that were ready before this command are in the queue. */
         WRITE,
         /** The deadline has passed, unless something has happened since. */
@@ -204,7 +204,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         switch (command) {
             case READY -> onReady();
             case READ -> advance();
-            case GO_ON -> {
+            case CONTINUE -> {
                 throttle.endPause();
                 advance();
             }
@@ -342,7 +342,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
             return;
         }
         Responder.Next next = responder.respond(pending, answer);
-        if (next != Responder.Next.GO_ON) {
+        if (next != Responder.Next.CONTINUE) {
             dropPendingRequests();
             refused = next == Responder.Next.REFUSE;
         }
@@ -357,7 +357,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
                 .scheduleOnce(
                         Duration.ofMillis(millis),
                         getSelf(),
-                        Command.GO_ON,
+                        Command.CONTINUE,
                         getContext().getDispatcher(),
                         ActorRef.noSender());
     }
@@ -479,8 +479,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
 
     @Override
     public int recordBytesAvailable() {
-        long freeBytes = Math.min(Integer.MAX_VALUE, shared.responses().available() / ROOM_SHARE);
-        return freeBytes < ROOM_MIN ? 0 : (int) freeBytes;
+        long freeBytes = Math.min(Integer.MAX_VALUE, shared.responses().available() / RESPONSE_BYTES_SHARE);
+        return freeBytes < RESPONSE_BYTES_MIN ? 0 : (int) freeBytes;
     }
 
     @Override

@@ -13,8 +13,8 @@ public final class ErrorResponses {
     private ErrorResponses() {}
 
     /**
-     * A response with {@code error} for each topic and partition of the request. Throws {@link BadRequestException} if Kafka
-     * would not have accepted the request at all, for example an ACL for an unknown operation.
+     * A response with {@code error} for each topic and partition of the request. Throws {@link BadRequestException} if
+     * Kafka would not have accepted the request at all, for example an ACL for an unknown operation.
      */
     public static ApiMessage of(ApiKeys api, short version, ApiMessage request, ApiException error) {
         ByteBuffer body = MessageUtil.toByteBufferAccessor(request, version).buffer();

@@ -22,7 +22,7 @@ public final class FirstLeaders {
      * The longest wait. Partitions whose replicas are offline elect no leader, and a client should not wait until
      * thousands of partitions have elected theirs.
      */
-    static final Duration PATIENCE = Duration.ofSeconds(1);
+    static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
@@ -50,7 +50,7 @@ public final class FirstLeaders {
             }
         }
         CompletableFuture<List<CreatedTopic>> withLeaders = new CompletableFuture<>();
-        poll(waiting, atMost.compareTo(PATIENCE) < 0 ? atMost : PATIENCE, () -> withLeaders.complete(topics));
+        poll(waiting, atMost.compareTo(WAIT_MAX) < 0 ? atMost : WAIT_MAX, () -> withLeaders.complete(topics));
         return withLeaders;
     }
 

@@ -46,8 +46,8 @@ final class FrameDecoder {
     }
 
     /**
-     * The next frame without its length, or null if more bytes are needed. Throws {@link BadRequestException} for an invalid
-     * length.
+     * The next frame without its length, or null if more bytes are needed. Throws {@link BadRequestException} for an
+     * invalid length.
      */
     @Nullable ByteBuffer next() {
         if (!readLength()) {

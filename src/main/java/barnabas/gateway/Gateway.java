@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Gateway {
     /** All clients that have not authenticated may hold this much together, or this part of the memory for requests. */
-    private static final long STRANGERS_BYTES_MAX = 64 << 20;
+    private static final long UNAUTHENTICATED_BYTES_MAX = 64 << 20;
 
-    private static final int STRANGERS_SHARE = 4;
+    private static final int UNAUTHENTICATED_SHARE = 4;
 
     private static final AtomicInteger LISTENERS = new AtomicInteger();
 
@@ -85,7 +85,7 @@ public final class Gateway {
                 config.limits(),
                 new ByteBudget(half),
                 new ByteBudget(half),
-                new ByteBudget(Math.min(STRANGERS_BYTES_MAX, half / STRANGERS_SHARE)),
+                new ByteBudget(Math.min(UNAUTHENTICATED_BYTES_MAX, half / UNAUTHENTICATED_SHARE)),
                 ListenerContext.unauthenticatedOf(config.listener()),
                 meters,
                 new RateLimitedLog(LoggerFactory.getLogger(Gateway.class), events));

@@ -33,7 +33,7 @@ final class Listener extends AbstractActorWithTimers {
     private static final int ACCEPT_BATCH = 16;
     private static final Duration TICK = Duration.ofMillis(250);
     /** While others wait for memory, a request must arrive within this part of the usual time. */
-    private static final int PATIENCE_SHARE = 10;
+    private static final int TIMEOUT_SHARE = 10;
 
     private static final Duration HELD = Duration.ofSeconds(1);
     private static final int HELD_MAX = 1_000;
@@ -228,7 +228,7 @@ final class Listener extends AbstractActorWithTimers {
 
     /** Closes the connection whose incomplete request has kept others waiting for memory. */
     private void closeOverdue(long now) {
-        Duration timeout = shared.limits().frameTimeout().dividedBy(PATIENCE_SHARE);
+        Duration timeout = shared.limits().frameTimeout().dividedBy(TIMEOUT_SHARE);
         ByteBudget.Waiter overdue = shared.requests().overdueWaiter(now, timeout);
         Open open = overdue == null ? null : connections.get(overdue.getSelf());
         if (overdue != null && open != null) { // Otherwise it belongs to another listener with the same budget.

@@ -25,7 +25,7 @@ final class RateLimitedLog {
     static final int ALL_LINES_PER_SECOND = 100;
 
     /** Number of causes that {@link #warnOnce} remembers. */
-    static final int TOLD_MAX = 1_000;
+    static final int LOGGED_ONCE_MAX = 1_000;
 
     /** Longest line. Names that come from clients can be longer. */
     static final int CHARACTERS_MAX = 500;
@@ -47,7 +47,7 @@ final class RateLimitedLog {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Cause, Boolean> eldest) {
-            return size() > TOLD_MAX;
+            return size() > LOGGED_ONCE_MAX;
         }
     };
 

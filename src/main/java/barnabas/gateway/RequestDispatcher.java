@@ -20,12 +20,12 @@ final class RequestDispatcher {
      * Limit for the requests of a client that has not authenticated yet, and for what is read of them at a time. So its
      * connection holds 64 KiB at most.
      */
-    private static final int STRANGERS_REQUEST_MAX = 32 << 10;
+    private static final int UNAUTHENTICATED_REQUEST_MAX = 32 << 10;
 
     /** A client that authenticates needs less than this, so it can do so while others use up the memory for all. */
-    private static final int STRANGERS_SPARED = 4 << 10;
+    private static final int UNAUTHENTICATED_EXEMPT_BYTES = 4 << 10;
 
-    private static final Set<Short> STRANGERS_APIS =
+    private static final Set<Short> UNAUTHENTICATED_APIS =
             Set.of(ApiKeys.API_VERSIONS.id, ApiKeys.SASL_HANDSHAKE.id, ApiKeys.SASL_AUTHENTICATE.id);
 
     /** The longest software name that a connection remembers. */
@@ -79,7 +79,7 @@ final class RequestDispatcher {
 
     /** Limit for the bytes that are read at a time. */
     int readMax() {
-        return isAuthenticated() ? Integer.MAX_VALUE : STRANGERS_REQUEST_MAX;
+        return isAuthenticated() ? Integer.MAX_VALUE : UNAUTHENTICATED_REQUEST_MAX;
     }
 
     /**
@@ -94,7 +94,8 @@ final class RequestDispatcher {
             shared.unauthenticatedBytes().acquire(bytes - unauthenticatedBytes);
             unauthenticatedBytes = bytes;
         }
-        return bytes <= STRANGERS_SPARED || shared.unauthenticatedBytes().available() > 0;
+        return bytes <= UNAUTHENTICATED_EXEMPT_BYTES
+                || shared.unauthenticatedBytes().available() > 0;
     }
 
     /** The connection is closed. */
@@ -104,7 +105,7 @@ final class RequestDispatcher {
 
     /** Limit for the length of the next request. */
     int requestBytesMax() {
-        return session.login().isOpen() ? shared.limits().requestBytes() : STRANGERS_REQUEST_MAX;
+        return session.login().isOpen() ? shared.limits().requestBytes() : UNAUTHENTICATED_REQUEST_MAX;
     }
 
     /** Whether a response may still be sent. A user that was deleted gets none. */
@@ -112,15 +113,17 @@ final class RequestDispatcher {
         return session.login().isRevoked();
     }
 
-    /** Throws {@link BadRequestException} if the client may not send this request. Then nothing else of it is parsed. */
+    /**
+     * Throws {@link BadRequestException} if the client may not send this request. Then nothing else of it is parsed.
+     */
     RequestParser.Call parse(ByteBuffer frame) {
         Login login = session.login();
         if (login.isHeaderless()) {
-            return shared.parser().token(frame);
+            return shared.parser().parseHeaderlessToken(frame);
         }
         if (!login.isOpen()
                 && frame.remaining() >= Short.BYTES
-                && !STRANGERS_APIS.contains(frame.getShort(frame.position()))) {
+                && !UNAUTHENTICATED_APIS.contains(frame.getShort(frame.position()))) {
             throw new BadRequestException(
                     login.isOver()
                             ? "the client has to authenticate again: its session has ended, or user='" + login.user()

@@ -80,7 +80,9 @@ final class RequestInput {
         }
     }
 
-    /** The next whole frame, or null if more bytes are needed. Throws {@link BadRequestException} for an invalid length. */
+    /**
+     * The next whole frame, or null if more bytes are needed. Throws {@link BadRequestException} for an invalid length.
+     */
     @Nullable ByteBuffer next() {
         ByteBuffer frame = frames.next();
         if (frame == null && readOn()) {

@@ -18,7 +18,7 @@ final class RequestParser {
     private static final int HEADER_START_BYTES = 8;
 
     /** The response to a token without a header has none either. */
-    static final short BARE = -1;
+    static final short HEADERLESS = -1;
 
     /**
      * A parsed request and what is needed to answer it.
@@ -48,7 +48,10 @@ final class RequestParser {
         this.served = served;
     }
 
-    /** Parses any bytes, and throws nothing but {@link BadRequestException}. The result may hold slices of {@code frame}. */
+    /**
+     * Parses any bytes, and throws nothing but {@link BadRequestException}. The result may hold slices of {@code
+     * frame}.
+     */
     Call parse(ByteBuffer frame) {
         if (frame.remaining() < HEADER_START_BYTES) {
             throw new BadRequestException("request-bytes=" + frame.remaining() + " is shorter than a header");
@@ -76,7 +79,7 @@ final class RequestParser {
     }
 
     /** A token that a client sends without a header after version 0 of SaslHandshake. */
-    Call token(ByteBuffer frame) {
+    Call parseHeaderlessToken(ByteBuffer frame) {
         byte[] token = new byte[frame.remaining()];
         frame.get(token);
         ApiHandler<?, ?> handler = handlers.get(ApiKeys.SASL_AUTHENTICATE);
@@ -84,7 +87,7 @@ final class RequestParser {
             throw new BadRequestException("SASL is not served");
         }
         SaslAuthenticateRequestData body = new SaslAuthenticateRequestData().setAuthBytes(token);
-        return new Call(ApiKeys.SASL_AUTHENTICATE, handler, (short) 0, BARE, 0, "", body, 1);
+        return new Call(ApiKeys.SASL_AUTHENTICATE, handler, (short) 0, HEADERLESS, 0, "", body, 1);
     }
 
     private static Call parseServed(

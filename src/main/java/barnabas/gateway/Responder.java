@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Responder {
     /** What becomes of the connection. */
     enum Next {
-        GO_ON,
+        CONTINUE,
         /** The client gets the responses that are ready, and nothing more. */
         CLOSE,
         /** The same, and the client gets time to read why. */
@@ -96,6 +96,6 @@ final class Responder {
         shared.responses().acquire(sent);
         throttle.onResponseEncoded(pending.call(), sent);
         shared.meters().request(pending.call().api()).answered(pending.requestBytes(), sent, pending.ageNanos());
-        return Next.GO_ON;
+        return Next.CONTINUE;
     }
 }

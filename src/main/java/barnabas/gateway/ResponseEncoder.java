@@ -15,7 +15,7 @@ final class ResponseEncoder {
     private ResponseEncoder() {}
 
     static List<WireBytes> frame(RequestParser.Call call, ApiMessage body) {
-        if (call.responseVersion() == RequestParser.BARE) {
+        if (call.responseVersion() == RequestParser.HEADERLESS) {
             return headerlessToken((SaslAuthenticateResponseData) body);
         }
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(call.correlationId());

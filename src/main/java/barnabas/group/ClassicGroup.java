@@ -73,7 +73,7 @@ final class ClassicGroup {
     /** When the current rebalance began, if the group was empty before it; otherwise 0. */
     private long beginningMs;
 
-    private long quietUntilMs;
+    private long initialDelayUntilMs;
     private long phaseEndsMs = NEVER;
 
     ClassicGroup(String id, GroupSettings settings, long nowMs) {
@@ -129,7 +129,7 @@ final class ClassicGroup {
         return members.values().stream().allMatch(member -> member.protocols().containsKey(name));
     }
 
-    boolean fits(String type, Collection<String> names) {
+    boolean supportsProtocols(String type, Collection<String> names) {
         if (type.isEmpty() || names.isEmpty()) {
             return false;
         }
@@ -146,7 +146,7 @@ final class ClassicGroup {
             member.protocols().keySet().stream()
                     .filter(this::allSupport)
                     .findFirst()
-                    .ifPresent(dearest -> votes.merge(dearest, 1, Integer::sum));
+                    .ifPresent(preferred -> votes.merge(preferred, 1, Integer::sum));
         }
         return votes.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
@@ -229,7 +229,7 @@ final class ClassicGroup {
         for (ClassicMember member : members.values()) {
             if (member.syncing != null) {
                 refuseSyncing(member, error, out);
-                member.heard(nowMs);
+                member.renewSession(nowMs);
             }
         }
     }
@@ -245,23 +245,23 @@ final class ClassicGroup {
         rebalances.began(cause, by, nowMs);
         refuseAllSyncing(Errors.REBALANCE_IN_PROGRESS, nowMs, out);
         beginningMs = state == State.EMPTY ? nowMs : 0;
-        quietUntilMs = state == State.EMPTY ? settings.initialDelay().untilMs(members.size(), nowMs, nowMs) : 0;
-        become(State.PREPARING, nowMs);
+        initialDelayUntilMs = state == State.EMPTY ? settings.initialDelay().untilMs(members.size(), nowMs, nowMs) : 0;
+        transitionTo(State.PREPARING, nowMs);
         heartbeats.answerAll(Errors.REBALANCE_IN_PROGRESS, out);
         phaseEndsMs = nowMs + rebalanceTimeoutMs();
         completeIfAllJoined(nowMs, out);
     }
 
     /** A new group waits for members that start at the same time. */
-    void oneMoreBegins(long nowMs) {
+    void extendInitialDelay(long nowMs) {
         if (state == State.PREPARING && beginningMs > 0) {
-            quietUntilMs = settings.initialDelay().untilMs(members.size(), beginningMs, nowMs);
+            initialDelayUntilMs = settings.initialDelay().untilMs(members.size(), beginningMs, nowMs);
         }
     }
 
     void completeIfAllJoined(long nowMs, StepBuilder out) {
         boolean all = pending.isEmpty() && members.values().stream().allMatch(member -> member.joining != null);
-        if (state == State.PREPARING && ((all && nowMs >= quietUntilMs) || nowMs >= phaseEndsMs)) {
+        if (state == State.PREPARING && ((all && nowMs >= initialDelayUntilMs) || nowMs >= phaseEndsMs)) {
             nextGeneration(nowMs, out);
         }
     }
@@ -283,41 +283,41 @@ final class ClassicGroup {
             return;
         }
         protocol = selectedProtocol();
-        become(State.COMPLETING, nowMs);
+        transitionTo(State.COMPLETING, nowMs);
         phaseEndsMs = nowMs + rebalanceTimeoutMs();
         for (ClassicMember member : members.values()) {
             Caller joining = member.joining;
             member.joining = null;
             member.fresh = false;
-            member.heard(nowMs);
+            member.renewSession(nowMs);
             if (joining != null) {
-                out.answer(joining.ticket(), joined(member));
+                out.answer(joining.ticket(), joinResponse(member));
             }
         }
     }
 
     private boolean leaderHasJoined() {
-        ClassicMember led = leader == null ? null : members.get(leader);
-        if (led == null || led.joining == null) {
+        ClassicMember leaderMember = leader == null ? null : members.get(leader);
+        if (leaderMember == null || leaderMember.joining == null) {
             members.values().stream()
                     .filter(member -> member.joining != null)
                     .findFirst()
                     .ifPresent(member -> leader = member.id);
-            led = leader == null ? null : members.get(leader);
+            leaderMember = leader == null ? null : members.get(leader);
         }
-        return led != null && led.joining != null;
+        return leaderMember != null && leaderMember.joining != null;
     }
 
     private void becomeEmpty(long nowMs, StepBuilder out) {
         protocol = null;
         leader = null;
-        become(State.EMPTY, nowMs);
+        transitionTo(State.EMPTY, nowMs);
         phaseEndsMs = NEVER;
         out.rebalanced(id, rebalances.ended(generation, nowMs));
         store(List.of(), out);
     }
 
-    private void become(State next, long nowMs) {
+    private void transitionTo(State next, long nowMs) {
         state = next;
         stateSinceMs = nowMs;
     }
@@ -331,57 +331,57 @@ final class ClassicGroup {
 
     // Stored state
 
-    /** Writes the group as it is. The responses in {@code promises} are sent when that is committed. */
-    void store(List<Answer> promises, StepBuilder out) {
-        store(member -> member.assignment, promises, out);
+    /** Writes the group as it is. The responses in {@code answersOnCommit} are sent when that is committed. */
+    void store(List<Answer> answersOnCommit, StepBuilder out) {
+        store(member -> member.assignment, answersOnCommit, out);
     }
 
     /** Writes the group with the assignment of its leader. The members get it when it is committed. */
-    void store(Function<ClassicMember, byte[]> assignment, List<Answer> promises, StepBuilder out) {
+    void store(Function<ClassicMember, byte[]> assignment, List<Answer> answersOnCommit, StepBuilder out) {
         List<ClassicMemberStored> stored = members.values().stream()
                 .map(member -> member.stored(protocol, assignment.apply(member)))
                 .toList();
         ClassicGroupStored record =
                 new ClassicGroupStored(id, protocolType, generation, protocol, leader, stateSinceMs, stored);
-        out.write(new Write(id, false, List.of(record), promises));
+        out.write(new Write(id, false, List.of(record), answersOnCommit));
     }
 
     /**
      * Called when a record of this group was committed. If it has the assignment that the members wait for, they get
      * it.
      */
-    void committed(ClassicGroupStored record, long nowMs, StepBuilder out) {
+    void onCommitted(ClassicGroupStored record, long nowMs, StepBuilder out) {
         if (state != State.COMPLETING || generation != record.generation()) {
             return;
         }
-        become(State.STABLE, nowMs);
+        transitionTo(State.STABLE, nowMs);
         phaseEndsMs = NEVER;
         out.rebalanced(id, rebalances.ended(generation, nowMs));
         for (ClassicMemberStored stored : record.members()) {
             ClassicMember member = members.get(stored.memberId());
             if (member != null) {
                 member.assignment = Utils.toArray(stored.assignment());
-                member.heard(nowMs);
+                member.renewSession(nowMs);
             }
         }
         for (ClassicMember member : members.values()) {
             Caller syncing = member.syncing;
             member.syncing = null;
             if (syncing != null) {
-                out.answer(syncing.ticket(), synced(member));
+                out.answer(syncing.ticket(), syncResponse(member));
             }
         }
     }
 
     /** Called when the assignment could not be written. All members have to join again. */
-    void failed(ClassicGroupStored record, Errors error, long nowMs, StepBuilder out) {
+    void onWriteFailed(ClassicGroupStored record, Errors error, long nowMs, StepBuilder out) {
         if (state == State.COMPLETING && generation == record.generation()) {
             refuseAllSyncing(error, nowMs, out);
             rebalance("the assignment could not be stored: " + error, "", nowMs, out);
         }
     }
 
-    /** Restores a group from its record. The sessions begin with {@link #serve}. */
+    /** Restores a group from its record. The sessions begin with {@link #startSessions}. */
     static ClassicGroup of(ClassicGroupStored record, GroupSettings settings) {
         ClassicGroup group = new ClassicGroup(record.group(), settings, record.stateSinceMs());
         group.generation = record.generation();
@@ -394,8 +394,8 @@ final class ClassicGroup {
         return group;
     }
 
-    void serve(long nowMs) {
-        members.values().forEach(member -> member.heard(nowMs));
+    void startSessions(long nowMs) {
+        members.values().forEach(member -> member.renewSession(nowMs));
     }
 
     // Time
@@ -404,11 +404,11 @@ final class ClassicGroup {
     long dueMs() {
         long due = pending.values().stream().mapToLong(Long::longValue).min().orElse(NEVER);
         due = Math.min(due, Math.min(phaseEndsMs, heartbeats.dueMs()));
-        if (state == State.PREPARING && quietUntilMs > 0) {
-            due = Math.min(due, quietUntilMs);
+        if (state == State.PREPARING && initialDelayUntilMs > 0) {
+            due = Math.min(due, initialDelayUntilMs);
         }
         for (ClassicMember member : members.values()) {
-            if (!member.waits() || member.fresh) {
+            if (!member.hasPendingRequest() || member.fresh) {
                 due = Math.min(due, member.sessionEndsMs);
             }
         }
@@ -419,7 +419,7 @@ final class ClassicGroup {
         pending.values().removeIf(until -> until <= nowMs);
         heartbeats.answerDue(nowMs, out);
         for (ClassicMember member : List.copyOf(members.values())) {
-            if (member.sessionEndsMs <= nowMs && (!member.waits() || member.fresh)) {
+            if (member.sessionEndsMs <= nowMs && (!member.hasPendingRequest() || member.fresh)) {
                 remove(member, Errors.UNKNOWN_MEMBER_ID, out);
                 rebalance(
                         "member " + member.id + " sent no heartbeat for " + member.sessionTimeoutMs + " ms",
@@ -429,16 +429,16 @@ final class ClassicGroup {
             }
         }
         if (state == State.COMPLETING && nowMs >= phaseEndsMs) {
-            missSync(nowMs, out);
+            removeUnsyncedMembers(nowMs, out);
         }
-        if (quietUntilMs <= nowMs) {
-            quietUntilMs = 0;
+        if (initialDelayUntilMs <= nowMs) {
+            initialDelayUntilMs = 0;
         }
         completeIfAllJoined(nowMs, out);
     }
 
     /** Removes the members that have not sent SyncGroup in time (KAFKA-9752, which follows up on KIP-394). */
-    private void missSync(long nowMs, StepBuilder out) {
+    private void removeUnsyncedMembers(long nowMs, StepBuilder out) {
         List<ClassicMember> missing = members.values().stream()
                 .filter(member -> member.syncing == null)
                 .toList();
@@ -452,7 +452,7 @@ final class ClassicGroup {
 
     // Responses
 
-    JoinGroupResponseData joined(ClassicMember member) {
+    JoinGroupResponseData joinResponse(ClassicMember member) {
         JoinGroupResponseData response = new JoinGroupResponseData()
                 .setGenerationId(generation)
                 .setProtocolType(protocolType)
@@ -471,7 +471,7 @@ final class ClassicGroup {
         return response;
     }
 
-    SyncGroupResponseData synced(ClassicMember member) {
+    SyncGroupResponseData syncResponse(ClassicMember member) {
         return new SyncGroupResponseData()
                 .setProtocolType(protocolType)
                 .setProtocolName(protocol)

@@ -55,24 +55,24 @@ final class ClassicInConsumer {
         String memberId = unknown
                 ? (isStatic ? request.groupInstanceId() : caller.clientId()) + "-" + uniqueIds.get()
                 : request.memberId();
-        ConsumerProtocolSubscription told = subscription(request);
-        Errors wrong = Errors.NONE;
+        ConsumerProtocolSubscription subscription = subscription(request);
+        Errors error = Errors.NONE;
         if (state.members().size() >= group.settings().consumer().maxSize() && state.member(memberId) == null) {
-            wrong = Errors.GROUP_MAX_SIZE_REACHED;
-        } else if (told == null || !isSupported(request)) {
-            wrong = Errors.INCONSISTENT_GROUP_PROTOCOL;
+            error = Errors.GROUP_MAX_SIZE_REACHED;
+        } else if (subscription == null || !isSupported(request)) {
+            error = Errors.INCONSISTENT_GROUP_PROTOCOL;
         } else if (unknown && !isStatic && caller.version() >= ClassicJoin.MEMBER_ID_REQUIRED_SINCE) {
-            wrong = Errors.MEMBER_ID_REQUIRED;
+            error = Errors.MEMBER_ID_REQUIRED;
         } else if (!unknown) {
-            wrong = fenceJoin(memberId, request.groupInstanceId());
+            error = fenceJoin(memberId, request.groupInstanceId());
         }
-        if (wrong != Errors.NONE || told == null) {
+        if (error != Errors.NONE || subscription == null) {
             out.answer(
                     caller.ticket(),
-                    new JoinGroupResponseData().setErrorCode(wrong.code()).setMemberId(memberId));
+                    new JoinGroupResponseData().setErrorCode(error.code()).setMemberId(memberId));
             return;
         }
-        admit(memberId, request, told);
+        admit(memberId, request, subscription);
     }
 
     /**
@@ -86,9 +86,9 @@ final class ClassicInConsumer {
     }
 
     private @Nullable ConsumerProtocolSubscription subscription(JoinGroupRequestData request) {
-        JoinGroupRequestProtocol dearest =
+        JoinGroupRequestProtocol preferred =
                 request.protocols().stream().findFirst().orElse(null);
-        return dearest == null ? null : Subscriptions.read(dearest.metadata());
+        return preferred == null ? null : Subscriptions.read(preferred.metadata());
     }
 
     /** Whether all other classic members support one of its protocols. */
@@ -102,7 +102,7 @@ final class ClassicInConsumer {
                         .anyMatch(protocol -> support.getOrDefault(protocol.name(), 0L) == classic);
     }
 
-    private void admit(String memberId, JoinGroupRequestData request, ConsumerProtocolSubscription told) {
+    private void admit(String memberId, JoinGroupRequestData request, ConsumerProtocolSubscription subscription) {
         ConsumerDraft draft = consumer.draft(topics, nowMs);
         boolean isNew = draft.state().member(memberId) == null;
         ConsumerMember before = draft.state().member(memberId);
@@ -112,12 +112,12 @@ final class ClassicInConsumer {
             before = holder.renamed(memberId);
             draft.replace(holder, before);
         }
-        ConsumerMember member = told(memberId, request, told, before);
-        draft.admit(
+        ConsumerMember member = toMember(memberId, request, subscription, before);
+        draft.applyHeartbeat(
                 before,
                 member,
                 draft.state().current(memberId),
-                Subscriptions.ownedOf(told, topics),
+                Subscriptions.ownedOf(subscription, topics),
                 consumer.mayDifferFrom(topics, nowMs),
                 caller.mayKnow());
         int epoch = draft.state().current(memberId).epoch();
@@ -126,7 +126,7 @@ final class ClassicInConsumer {
             // protocol.
             Conversion.toClassic(draft, Set.of());
         } else if (!isNew) {
-            consumer.heard(memberId, nowMs);
+            consumer.renewSession(memberId, nowMs);
         }
         JoinGroupResponseData response = new JoinGroupResponseData()
                 .setMemberId(memberId)
@@ -142,20 +142,20 @@ final class ClassicInConsumer {
                 out);
     }
 
-    private ConsumerMember told(
+    private ConsumerMember toMember(
             String memberId,
             JoinGroupRequestData request,
-            ConsumerProtocolSubscription told,
+            ConsumerProtocolSubscription subscription,
             @Nullable ConsumerMember before) {
         int rebalanceMs = request.rebalanceTimeoutMs() < 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
         String rackBefore = before == null ? null : before.rackId();
         return new ConsumerMember(
                 memberId,
                 request.groupInstanceId(),
-                told.rackId() == null ? rackBefore : told.rackId(),
+                subscription.rackId() == null ? rackBefore : subscription.rackId(),
                 caller.clientId(),
                 caller.clientHost(),
-                Set.copyOf(told.topics()),
+                Set.copyOf(subscription.topics()),
                 null,
                 rebalanceMs,
                 null,
@@ -175,8 +175,8 @@ final class ClassicInConsumer {
 
     private Errors fence(String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
-            Refusal refusal =
-                    ConsumerHeartbeat.notHeld(consumer.state().memberOfInstance(instanceId), instanceId, memberId);
+            Refusal refusal = ConsumerHeartbeat.validateInstanceOwner(
+                    consumer.state().memberOfInstance(instanceId), instanceId, memberId);
             return refusal == null ? Errors.NONE : refusal.error();
         }
         return consumer.state().member(memberId) == null ? Errors.UNKNOWN_MEMBER_ID : Errors.NONE;
@@ -193,17 +193,17 @@ final class ClassicInConsumer {
     }
 
     void sync(SyncGroupRequestData request) {
-        Errors wrong = fence(request.memberId(), request.groupInstanceId(), request.generationId());
+        Errors error = fence(request.memberId(), request.groupInstanceId(), request.generationId());
         ConsumerMember member = consumer.state().member(request.memberId());
-        if (wrong == Errors.NONE && member != null) {
-            wrong = wrongWith(request, member);
+        if (error == Errors.NONE && member != null) {
+            error = validateSync(request, member);
         }
-        if (wrong != Errors.NONE || member == null) {
-            out.answer(caller.ticket(), new SyncGroupResponseData().setErrorCode(wrong.code()));
+        if (error != Errors.NONE || member == null) {
+            out.answer(caller.ticket(), new SyncGroupResponseData().setErrorCode(error.code()));
             return;
         }
-        consumer.synced(member.id());
-        consumer.heard(member.id(), nowMs);
+        consumer.onSynced(member.id());
+        consumer.renewSession(member.id(), nowMs);
         short version = Subscriptions.versionOf(
                 Utils.toArray(partOf(member).protocols().get(0).metadata()));
         Set<TopicIdPartition> assigned =
@@ -216,7 +216,7 @@ final class ClassicInConsumer {
                         .setAssignment(Subscriptions.assignment(assigned, topics, version)));
     }
 
-    private Errors wrongWith(SyncGroupRequestData request, ConsumerMember member) {
+    private Errors validateSync(SyncGroupRequestData request, ConsumerMember member) {
         boolean otherType =
                 request.protocolType() != null && !request.protocolType().equals(Subscriptions.PROTOCOL_TYPE);
         if (otherType
@@ -232,16 +232,16 @@ final class ClassicInConsumer {
     }
 
     void heartbeat(HeartbeatRequestData request) {
-        Errors wrong = fence(request.memberId(), request.groupInstanceId(), request.generationId());
+        Errors error = fence(request.memberId(), request.groupInstanceId(), request.generationId());
         ConsumerMember member = consumer.state().member(request.memberId());
-        if (wrong == Errors.NONE && member != null) {
-            consumer.heard(member.id(), nowMs);
+        if (error == Errors.NONE && member != null) {
+            consumer.renewSession(member.id(), nowMs);
             if (hasToJoin(member.id())) {
                 consumer.awaitJoin(member, nowMs);
-                wrong = Errors.REBALANCE_IN_PROGRESS;
+                error = Errors.REBALANCE_IN_PROGRESS;
             }
         }
-        out.answer(caller.ticket(), new HeartbeatResponseData().setErrorCode(wrong.code()));
+        out.answer(caller.ticket(), new HeartbeatResponseData().setErrorCode(error.code()));
     }
 
     /**
@@ -269,13 +269,13 @@ final class ClassicInConsumer {
     void leave(LeaveGroupRequestData request) {
         LeaveGroupResponseData response = new LeaveGroupResponseData();
         List<String> leaving = new ArrayList<>();
-        String why = "";
+        String reason = "";
         for (MemberIdentity identity : request.members()) {
-            ConsumerMember member = named(identity);
-            Errors error = wrongWith(identity, member);
+            ConsumerMember member = findMember(identity);
+            Errors error = validateSync(identity, member);
             if (error == Errors.NONE && member != null && !leaving.contains(member.id())) {
                 leaving.add(member.id());
-                why = identity.reason() == null || identity.reason().isEmpty() ? "" : ": " + identity.reason();
+                reason = identity.reason() == null || identity.reason().isEmpty() ? "" : ": " + identity.reason();
             }
             response.members()
                     .add(new MemberResponse()
@@ -289,17 +289,20 @@ final class ClassicInConsumer {
             out.answer(caller.ticket(), response);
         } else {
             new ConsumerRemoval(group, consumer, topics, nowMs, out)
-                    .remove(leaving, "member " + leaving.get(0) + " left" + why, new Answer(caller.ticket(), response));
+                    .remove(
+                            leaving,
+                            "member " + leaving.get(0) + " left" + reason,
+                            new Answer(caller.ticket(), response));
         }
     }
 
-    private @Nullable ConsumerMember named(MemberIdentity identity) {
+    private @Nullable ConsumerMember findMember(MemberIdentity identity) {
         return identity.groupInstanceId() == null
                 ? consumer.state().member(identity.memberId())
                 : consumer.state().memberOfInstance(identity.groupInstanceId());
     }
 
-    private static Errors wrongWith(MemberIdentity identity, @Nullable ConsumerMember member) {
+    private static Errors validateSync(MemberIdentity identity, @Nullable ConsumerMember member) {
         if (member == null) {
             return Errors.UNKNOWN_MEMBER_ID;
         }

@@ -42,7 +42,7 @@ final class ClassicJoin {
         if (isFull()) {
             group.pending.remove(request.memberId());
             refuse(Errors.GROUP_MAX_SIZE_REACHED);
-        } else if (!group.fits(request.protocolType(), protocols)) {
+        } else if (!group.supportsProtocols(request.protocolType(), protocols)) {
             refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
         } else if (request.memberId().isEmpty()) {
             joinNew();
@@ -70,11 +70,11 @@ final class ClassicJoin {
         if (instanceId != null) {
             String memberId = instanceId + "-" + uniqueIds.get();
             String former = group.memberOfInstance(instanceId);
-            ClassicMember there = former == null ? null : group.members.get(former);
-            if (there == null) {
+            ClassicMember existing = former == null ? null : group.members.get(former);
+            if (existing == null) {
                 add(memberId);
             } else {
-                replace(there, memberId);
+                replace(existing, memberId);
             }
             return;
         }
@@ -111,9 +111,9 @@ final class ClassicJoin {
         switch (group.state()) {
             case PREPARING -> rejoin(member, "");
             case COMPLETING -> {
-                if (member.tellsTheSame(request)) {
+                if (member.hasSameProtocols(request)) {
                     // The member has not received the response to its previous request.
-                    out.answer(caller.ticket(), group.joined(member));
+                    out.answer(caller.ticket(), group.joinResponse(member));
                 } else {
                     rejoin(member, "member " + memberId + " has changed its subscription");
                 }
@@ -124,13 +124,13 @@ final class ClassicJoin {
     }
 
     private void joinStable(ClassicMember member) {
-        String why = request.reason() == null || request.reason().isEmpty() ? "" : ": " + request.reason();
-        if (!member.tellsTheSame(request)) {
-            rejoin(member, "member " + member.id + " has changed its subscription" + why);
+        String reason = request.reason() == null || request.reason().isEmpty() ? "" : ": " + request.reason();
+        if (!member.hasSameProtocols(request)) {
+            rejoin(member, "member " + member.id + " has changed its subscription" + reason);
         } else if (group.isLeader(member)) {
-            rejoin(member, "the leader " + member.id + " requested a rebalance" + why);
+            rejoin(member, "the leader " + member.id + " requested a rebalance" + reason);
         } else {
-            out.answer(caller.ticket(), group.joined(member));
+            out.answer(caller.ticket(), group.joinResponse(member));
         }
     }
 
@@ -140,9 +140,9 @@ final class ClassicJoin {
         member.joining = caller;
         member.sessionEndsMs = nowMs + ClassicGroup.FRESH_MS;
         group.add(member, request.protocolType());
-        group.oneMoreBegins(nowMs);
-        String why = request.reason() == null || request.reason().isEmpty() ? "" : ": " + request.reason();
-        group.rebalance("member " + memberId + " joined" + why, memberId, nowMs, out);
+        group.extendInitialDelay(nowMs);
+        String reason = request.reason() == null || request.reason().isEmpty() ? "" : ": " + request.reason();
+        group.rebalance("member " + memberId + " joined" + reason, memberId, nowMs, out);
     }
 
     private void rejoin(ClassicMember member, String cause) {
@@ -170,13 +170,13 @@ final class ClassicJoin {
         ClassicMember renamed = former.renamed(memberId);
         group.replace(former, renamed, out);
         renamed.update(caller, request);
-        renamed.heard(nowMs);
+        renamed.renewSession(nowMs);
         if (group.state() == State.STABLE && sameProtocol(before)) {
-            boolean leads = group.isLeader(renamed);
-            JoinGroupResponseData response = leads && caller.version() < SKIPS_ASSIGNMENT_SINCE
+            boolean isLeader = group.isLeader(renamed);
+            JoinGroupResponseData response = isLeader && caller.version() < SKIPS_ASSIGNMENT_SINCE
                     // An old client computes a new assignment if it is the leader, so name its former id instead.
-                    ? group.joined(renamed).setMembers(List.of()).setLeader(former.id)
-                    : group.joined(renamed).setSkipAssignment(leads);
+                    ? group.joinResponse(renamed).setMembers(List.of()).setLeader(former.id)
+                    : group.joinResponse(renamed).setSkipAssignment(isLeader);
             group.store(List.of(new Answer(caller.ticket(), response)), out);
             return;
         }

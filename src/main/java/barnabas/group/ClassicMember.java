@@ -29,9 +29,9 @@ final class ClassicMember {
     /** The SyncGroup request that waits for the assignment of this generation, or null. */
     @Nullable Caller syncing;
     /** The heartbeat that is held until there is news for the member, or null: see {@link HeldHeartbeats}. */
-    @Nullable Caller beating;
+    @Nullable Caller heldHeartbeat;
     /** When the held heartbeat is answered at the latest. */
-    long beatingUntilMs;
+    long heldHeartbeatUntilMs;
     /** When the session expires, unless the member sends a request before. */
     long sessionEndsMs;
     /** Whether the member was never in a generation. */
@@ -97,12 +97,12 @@ final class ClassicMember {
     }
 
     /** Whether the member's protocols and metadata are the same as before. */
-    boolean tellsTheSame(JoinGroupRequestData request) {
-        Map<String, byte[]> told = protocolsOf(request);
-        return told.keySet().stream()
+    boolean hasSameProtocols(JoinGroupRequestData request) {
+        Map<String, byte[]> requested = protocolsOf(request);
+        return requested.keySet().stream()
                         .toList()
                         .equals(protocols.keySet().stream().toList())
-                && told.entrySet().stream()
+                && requested.entrySet().stream()
                         .allMatch(protocol -> Arrays.equals(protocol.getValue(), protocols.get(protocol.getKey())));
     }
 
@@ -110,11 +110,11 @@ final class ClassicMember {
         return protocol == null ? NOTHING : protocols.getOrDefault(protocol, NOTHING);
     }
 
-    boolean waits() {
+    boolean hasPendingRequest() {
         return joining != null || syncing != null;
     }
 
-    void heard(long nowMs) {
+    void renewSession(long nowMs) {
         sessionEndsMs = nowMs + sessionTimeoutMs;
     }
 
@@ -127,7 +127,7 @@ final class ClassicMember {
     }
 
     /** The member's record, with the assignment that the group's leader has made. */
-    ClassicMemberStored stored(@Nullable String protocol, byte[] given) {
+    ClassicMemberStored stored(@Nullable String protocol, byte[] assigned) {
         return new ClassicMemberStored(
                 id,
                 instanceId,
@@ -136,6 +136,6 @@ final class ClassicMember {
                 rebalanceTimeoutMs,
                 sessionTimeoutMs,
                 ByteBuffer.wrap(subscription(protocol)),
-                ByteBuffer.wrap(given));
+                ByteBuffer.wrap(assigned));
     }
 }

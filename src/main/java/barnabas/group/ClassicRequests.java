@@ -45,24 +45,24 @@ final class ClassicRequests {
     }
 
     static void sync(ClassicGroup group, Caller caller, SyncGroupRequestData request, long nowMs, StepBuilder out) {
-        Errors wrong = fence(group, request.memberId(), request.groupInstanceId(), request.generationId());
-        if (wrong == Errors.NONE && isOfAnotherProtocol(group, request)) {
-            wrong = Errors.INCONSISTENT_GROUP_PROTOCOL;
+        Errors error = fence(group, request.memberId(), request.groupInstanceId(), request.generationId());
+        if (error == Errors.NONE && isOfAnotherProtocol(group, request)) {
+            error = Errors.INCONSISTENT_GROUP_PROTOCOL;
         }
         ClassicMember member = group.members.get(request.memberId());
-        if (wrong == Errors.NONE && member == null) {
-            wrong = Errors.UNKNOWN_MEMBER_ID;
+        if (error == Errors.NONE && member == null) {
+            error = Errors.UNKNOWN_MEMBER_ID;
         }
-        if (wrong == Errors.NONE && group.state() == State.PREPARING) {
-            wrong = Errors.REBALANCE_IN_PROGRESS;
+        if (error == Errors.NONE && group.state() == State.PREPARING) {
+            error = Errors.REBALANCE_IN_PROGRESS;
         }
-        if (wrong != Errors.NONE || member == null) {
-            out.answer(caller.ticket(), new SyncGroupResponseData().setErrorCode(wrong.code()));
+        if (error != Errors.NONE || member == null) {
+            out.answer(caller.ticket(), new SyncGroupResponseData().setErrorCode(error.code()));
             return;
         }
         if (group.state() == State.STABLE) {
-            member.heard(nowMs);
-            out.answer(caller.ticket(), group.synced(member));
+            member.renewSession(nowMs);
+            out.answer(caller.ticket(), group.syncResponse(member));
             return;
         }
         if (member.syncing != null) {
@@ -93,18 +93,18 @@ final class ClassicRequests {
     static void heartbeat(
             ClassicGroup group, Caller caller, GroupRequest.Heartbeat heartbeat, long nowMs, StepBuilder out) {
         HeartbeatRequestData request = heartbeat.body();
-        Errors wrong = fence(group, request.memberId(), request.groupInstanceId(), request.generationId());
+        Errors error = fence(group, request.memberId(), request.groupInstanceId(), request.generationId());
         ClassicMember member = group.members.get(request.memberId());
-        if (wrong == Errors.NONE && member != null) {
-            member.heard(nowMs);
+        if (error == Errors.NONE && member != null) {
+            member.renewSession(nowMs);
             if (group.state() == State.STABLE) {
                 Duration most = heartbeat.mayWait() ? group.settings().heartbeatWait() : Duration.ZERO;
                 group.heartbeats.hold(member, caller, most, nowMs, out);
                 return;
             }
-            wrong = group.state() == State.PREPARING ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
+            error = group.state() == State.PREPARING ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
         }
-        out.answer(caller.ticket(), new HeartbeatResponseData().setErrorCode(wrong.code()));
+        out.answer(caller.ticket(), new HeartbeatResponseData().setErrorCode(error.code()));
     }
 
     /** Answers the member's held heartbeat, because the response to another request has to wait for it. */
@@ -132,8 +132,8 @@ final class ClassicRequests {
         String instanceId = identity.groupInstanceId();
         String memberId = identity.memberId();
         if (memberId.isEmpty() && instanceId != null) {
-            String there = group.memberOfInstance(instanceId);
-            memberId = there == null ? "" : there;
+            String existing = group.memberOfInstance(instanceId);
+            memberId = existing == null ? "" : existing;
         }
         if (group.pending.remove(memberId) != null) {
             group.completeIfAllJoined(nowMs, out);
@@ -145,8 +145,8 @@ final class ClassicRequests {
             return fence == Errors.NONE ? Errors.UNKNOWN_MEMBER_ID : fence;
         }
         group.remove(member, Errors.UNKNOWN_MEMBER_ID, out);
-        String why = identity.reason() == null || identity.reason().isEmpty() ? "" : ": " + identity.reason();
-        group.rebalance("member " + memberId + " left" + why, memberId, nowMs, out);
+        String reason = identity.reason() == null || identity.reason().isEmpty() ? "" : ": " + identity.reason();
+        group.rebalance("member " + memberId + " left" + reason, memberId, nowMs, out);
         return Errors.NONE;
     }
 
@@ -160,17 +160,17 @@ final class ClassicRequests {
             // A consumer that assigns partitions to itself keeps its offsets here, or an administrator sets them.
             return Errors.NONE;
         }
-        Errors wrong = fence(group, request.memberId(), request.groupInstanceId(), generation);
+        Errors error = fence(group, request.memberId(), request.groupInstanceId(), generation);
         ClassicMember member = group.members.get(request.memberId());
-        if (wrong != Errors.NONE || member == null) {
-            return wrong;
+        if (error != Errors.NONE || member == null) {
+            return error;
         }
         if (group.state() == State.COMPLETING) {
             // In the new generation, the member's partitions may belong to another one. It does not know its assignment
             // yet.
             return Errors.REBALANCE_IN_PROGRESS;
         }
-        member.heard(nowMs);
+        member.renewSession(nowMs);
         return Errors.NONE;
     }
 
@@ -186,7 +186,7 @@ final class ClassicRequests {
                 : fence(group, request.memberId(), request.groupInstanceId(), generation);
     }
 
-    static DescribedGroup described(ClassicGroup group) {
+    static DescribedGroup describe(ClassicGroup group) {
         String protocol = group.protocol();
         DescribedGroup description = new DescribedGroup()
                 .setGroupId(group.id)

@@ -50,10 +50,10 @@ final class ConsumerDescriptions {
     }
 
     private static Assignment assignment(Collection<TopicIdPartition> partitions, Topics topics) {
-        List<TopicIdPartition> there = partitions.stream()
+        List<TopicIdPartition> existing = partitions.stream()
                 .filter(partition -> topics.of(partition.topicId()) != null)
                 .toList();
-        return new Assignment().setTopicPartitions(TopicIdPartition.byTopic(there, (id, numbers) -> {
+        return new Assignment().setTopicPartitions(TopicIdPartition.byTopic(existing, (id, numbers) -> {
             Topic topic = Objects.requireNonNull(topics.of(id));
             return new TopicPartitions()
                     .setTopicId(id)

@@ -75,7 +75,7 @@ final class ConsumerDraft {
      * @param topicsChanged whether the group's topics may have changed since its epoch began
      * @param mayKnow whether the member's client may know of a topic
      */
-    void admit(
+    void applyHeartbeat(
             @Nullable ConsumerMember before,
             ConsumerMember member,
             CurrentAssignment from,
@@ -96,7 +96,7 @@ final class ConsumerDraft {
             assign();
         }
         String id = member.id();
-        CurrentAssignment next = from.towards(
+        CurrentAssignment next = from.reconcile(
                 state.target(id), state.assignmentEpoch(), owned, partition -> state.isFreeFor(id, partition));
         if (!next.equals(state.current(id))) {
             add(new MemberReconciled(group, id, next));

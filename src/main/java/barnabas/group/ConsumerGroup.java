@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerGroup {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long RETRY_MS = 1000;
-    static final long BELIEVES_AFTER_MS = 10_000;
+    static final long METADATA_TRUSTED_AFTER_MS = 10_000;
     static final long REGEX_REFRESH_MS = 60_000;
 
     /** A member that has missed a deadline, and the cause as a text for people. */
@@ -52,7 +52,7 @@ final class ConsumerGroup {
      * Until this time, missing topics count as not known yet, because the metadata of a new coordinator's broker may be
      * a little behind.
      */
-    private long believesMs;
+    private long metadataTrustedFromMs;
 
     private String cause = "";
     private String by = "";
@@ -81,7 +81,7 @@ final class ConsumerGroup {
      */
     boolean mayDifferFrom(Topics topics, long nowMs) {
         boolean isDue = topics != compared || (!state.regexes().isEmpty() && nowMs - comparedMs >= REGEX_REFRESH_MS);
-        return isDue && (nowMs >= believesMs || state.targetsAreIn(topics));
+        return isDue && (nowMs >= metadataTrustedFromMs || state.targetsAreIn(topics));
     }
 
     /** Whether they have changed. Regular expressions are not evaluated again. */
@@ -96,8 +96,8 @@ final class ConsumerGroup {
     }
 
     /** Sets the cause of the epoch that is about to be written, and the member behind it. */
-    void because(String why, String member) {
-        cause = why;
+    void setRebalanceCause(String reason, String member) {
+        cause = reason;
         by = member;
     }
 
@@ -108,10 +108,10 @@ final class ConsumerGroup {
         state.replay(record);
     }
 
-    void serve(long nowMs) {
-        believesMs = nowMs + BELIEVES_AFTER_MS;
+    void startSessions(long nowMs) {
+        metadataTrustedFromMs = nowMs + METADATA_TRUSTED_AFTER_MS;
         for (ConsumerMember member : state.members()) {
-            heard(member.id(), nowMs);
+            renewSession(member.id(), nowMs);
             waitForRevocation(member.id(), nowMs);
         }
     }
@@ -120,7 +120,7 @@ final class ConsumerGroup {
     void replay(ConsumerGroupRecord record, long nowMs) {
         state.replay(record);
         if (record instanceof MemberSubscribed subscribed) {
-            heard(subscribed.member().id(), nowMs);
+            renewSession(subscribed.member().id(), nowMs);
         } else if (record instanceof MemberReconciled reconciled) {
             waitForRevocation(reconciled.memberId(), nowMs);
         } else if (record instanceof Forgotten forgotten && forgotten.kind() == Kind.MEMBER) {
@@ -131,14 +131,14 @@ final class ConsumerGroup {
     }
 
     /** Called when all records of a write were applied. */
-    void replayed(long nowMs, StepBuilder out) {
+    void onReplayed(long nowMs, StepBuilder out) {
         if (state.isStable()) {
             out.rebalanced(id, rebalances.ended(state.epoch(), nowMs));
         }
     }
 
     /** Called when nothing of a write was appended. */
-    void failed(long nowMs) {
+    void onWriteFailed(long nowMs) {
         retryMs = nowMs + RETRY_MS;
         deadlines.keySet().removeIf(memberId -> state.member(memberId) == null);
     }
@@ -155,7 +155,7 @@ final class ConsumerGroup {
                 : member.classic().sessionTimeoutMs();
     }
 
-    void heard(String memberId, long nowMs) {
+    void renewSession(String memberId, long nowMs) {
         of(memberId).sessionMs = nowMs + sessionMs(state.member(memberId));
     }
 
@@ -178,7 +178,7 @@ final class ConsumerGroup {
         own.syncedMs = nowMs + member.rebalanceTimeoutMs();
     }
 
-    void synced(String memberId) {
+    void onSynced(String memberId) {
         of(memberId).syncedMs = NEVER;
     }
 

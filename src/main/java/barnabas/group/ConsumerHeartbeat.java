@@ -44,17 +44,17 @@ final class ConsumerHeartbeat {
     void decide() {
         boolean isNew = draft.state().member(memberId) == null;
         boolean differs = group.consumer == null || group.consumer.mayDifferFrom(draft.topics(), draft.nowMs());
-        Refusal refusal = identify();
+        Refusal refusal = validateMember();
         if (refusal != null) {
             out.answer(caller.ticket(), refused(body.memberId(), refusal));
             return;
         }
-        ConsumerMember member = told();
+        ConsumerMember member = updatedMember();
         int epochBefore = draft.state().epoch();
         Set<TopicIdPartition> hadBefore = from.assigned().keySet();
-        draft.admit(before, member, from, owned(), differs, caller.mayKnow());
+        draft.applyHeartbeat(before, member, from, owned(), differs, caller.mayKnow());
         if (group.consumer != null && !isNew) {
-            group.consumer.heard(memberId, draft.nowMs());
+            group.consumer.renewSession(memberId, draft.nowMs());
         }
         if (differs && draft.state().epoch() == epochBefore && group.consumer != null) {
             group.consumer.isAsIn(draft.topics(), draft.nowMs());
@@ -71,7 +71,7 @@ final class ConsumerHeartbeat {
                 .setMemberEpoch(now.epoch())
                 .setHeartbeatIntervalMs((int)
                         group.consumerSettings.get().heartbeatInterval(members).toMillis());
-        if (HeartbeatForm.isFull(body) || !now.assigned().keySet().equals(hadBefore)) {
+        if (HeartbeatValidation.isFull(body) || !now.assigned().keySet().equals(hadBefore)) {
             response.setAssignment(new ConsumerGroupHeartbeatResponseData.Assignment()
                     .setTopicPartitions(TopicIdPartition.byTopic(
                             now.assigned().keySet(),
@@ -104,7 +104,7 @@ final class ConsumerHeartbeat {
      * UNKNOWN_MEMBER_ID, it joins again.
      */
     static Refusal withoutGroup(ConsumerGroupHeartbeatRequestData body) {
-        return body.memberEpoch() < HeartbeatForm.JOINS
+        return body.memberEpoch() < HeartbeatValidation.JOINS
                 ? new Refusal(Errors.GROUP_ID_NOT_FOUND, "There is no consumer group " + body.groupId() + ".")
                 : unknown(body);
     }
@@ -116,27 +116,27 @@ final class ConsumerHeartbeat {
 
     // Identity
 
-    private @Nullable Refusal identify() {
+    private @Nullable Refusal validateMember() {
         ConsumerState state = draft.state();
         int most = group.settings().consumer().maxSize();
         if (state.members().size() >= most && state.member(memberId) == null) {
             return new Refusal(Errors.GROUP_MAX_SIZE_REACHED, "The group is full: it may have " + most + " members.");
         }
-        return body.instanceId() == null ? identifyDynamic() : identifyStatic(body.instanceId());
+        return body.instanceId() == null ? validateDynamicMember() : validateStaticMember(body.instanceId());
     }
 
-    private @Nullable Refusal identifyDynamic() {
+    private @Nullable Refusal validateDynamicMember() {
         before = draft.state().member(memberId);
         if (before == null) {
-            return body.memberEpoch() == HeartbeatForm.JOINS ? null : unknown(body);
+            return body.memberEpoch() == HeartbeatValidation.JOINS ? null : unknown(body);
         }
         return checkEpoch();
     }
 
-    private @Nullable Refusal identifyStatic(String instanceId) {
+    private @Nullable Refusal validateStaticMember(String instanceId) {
         ConsumerMember holder = draft.state().memberOfInstance(instanceId);
-        if (body.memberEpoch() != HeartbeatForm.JOINS) {
-            Refusal refusal = notHeld(holder, instanceId, memberId);
+        if (body.memberEpoch() != HeartbeatValidation.JOINS) {
+            Refusal refusal = validateInstanceOwner(holder, instanceId, memberId);
             before = holder;
             return refusal == null ? checkEpoch() : refusal;
         }
@@ -144,7 +144,8 @@ final class ConsumerHeartbeat {
             before = draft.state().member(memberId);
             return before == null ? null : checkEpoch();
         }
-        if (holder.classic() == null && draft.state().current(holder.id()).epoch() != CurrentAssignment.AWAY) {
+        if (holder.classic() == null
+                && draft.state().current(holder.id()).epoch() != CurrentAssignment.LEFT_TEMPORARILY_EPOCH) {
             return new Refusal(
                     Errors.UNRELEASED_INSTANCE_ID,
                     "The instance id " + instanceId + " belongs to the member " + holder.id() + ", so " + memberId
@@ -156,7 +157,8 @@ final class ConsumerHeartbeat {
     }
 
     /** Null if the instance id belongs to the member. */
-    static @Nullable Refusal notHeld(@Nullable ConsumerMember holder, String instanceId, String memberId) {
+    static @Nullable Refusal validateInstanceOwner(
+            @Nullable ConsumerMember holder, String instanceId, String memberId) {
         if (holder == null) {
             return new Refusal(Errors.UNKNOWN_MEMBER_ID, "No member has the instance id " + instanceId + ".");
         }
@@ -172,7 +174,7 @@ final class ConsumerHeartbeat {
      * Checks the epoch of a known member. A member that joins again begins without partitions, whatever it had before.
      */
     private @Nullable Refusal checkEpoch() {
-        if (body.memberEpoch() == HeartbeatForm.JOINS) {
+        if (body.memberEpoch() == HeartbeatValidation.JOINS) {
             return null;
         }
         if (before != null && before.classic() != null) {
@@ -208,8 +210,8 @@ final class ConsumerHeartbeat {
     }
 
     /** Fields that the request leaves out keep their previous values. */
-    private ConsumerMember told() {
-        ConsumerMember known = before == null ? ConsumerMember.unheard(memberId) : before;
+    private ConsumerMember updatedMember() {
+        ConsumerMember known = before == null ? ConsumerMember.withIdOnly(memberId) : before;
         String regex = body.subscribedTopicRegex();
         return new ConsumerMember(
                 memberId,

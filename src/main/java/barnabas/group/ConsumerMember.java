@@ -47,7 +47,7 @@ public record ConsumerMember(
     public record Protocol(String name, ByteBuffer metadata) {}
 
     /** A member of which only the id is known. */
-    static ConsumerMember unheard(String id) {
+    static ConsumerMember withIdOnly(String id) {
         return new ConsumerMember(id, null, null, "", "", Set.of(), null, 0, null, null);
     }
 

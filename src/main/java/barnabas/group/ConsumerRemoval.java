@@ -25,7 +25,7 @@ final class ConsumerRemoval {
     /** Handles a heartbeat with epoch -1, or with -2 for a static member that will return. */
     void leave(Caller caller, ConsumerGroupHeartbeatRequestData body) {
         String memberId = body.memberId();
-        Refusal refusal = notThere(memberId, body.instanceId());
+        Refusal refusal = validateMembership(memberId, body.instanceId());
         if (refusal != null) {
             out.answer(caller.ticket(), ConsumerHeartbeat.refused(memberId, refusal));
             return;
@@ -33,20 +33,21 @@ final class ConsumerRemoval {
         Answer left = new Answer(
                 caller.ticket(),
                 new ConsumerGroupHeartbeatResponseData().setMemberId(memberId).setMemberEpoch(body.memberEpoch()));
-        if (body.memberEpoch() == CurrentAssignment.AWAY) {
+        if (body.memberEpoch() == CurrentAssignment.LEFT_TEMPORARILY_EPOCH) {
             ConsumerDraft draft = consumer.draft(topics, nowMs);
             draft.add(new ConsumerGroupRecord.MemberReconciled(
-                    group.id, memberId, draft.state().current(memberId).away()));
-            consumer.heard(memberId, nowMs);
+                    group.id, memberId, draft.state().current(memberId).leftTemporarily()));
+            consumer.renewSession(memberId, nowMs);
             group.write(draft, "", "", left, out);
         } else {
             remove(List.of(memberId), "member " + memberId + " left", left);
         }
     }
 
-    private @Nullable Refusal notThere(String memberId, @Nullable String instanceId) {
+    private @Nullable Refusal validateMembership(String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
-            return ConsumerHeartbeat.notHeld(consumer.state().memberOfInstance(instanceId), instanceId, memberId);
+            return ConsumerHeartbeat.validateInstanceOwner(
+                    consumer.state().memberOfInstance(instanceId), instanceId, memberId);
         }
         return consumer.state().member(memberId) != null
                 ? null

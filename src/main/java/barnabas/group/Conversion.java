@@ -52,15 +52,15 @@ final class Conversion {
         draft.add(new ClassicGroupForgotten(classic.id));
         String protocol = classic.protocol() != null ? classic.protocol() : classic.selectedProtocol();
         for (ClassicMember member : classic.members.values()) {
-            ConsumerProtocolSubscription told = Subscriptions.read(member.subscription(protocol));
-            if (told == null) {
+            ConsumerProtocolSubscription subscription = Subscriptions.read(member.subscription(protocol));
+            if (subscription == null) {
                 return new Refusal(
                         Errors.GROUP_ID_NOT_FOUND,
                         "The group " + classic.id
                                 + " cannot change to the consumer protocol, because the subscription or"
                                 + " assignment of a member cannot be read.");
             }
-            draft.add(new MemberSubscribed(classic.id, memberOf(member, told)));
+            draft.add(new MemberSubscribed(classic.id, memberOf(member, subscription)));
         }
         draft.add(new EpochBumped(classic.id, classic.generation(), 0));
         for (ClassicMember member : classic.members.values()) {
@@ -81,14 +81,14 @@ final class Conversion {
         return null;
     }
 
-    private static ConsumerMember memberOf(ClassicMember member, ConsumerProtocolSubscription told) {
+    private static ConsumerMember memberOf(ClassicMember member, ConsumerProtocolSubscription subscription) {
         return new ConsumerMember(
                 member.id,
                 member.instanceId,
-                told.rackId(),
+                subscription.rackId(),
                 member.clientId,
                 member.clientHost,
-                Set.copyOf(told.topics()),
+                Set.copyOf(subscription.topics()),
                 null,
                 member.rebalanceTimeoutMs,
                 null,
@@ -161,7 +161,7 @@ final class Conversion {
     private static ClassicMemberStored stored(
             ConsumerMember member, String protocol, CurrentAssignment current, Topics topics) {
         ByteBuffer metadata = metadata(member, protocol);
-        byte[] told = metadata == null ? ClassicMember.NOTHING : Utils.toArray(metadata);
+        byte[] subscription = metadata == null ? ClassicMember.NOTHING : Utils.toArray(metadata);
         return new ClassicMemberStored(
                 member.id(),
                 member.instanceId(),
@@ -169,9 +169,9 @@ final class Conversion {
                 member.clientHost(),
                 member.rebalanceTimeoutMs(),
                 partOf(member).sessionTimeoutMs(),
-                ByteBuffer.wrap(told),
-                ByteBuffer.wrap(
-                        Subscriptions.assignment(current.assigned().keySet(), topics, Subscriptions.versionOf(told))));
+                ByteBuffer.wrap(subscription),
+                ByteBuffer.wrap(Subscriptions.assignment(
+                        current.assigned().keySet(), topics, Subscriptions.versionOf(subscription))));
     }
 
     /** The names of the classic members' protocols, and how many of these members support each. */

@@ -30,7 +30,7 @@ public record CurrentAssignment(
         Map<TopicIdPartition, Integer> assigned,
         Map<TopicIdPartition, Integer> revoking) {
     /** The epoch of a static member that has left and will return. */
-    public static final int AWAY = -2;
+    public static final int LEFT_TEMPORARILY_EPOCH = -2;
 
     static final CurrentAssignment NONE = new CurrentAssignment(0, 0, State.STABLE, Map.of(), Map.of());
 
@@ -47,8 +47,8 @@ public record CurrentAssignment(
     }
 
     /** A static member leaves and will return. It keeps its partitions until its session expires. */
-    CurrentAssignment away() {
-        return new CurrentAssignment(AWAY, epoch, State.STABLE, assigned, Map.of());
+    CurrentAssignment leftTemporarily() {
+        return new CurrentAssignment(LEFT_TEMPORARILY_EPOCH, epoch, State.STABLE, assigned, Map.of());
     }
 
     boolean has(TopicIdPartition partition) {
@@ -65,7 +65,7 @@ public record CurrentAssignment(
      * @param owned the partitions that the member says it owns, null if it did not send them
      * @param isFree whether no other member has a partition
      */
-    CurrentAssignment towards(
+    CurrentAssignment reconcile(
             Set<TopicIdPartition> target,
             int targetEpoch,
             @Nullable Set<TopicIdPartition> owned,

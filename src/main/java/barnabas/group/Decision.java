@@ -60,7 +60,7 @@ final class Decision {
         } else if (request instanceof GroupRequest.FetchOffsets fetch) {
             fetch(fetch, nowMs + HeldFetches.WAIT_MS);
         } else if (request instanceof GroupRequest.Describe) {
-            out.answer(caller.ticket(), described());
+            out.answer(caller.ticket(), describe());
         } else if (request instanceof GroupRequest.DescribeConsumer describe) {
             out.answer(
                     caller.ticket(),
@@ -82,14 +82,14 @@ final class Decision {
     private void heartbeat(GroupRequest.ConsumerHeartbeat heartbeat, Supplier<String> uniqueIds) {
         ConsumerGroupHeartbeatRequestData body = heartbeat.body();
         ConsumerGroup consumer = group.consumer;
-        if (body.memberEpoch() < HeartbeatForm.JOINS && consumer != null) {
+        if (body.memberEpoch() < HeartbeatValidation.JOINS && consumer != null) {
             new ConsumerRemoval(group, consumer, topics, nowMs, out).leave(caller, body);
             return;
         }
         ConsumerDraft draft = (consumer == null ? new ConsumerGroup(group.id, group.consumerSettings) : consumer)
                 .draft(topics, nowMs);
         Refusal refusal = null;
-        if (consumer == null && body.memberEpoch() != HeartbeatForm.JOINS) {
+        if (consumer == null && body.memberEpoch() != HeartbeatValidation.JOINS) {
             refusal = ConsumerHeartbeat.withoutGroup(body);
         } else if (consumer == null && group.classic.isKnown()) {
             refusal = Conversion.toConsumer(group.classic, draft);
@@ -135,9 +135,9 @@ final class Decision {
         group.write(draft, "", "", new Answer(caller.ticket(), join.refused(Errors.REBALANCE_IN_PROGRESS)), out);
     }
 
-    private Message described() {
+    private Message describe() {
         return group.consumer == null
-                ? ClassicRequests.described(group.classic)
+                ? ClassicRequests.describe(group.classic)
                 : GroupChecks.dead(group.id, "The group " + group.id + " does not use the classic protocol.");
     }
 
@@ -145,18 +145,18 @@ final class Decision {
     void fetch(GroupRequest.FetchOffsets fetch, long untilMs) {
         OffsetFetchRequestGroup body = fetch.body();
         boolean anybody = body.memberId() == null && body.memberEpoch() < 0;
-        Errors wrong = anybody || group.consumer == null
+        Errors error = anybody || group.consumer == null
                 ? Errors.NONE
                 : group.consumer.fence(body.memberId(), body.memberEpoch());
-        if (wrong != Errors.NONE) {
-            out.answer(caller.ticket(), fetch.refused(wrong));
+        if (error != Errors.NONE) {
+            out.answer(caller.ticket(), fetch.refused(error));
             return;
         }
         Set<TopicPartition> unstable = fetch.requireStable() ? undecided(body) : Set.of();
         if (!unstable.isEmpty() && nowMs < untilMs) {
             group.fetches.hold(new HeldFetches.Held(caller, fetch, untilMs));
         } else {
-            out.answer(caller.ticket(), OffsetAnswers.fetched(body, group.offsets, unstable, this::topicId));
+            out.answer(caller.ticket(), OffsetAnswers.fetchResponse(body, group.offsets, unstable, this::topicId));
         }
     }
 
@@ -173,8 +173,8 @@ final class Decision {
     }
 
     private Uuid topicId(String name) {
-        Topics.Topic there = nowMs < group.believesMs ? null : topics.named(name);
-        return there == null ? Uuid.ZERO_UUID : there.id();
+        Topics.Topic existing = nowMs < group.metadataTrustedFromMs ? null : topics.named(name);
+        return existing == null ? Uuid.ZERO_UUID : existing.id();
     }
 
     /** Responds when the records are committed, or at once if there are none. */
@@ -193,7 +193,7 @@ final class Decision {
         }
         List<GroupRecord> records = new ArrayList<>();
         group.partitions().forEach(partition -> records.add(new OffsetForgotten(group.id, partition)));
-        records.addAll(group.forgotten(topics, nowMs));
+        records.addAll(group.tombstones(topics, nowMs));
         Answer done = new Answer(caller.ticket(), new DeletableGroupResult().setGroupId(group.id));
         out.write(new Write(group.id, true, records, List.of(done)));
     }

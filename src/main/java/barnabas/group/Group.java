@@ -40,7 +40,7 @@ final class Group {
     /** The number of writes that are under way. */
     int writes;
     /** Whether one of them excludes other writes. */
-    boolean alone;
+    boolean exclusiveWrite;
     /** The cause of the consumer group's epoch that is being written, and the member behind it. */
     String nextCause = "";
 
@@ -51,7 +51,7 @@ final class Group {
      * Until this time, the topic ids in the metadata may be outdated, because the metadata of a new coordinator's
      * broker may be a little behind.
      */
-    long believesMs;
+    long metadataTrustedFromMs;
     /** When the offsets are checked for expiry next. */
     long expiryMs = Long.MAX_VALUE;
 
@@ -65,26 +65,26 @@ final class Group {
     }
 
     /** Whether a request has to wait for writes that are under way. */
-    boolean holdsBack(GroupRequest request) {
-        return alone || !waiting.isEmpty() || (request.alone() && writes > 0);
+    boolean mustWait(GroupRequest request) {
+        return exclusiveWrite || !waiting.isEmpty() || (request.isExclusive() && writes > 0);
     }
 
     /** Counts a write, so that requests which it excludes wait. */
-    void began(Write write) {
+    void onWriteBegan(Write write) {
         writes++;
-        alone |= write.alone();
+        exclusiveWrite |= write.exclusive();
         if (write.producer() != null) {
-            pending.began(write);
+            pending.onWriteBegan(write);
         }
     }
 
-    void ended(Write write) {
+    void onWriteEnded(Write write) {
         writes--;
-        if (write.alone()) {
-            alone = false;
+        if (write.exclusive()) {
+            exclusiveWrite = false;
         }
         if (write.producer() != null) {
-            pending.ended(write);
+            pending.onWriteEnded(write);
         }
     }
 
@@ -123,7 +123,7 @@ final class Group {
      * in another order than their records have in the log, and a transaction may end after later commits. A coordinator
      * that reads the log, with or without compaction, gets the same result.
      */
-    void committed(TopicPartition partition, CommittedOffset offset) {
+    void applyCommittedOffset(TopicPartition partition, CommittedOffset offset) {
         hadOffsets = true;
         offsets.merge(partition, offset, (known, next) -> next.recordOffset() < known.recordOffset() ? known : next);
     }
@@ -134,10 +134,10 @@ final class Group {
     }
 
     /** Ends a producer's transaction. If it is committed, its offsets become those of the group. */
-    void end(long producerId, boolean commit) {
+    void endTransaction(long producerId, boolean commit) {
         Map<TopicPartition, CommittedOffset> ended = pending.end(producerId);
         if (commit) {
-            ended.forEach(this::committed);
+            ended.forEach(this::applyCommittedOffset);
         }
     }
 
@@ -150,14 +150,14 @@ final class Group {
     /** The last member that used the consumer protocol has left. The others join again with the classic protocol. */
     void becomeClassic(GroupRecord.ClassicGroupStored stored, long nowMs, StepBuilder out) {
         classic = ClassicGroup.of(stored, settings());
-        classic.serve(nowMs);
+        classic.startSessions(nowMs);
         if (!classic.members.isEmpty()) {
             classic.rebalance(nextCause, nextBy, nowMs, out);
         }
     }
 
     /** The records that delete the group itself, without its offsets. It must not have any members. */
-    List<GroupRecord> forgotten(Topics topics, long nowMs) {
+    List<GroupRecord> tombstones(Topics topics, long nowMs) {
         if (consumer == null) {
             return List.of(new GroupRecord.ClassicGroupForgotten(id));
         }
@@ -171,7 +171,7 @@ final class Group {
     }
 
     /** Whether nothing is stored or known of the group. It can then be forgotten without a record. */
-    boolean isNothing() {
+    boolean hasNoState() {
         return consumer == null
                 && !hadOffsets
                 && pending.isEmpty()

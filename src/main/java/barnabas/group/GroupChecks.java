@@ -27,7 +27,7 @@ final class GroupChecks {
     private GroupChecks() {}
 
     /** Checks the request itself, without its group. */
-    static Errors form(Caller caller, GroupRequest request, GroupSettings settings) {
+    static Errors validate(Caller caller, GroupRequest request, GroupSettings settings) {
         if (request instanceof GroupRequest.ConsumerHeartbeat heartbeat) {
             boolean named = !heartbeat.group().isBlank() && !isTooLong(heartbeat.group());
             return named ? Errors.NONE : Errors.INVALID_REQUEST;
@@ -78,12 +78,12 @@ final class GroupChecks {
     }
 
     /** Whether the request may create a group. */
-    static boolean makesGroup(GroupRequest request) {
+    static boolean mayCreateGroup(GroupRequest request) {
         if (request instanceof GroupRequest.Join join) {
             return join.body().memberId().isEmpty();
         }
         if (request instanceof GroupRequest.ConsumerHeartbeat heartbeat) {
-            return heartbeat.body().memberEpoch() == HeartbeatForm.JOINS;
+            return heartbeat.body().memberEpoch() == HeartbeatValidation.JOINS;
         }
         if (request instanceof GroupRequest.CommitTransactionalOffsets commit) {
             return commit.body().generationIdOrMemberEpoch() < 0;
@@ -102,7 +102,7 @@ final class GroupChecks {
             return request.refused(Errors.ILLEGAL_GENERATION);
         }
         if (request instanceof GroupRequest.FetchOffsets fetch) {
-            return OffsetAnswers.fetched(fetch.body(), Map.of(), Set.of(), name -> Uuid.ZERO_UUID);
+            return OffsetAnswers.fetchResponse(fetch.body(), Map.of(), Set.of(), name -> Uuid.ZERO_UUID);
         }
         if (request instanceof GroupRequest.Leave leave) {
             return new LeaveGroupResponseData()
@@ -127,12 +127,12 @@ final class GroupChecks {
     }
 
     /** The response of DescribeGroups if there is no such classic group. */
-    static DescribedGroup dead(String group, String why) {
+    static DescribedGroup dead(String group, String reason) {
         return new DescribedGroup()
                 .setGroupId(group)
                 .setGroupState("Dead")
                 .setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
-                .setErrorMessage(why)
+                .setErrorMessage(reason)
                 .setMembers(List.of());
     }
 

@@ -35,7 +35,7 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
     /**
      * Whether the request changes the stored state in a way that excludes other changes of the group at the same time.
      */
-    default boolean alone() {
+    default boolean isExclusive() {
         return false;
     }
 
@@ -63,8 +63,8 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         public SyncGroupResponseData refused(Errors error) {
             // Consumers throw an exception if SyncGroup returns COORDINATOR_LOAD_IN_PROGRESS. The rebalance ended with
             // the previous coordinator, so they have to join again.
-            Errors told = error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? Errors.REBALANCE_IN_PROGRESS : error;
-            return new SyncGroupResponseData().setErrorCode(told.code());
+            Errors reported = error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? Errors.REBALANCE_IN_PROGRESS : error;
+            return new SyncGroupResponseData().setErrorCode(reported.code());
         }
     }
 
@@ -82,8 +82,8 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         @Override
         public HeartbeatResponseData refused(Errors error) {
             // Sessions begin when the coordinator has loaded its groups. Until then, all members are present.
-            Errors told = error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? Errors.NONE : error;
-            return new HeartbeatResponseData().setErrorCode(told.code());
+            Errors reported = error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? Errors.NONE : error;
+            return new HeartbeatResponseData().setErrorCode(reported.code());
         }
     }
 
@@ -127,17 +127,17 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         @Override
         public ConsumerGroupHeartbeatResponseData refused(Errors error) {
             // The error is about the size of a commit, and this is not one.
-            Errors told = error == Errors.INVALID_COMMIT_OFFSET_SIZE ? Errors.UNKNOWN_SERVER_ERROR : error;
+            Errors reported = error == Errors.INVALID_COMMIT_OFFSET_SIZE ? Errors.UNKNOWN_SERVER_ERROR : error;
             return new ConsumerGroupHeartbeatResponseData()
-                    .setErrorCode(told.code())
-                    .setErrorMessage(told.message())
+                    .setErrorCode(reported.code())
+                    .setErrorMessage(reported.message())
                     .setMemberId(body.memberId());
         }
 
         /** If a member joins, its classic group may become a consumer group as a whole. */
         @Override
-        public boolean alone() {
-            return body.memberEpoch() == HeartbeatForm.JOINS;
+        public boolean isExclusive() {
+            return body.memberEpoch() == HeartbeatValidation.JOINS;
         }
     }
 
@@ -169,7 +169,7 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
 
         @Override
         public OffsetCommitResponseData refused(Errors error) {
-            return OffsetAnswers.committed(body, (topic, partition) -> error);
+            return OffsetAnswers.commitResponse(body, (topic, partition) -> error);
         }
     }
 
@@ -190,7 +190,7 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
 
         @Override
         public TxnOffsetCommitResponseData refused(Errors error) {
-            return OffsetAnswers.inTransaction(OffsetAnswers.committed(body, (topic, partition) -> error));
+            return OffsetAnswers.inTransaction(OffsetAnswers.commitResponse(body, (topic, partition) -> error));
         }
     }
 
@@ -215,8 +215,8 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         public OffsetFetchResponseGroup refused(Errors error) {
             // Java's consumers before 3.9 throw COORDINATOR_NOT_AVAILABLE to the application. With either error,
             // clients look for the coordinator.
-            Errors told = error == Errors.COORDINATOR_NOT_AVAILABLE ? Errors.NOT_COORDINATOR : error;
-            return new OffsetFetchResponseGroup().setGroupId(body.groupId()).setErrorCode(told.code());
+            Errors reported = error == Errors.COORDINATOR_NOT_AVAILABLE ? Errors.NOT_COORDINATOR : error;
+            return new OffsetFetchResponseGroup().setGroupId(body.groupId()).setErrorCode(reported.code());
         }
 
         @Override
@@ -238,7 +238,7 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         }
 
         @Override
-        public boolean alone() {
+        public boolean isExclusive() {
             return true;
         }
     }
@@ -264,7 +264,7 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         }
 
         @Override
-        public boolean alone() {
+        public boolean isExclusive() {
             return true;
         }
     }
@@ -277,7 +277,7 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         }
 
         @Override
-        public boolean alone() {
+        public boolean isExclusive() {
             return true;
         }
     }

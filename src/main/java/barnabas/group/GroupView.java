@@ -38,7 +38,7 @@ public record GroupView(
                 classic.state().kafkaName,
                 protocolType == null ? "" : protocolType,
                 classic.generation(),
-                ClassicRequests.described(classic),
+                ClassicRequests.describe(classic),
                 group.offsets,
                 classic.rebalances.all());
     }

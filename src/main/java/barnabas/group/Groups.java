@@ -85,24 +85,24 @@ public final class Groups {
 
     /** Replays the marker that ends a producer's transaction in this partition. */
     public void replayEnd(long producerId, boolean commit) {
-        end(producerId, commit);
+        endTransaction(producerId, commit);
     }
 
     /** Returns the groups that have got an offset or lost a pending one. */
-    private List<Group> end(long producerId, boolean commit) {
+    private List<Group> endTransaction(long producerId, boolean commit) {
         List<Group> ended = byProducer.getOrDefault(producerId, Set.of()).stream()
                 .map(groups::get)
                 .filter(Objects::nonNull)
                 .toList();
         byProducer.remove(producerId);
-        ended.forEach(group -> group.end(producerId, commit));
+        ended.forEach(group -> group.endTransaction(producerId, commit));
         return ended;
     }
 
     private void apply(GroupRecord record) {
         if (record instanceof OffsetCommitted committed) {
             group(committed.group(), committed.offset().committedMs())
-                    .committed(committed.partition(), committed.offset());
+                    .applyCommittedOffset(committed.partition(), committed.offset());
         } else if (record instanceof OffsetForgotten forgotten) {
             Group group = groups.get(forgotten.group());
             if (group != null) {
@@ -151,30 +151,30 @@ public final class Groups {
      * of the members begin.
      */
     public void serve(long nowMs) {
-        groups.values().removeIf(Group::isNothing);
+        groups.values().removeIf(Group::hasNoState);
         for (Group group : groups.values()) {
-            group.classic.serve(nowMs);
+            group.classic.startSessions(nowMs);
             if (group.consumer != null) {
-                group.consumer.serve(nowMs);
+                group.consumer.startSessions(nowMs);
             }
-            group.believesMs = nowMs + ConsumerGroup.BELIEVES_AFTER_MS;
+            group.metadataTrustedFromMs = nowMs + ConsumerGroup.METADATA_TRUSTED_AFTER_MS;
             group.expiryMs = nowMs;
-            settleAll(group, nowMs);
+            scheduleTimers(group, nowMs);
         }
     }
 
     // Requests
 
-    /** Handles a request. The response is in the returned step, in a later one, or in the promises of a write. */
+    /** Handles a request. The response is in the returned step, in a later one, or among the answers of a write. */
     public Step on(Caller caller, GroupRequest request, long nowMs) {
         StepBuilder out = new StepBuilder();
-        Errors wrong = GroupChecks.form(caller, request, settings);
-        if (wrong != Errors.NONE) {
-            out.answer(caller.ticket(), request.refused(wrong));
+        Errors error = GroupChecks.validate(caller, request, settings);
+        if (error != Errors.NONE) {
+            out.answer(caller.ticket(), request.refused(error));
             return out.step();
         }
         if (request instanceof GroupRequest.ConsumerHeartbeat heartbeat) {
-            Refusal refusal = HeartbeatForm.wrongWith(heartbeat.body(), caller.version(), settings.consumer());
+            Refusal refusal = HeartbeatValidation.validate(heartbeat.body(), caller.version(), settings.consumer());
             if (refusal != null) {
                 out.answer(
                         caller.ticket(),
@@ -183,16 +183,16 @@ public final class Groups {
             }
         }
         Group group = groups.get(request.group());
-        if (group != null && group.holdsBack(request)) {
+        if (group != null && group.mustWait(request)) {
             group.waiting.add(new Group.Waiting(caller, request));
             return out.step();
         }
         decide(group, caller, request, nowMs, out);
-        Step step = taken(out);
+        Step step = finishStep(out);
         if (!isHeartbeat(request)) {
-            tidy(groups.get(request.group()), nowMs);
+            removeOrSchedule(groups.get(request.group()), nowMs);
         } else if (group != null) {
-            settle(group, group.classic.heartbeats.dueMs());
+            scheduleTimer(group, group.classic.heartbeats.dueMs());
         }
         return step;
     }
@@ -205,11 +205,11 @@ public final class Groups {
         return request instanceof GroupRequest.Heartbeat
                 || request instanceof GroupRequest.AnswerHeartbeat
                 || (request instanceof GroupRequest.ConsumerHeartbeat heartbeat
-                        && heartbeat.body().memberEpoch() > HeartbeatForm.JOINS);
+                        && heartbeat.body().memberEpoch() > HeartbeatValidation.JOINS);
     }
 
     private void decide(@Nullable Group known, Caller caller, GroupRequest request, long nowMs, StepBuilder out) {
-        if (known == null && !GroupChecks.makesGroup(request)) {
+        if (known == null && !GroupChecks.mayCreateGroup(request)) {
             out.answer(caller.ticket(), GroupChecks.ofNoGroup(request));
             return;
         }
@@ -218,12 +218,12 @@ public final class Groups {
     }
 
     /** Counts the new writes, so that requests which they exclude wait. */
-    private Step taken(StepBuilder out) {
+    private Step finishStep(StepBuilder out) {
         Step step = out.step();
         for (Write write : step.writes()) {
             Group group = groups.get(write.group());
             if (group != null) {
-                group.began(write);
+                group.onWriteBegan(write);
             }
         }
         return step;
@@ -267,7 +267,7 @@ public final class Groups {
                 if (converts) {
                     group.becomeClassic(stored, nowMs, out);
                 } else {
-                    group.classic.committed(stored, nowMs, out);
+                    group.classic.onCommitted(stored, nowMs, out);
                 }
             } else if (record instanceof ConsumerGroupRecord of && group != null) {
                 replay(group, of, nowMs);
@@ -280,9 +280,9 @@ public final class Groups {
             offset++;
         }
         if (group != null && group.consumer != null) {
-            group.consumer.replayed(nowMs, out);
+            group.consumer.onReplayed(nowMs, out);
         }
-        return ended(write, group != null ? group : groups.get(write.group()), nowMs, out);
+        return afterWrite(write, group != null ? group : groups.get(write.group()), nowMs, out);
     }
 
     private void committed(OffsetCommitted offset, @Nullable TransactionalProducer producer) {
@@ -295,7 +295,7 @@ public final class Groups {
 
     private void replay(Group group, ConsumerGroupRecord record, long nowMs) {
         ConsumerGroup consumer = consumer(group);
-        consumer.because(group.nextCause, group.nextBy);
+        consumer.setRebalanceCause(group.nextCause, group.nextBy);
         consumer.replay(record, nowMs);
         if (isEnd(record)) {
             group.consumerEnded();
@@ -308,33 +308,33 @@ public final class Groups {
         Group group = groups.get(write.group());
         for (GroupRecord record : write.records()) {
             if (record instanceof ClassicGroupStored stored && group != null) {
-                group.classic.failed(stored, error, nowMs, out);
+                group.classic.onWriteFailed(stored, error, nowMs, out);
             }
         }
         if (group != null && group.consumer != null) {
-            group.consumer.failed(nowMs);
+            group.consumer.onWriteFailed(nowMs);
         }
-        return ended(write, group, nowMs, out);
+        return afterWrite(write, group, nowMs, out);
     }
 
-    private Step ended(Write write, @Nullable Group group, long nowMs, StepBuilder out) {
+    private Step afterWrite(Write write, @Nullable Group group, long nowMs, StepBuilder out) {
         if (group == null) {
-            return taken(out);
+            return finishStep(out);
         }
-        group.ended(write);
-        Step step = taken(out);
-        while (!group.waiting.isEmpty() && !group.alone) {
+        group.onWriteEnded(write);
+        Step step = finishStep(out);
+        while (!group.waiting.isEmpty() && !group.exclusiveWrite) {
             Group.Waiting next = group.waiting.element();
-            if (next.request().alone() && group.writes > 0) {
+            if (next.request().isExclusive() && group.writes > 0) {
                 break;
             }
             group.waiting.remove();
             StepBuilder more = new StepBuilder();
             decide(group, next.caller(), next.request(), nowMs, more);
-            step = step.and(taken(more));
+            step = step.and(finishStep(more));
         }
         step = step.and(fetchAgain(group, nowMs));
-        tidy(group, nowMs);
+        removeOrSchedule(group, nowMs);
         return step;
     }
 
@@ -344,9 +344,9 @@ public final class Groups {
      */
     public Step transactionEnded(long producerId, boolean commit, long nowMs) {
         Step step = Step.NOTHING;
-        for (Group group : end(producerId, commit)) {
+        for (Group group : endTransaction(producerId, commit)) {
             step = step.and(fetchAgain(group, nowMs));
-            tidy(group, nowMs);
+            removeOrSchedule(group, nowMs);
         }
         return step;
     }
@@ -354,7 +354,7 @@ public final class Groups {
     /** Answers the OffsetFetch requests that have waited for a transaction, if they need not wait any longer. */
     private Step fetchAgain(Group group, long nowMs) {
         StepBuilder out = new StepBuilder();
-        if (!group.alone) {
+        if (!group.exclusiveWrite) {
             for (HeldFetches.Held held : group.fetches.take()) {
                 new Decision(group, held.caller(), topics.get(), nowMs, out).fetch(held.request(), held.untilMs());
             }
@@ -387,7 +387,7 @@ public final class Groups {
             if (group != null && group.timerMs == timer.dueMs()) {
                 group.timerMs = Long.MAX_VALUE;
                 // A write that excludes others may change everything. Its end sets the timer again.
-                if (!group.alone) {
+                if (!group.exclusiveWrite) {
                     step = step.and(onTime(group, nowMs, expires));
                 }
             }
@@ -402,38 +402,38 @@ public final class Groups {
             new ConsumerRemoval(group, group.consumer, topics.get(), nowMs, out).onTime();
         }
         if (group.expiryMs <= nowMs) {
-            group.expiryMs = nowMs + OffsetExpiry.LOOK_EVERY_MS;
+            group.expiryMs = nowMs + OffsetExpiry.CHECK_INTERVAL_MS;
             if (expires) {
-                OffsetExpiry.look(group, topics.get(), nowMs, out);
+                OffsetExpiry.expire(group, topics.get(), nowMs, out);
             }
         }
-        Step step = taken(out);
+        Step step = finishStep(out);
         if (group.fetches.dueMs() <= nowMs) {
             step = step.and(fetchAgain(group, nowMs));
         }
-        if (!group.alone) {
-            tidy(group, nowMs);
+        if (!group.exclusiveWrite) {
+            removeOrSchedule(group, nowMs);
         }
         return step;
     }
 
-    private void tidy(@Nullable Group group, long nowMs) {
-        if (group != null && group.isNothing()) {
+    private void removeOrSchedule(@Nullable Group group, long nowMs) {
+        if (group != null && group.hasNoState()) {
             groups.remove(group.id);
         } else if (group != null) {
-            settleAll(group, nowMs);
+            scheduleTimers(group, nowMs);
         }
     }
 
-    private void settleAll(Group group, long nowMs) {
+    private void scheduleTimers(Group group, long nowMs) {
         if (group.expiryMs == Long.MAX_VALUE) {
-            group.expiryMs = nowMs + OffsetExpiry.LOOK_EVERY_MS;
+            group.expiryMs = nowMs + OffsetExpiry.CHECK_INTERVAL_MS;
         }
-        settle(group, group.dueMs());
+        scheduleTimer(group, group.dueMs());
     }
 
     /** Sets the group's timer, unless it is set to an earlier time already. */
-    private void settle(Group group, long due) {
+    private void scheduleTimer(Group group, long due) {
         if (due < group.timerMs) {
             group.timerMs = due;
             timers.add(new Timer(due, group.id));
@@ -451,7 +451,7 @@ public final class Groups {
         Collection<Group> all = groups.values();
         Topics now = topics.get();
         return all.stream()
-                .filter(group -> !group.isNothing())
+                .filter(group -> !group.hasNoState())
                 .map(group -> GroupView.of(group, now))
                 .toList();
     }
@@ -459,6 +459,6 @@ public final class Groups {
     /** Null if there is no such group. */
     public @Nullable GroupView view(String id) {
         Group group = groups.get(id);
-        return group == null || group.isNothing() ? null : GroupView.of(group, topics.get());
+        return group == null || group.hasNoState() ? null : GroupView.of(group, topics.get());
     }
 }

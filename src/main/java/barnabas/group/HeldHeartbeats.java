@@ -36,21 +36,21 @@ final class HeldHeartbeats {
     void hold(ClassicMember member, Caller caller, Duration most, long nowMs, StepBuilder out) {
         answer(member, Errors.NONE, out);
         long waitMs = Math.min(most.toMillis(), member.sessionTimeoutMs / IN_A_SESSION);
-        member.beating = caller;
-        member.beatingUntilMs = nowMs + waitMs;
+        member.heldHeartbeat = caller;
+        member.heldHeartbeatUntilMs = nowMs + waitMs;
         if (waitMs <= 0) {
             answer(member, Errors.NONE, out);
         } else {
-            dueMs = Math.min(dueMs, member.beatingUntilMs);
+            dueMs = Math.min(dueMs, member.heldHeartbeatUntilMs);
         }
     }
 
     /** Answers the held heartbeat of a member, if there is one. */
     static void answer(ClassicMember member, Errors error, StepBuilder out) {
-        Caller beating = member.beating;
-        if (beating != null) {
-            member.beating = null;
-            out.answer(beating.ticket(), new HeartbeatResponseData().setErrorCode(error.code()));
+        Caller held = member.heldHeartbeat;
+        if (held != null) {
+            member.heldHeartbeat = null;
+            out.answer(held.ticket(), new HeartbeatResponseData().setErrorCode(error.code()));
         }
     }
 
@@ -69,10 +69,10 @@ final class HeldHeartbeats {
         }
         dueMs = NEVER;
         for (ClassicMember member : members) {
-            if (member.beating != null && member.beatingUntilMs <= nowMs + TOGETHER_MS) {
+            if (member.heldHeartbeat != null && member.heldHeartbeatUntilMs <= nowMs + TOGETHER_MS) {
                 answer(member, Errors.NONE, out);
-            } else if (member.beating != null) {
-                dueMs = Math.min(dueMs, member.beatingUntilMs);
+            } else if (member.heldHeartbeat != null) {
+                dueMs = Math.min(dueMs, member.heldHeartbeatUntilMs);
             }
         }
     }

@@ -34,7 +34,7 @@ final class OffsetAnswers {
 
     private OffsetAnswers() {}
 
-    static OffsetCommitResponseData committed(
+    static OffsetCommitResponseData commitResponse(
             OffsetCommitRequestData request,
             BiFunction<OffsetCommitRequestTopic, OffsetCommitRequestPartition, Errors> error) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
@@ -72,7 +72,7 @@ final class OffsetAnswers {
      * @param unstable the partitions that get UNSTABLE_OFFSET_COMMIT instead of an offset
      * @param topicId the current id of the topic with a name; zero if that is not known
      */
-    static OffsetFetchResponseGroup fetched(
+    static OffsetFetchResponseGroup fetchResponse(
             OffsetFetchRequestGroup request,
             Map<TopicPartition, CommittedOffset> offsets,
             Set<TopicPartition> unstable,

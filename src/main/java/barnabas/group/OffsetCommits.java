@@ -37,13 +37,13 @@ final class OffsetCommits {
 
     void commit() {
         List<GroupRecord> records = new ArrayList<>();
-        write(null, records, checked(mayCommit(), records));
+        write(null, records, validateAndCollect(mayCommit(), records));
     }
 
     /** The offsets stay pending until the transaction of the producer ends (rule X38). */
     void commitIn(TransactionalProducer producer) {
         List<GroupRecord> records = new ArrayList<>();
-        OffsetCommitResponseData response = checked(mayCommitInTransaction(), records);
+        OffsetCommitResponseData response = validateAndCollect(mayCommitInTransaction(), records);
         // TxnOffsetCommit has no error of its own for an old member epoch (rule X40).
         response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
@@ -67,13 +67,13 @@ final class OffsetCommits {
      *
      * @param refusal the error for all partitions, or NONE
      */
-    private OffsetCommitResponseData checked(Errors refusal, List<GroupRecord> records) {
-        return OffsetAnswers.committed(body, (topic, partition) -> {
-            Errors wrong = refusal == Errors.NONE ? wrongWith(topic, partition) : refusal;
-            if (wrong == Errors.NONE) {
+    private OffsetCommitResponseData validateAndCollect(Errors refusal, List<GroupRecord> records) {
+        return OffsetAnswers.commitResponse(body, (topic, partition) -> {
+            Errors error = refusal == Errors.NONE ? validate(topic, partition) : refusal;
+            if (error == Errors.NONE) {
                 records.add(committed(topic, partition));
             }
-            return wrong;
+            return error;
         });
     }
 
@@ -103,8 +103,8 @@ final class OffsetCommits {
             return Errors.NONE;
         }
         String instanceId = body.groupInstanceId();
-        ConsumerMember there = instanceId == null ? null : consumer.state().memberOfInstance(instanceId);
-        return there != null && !there.id().equals(body.memberId()) ? Errors.FENCED_INSTANCE_ID : fence(consumer);
+        ConsumerMember existing = instanceId == null ? null : consumer.state().memberOfInstance(instanceId);
+        return existing != null && !existing.id().equals(body.memberId()) ? Errors.FENCED_INSTANCE_ID : fence(consumer);
     }
 
     private Errors fence(ConsumerGroup consumer) {
@@ -118,7 +118,7 @@ final class OffsetCommits {
     }
 
     /** Checks one partition of a commit. The caller may commit offsets. */
-    private Errors wrongWith(OffsetCommitRequestTopic topic, OffsetCommitRequestPartition partition) {
+    private Errors validate(OffsetCommitRequestTopic topic, OffsetCommitRequestPartition partition) {
         String metadata = partition.committedMetadata();
         // Any offset is stored, as in Kafka. Some clients use negative ones for the beginning or the end of the log.
         if (metadata != null && metadata.length() > group.settings().offsetMetadataMax()) {

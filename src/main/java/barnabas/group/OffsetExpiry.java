@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * a partition, neither that partition's offset nor the group expires (rule X41).
  */
 final class OffsetExpiry {
-    static final long LOOK_EVERY_MS = 10 * 60 * 1000;
+    static final long CHECK_INTERVAL_MS = 10 * 60 * 1000;
 
     private OffsetExpiry() {}
 
-    static void look(Group group, Topics topics, long nowMs, StepBuilder out) {
+    static void expire(Group group, Topics topics, long nowMs, StepBuilder out) {
         if (group.writes > 0) {
             return;
         }
         long retentionMs = group.settings().offsetsRetention().toMillis();
         if (group.hasMembers()) {
-            lookWithMembers(group, retentionMs, nowMs, out);
+            expireUnsubscribed(group, retentionMs, nowMs, out);
             return;
         }
         boolean isKnown = group.hadOffsets || group.classic.protocolType() != null || group.consumer != null;
@@ -40,14 +40,14 @@ final class OffsetExpiry {
             }
         });
         if (isKnown && records.size() == group.offsets.size() && group.pending.isEmpty()) {
-            records.addAll(group.forgotten(topics, nowMs));
+            records.addAll(group.tombstones(topics, nowMs));
         }
         if (!records.isEmpty()) {
             out.write(new Write(group.id, true, records, List.of()));
         }
     }
 
-    private static void lookWithMembers(Group group, long retentionMs, long nowMs, StepBuilder out) {
+    private static void expireUnsubscribed(Group group, long retentionMs, long nowMs, StepBuilder out) {
         Set<String> subscribed = subscribed(group);
         if (subscribed == null) {
             return;

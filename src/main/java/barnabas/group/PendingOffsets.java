@@ -23,11 +23,11 @@ final class PendingOffsets {
      */
     private final List<Write> writes = new ArrayList<>();
 
-    void began(Write write) {
+    void onWriteBegan(Write write) {
         writes.add(write);
     }
 
-    void ended(Write write) {
+    void onWriteEnded(Write write) {
         writes.remove(write);
     }
 

@@ -38,7 +38,7 @@ final class RackSwaps {
     }
 
     /** @param targets the target assignments of all members. Those of members with a known rack are changed */
-    static void better(ConsumerState state, Topics topics, Map<String, Set<TopicIdPartition>> targets) {
+    static void improve(ConsumerState state, Topics topics, Map<String, Set<TopicIdPartition>> targets) {
         RackSwaps swaps = new RackSwaps(topics);
         state.members().stream()
                 .filter(member -> member.rackId() != null)
@@ -48,13 +48,13 @@ final class RackSwaps {
                     targets.put(member.id(), own);
                     swaps.readers.add(new Reader(member, state.topicsOf(member), own));
                 });
-        swaps.readers.forEach(swaps::better);
+        swaps.readers.forEach(swaps::improve);
     }
 
-    private void better(Reader one) {
-        for (TopicIdPartition far : inOrder(one.partitions())) {
-            if (!isNear(one, far)) {
-                exchange(one, far);
+    private void improve(Reader one) {
+        for (TopicIdPartition remote : inOrder(one.partitions())) {
+            if (!isNear(one, remote)) {
+                swapWithBest(one, remote);
             }
         }
     }
@@ -63,12 +63,12 @@ final class RackSwaps {
      * Swaps a partition with the first member that gives the greatest gain for both together. The gain is greatest if
      * the other partition is not in the rack of its present owner either.
      */
-    private void exchange(Reader one, TopicIdPartition far) {
+    private void swapWithBest(Reader one, TopicIdPartition remote) {
         Reader with = null;
         TopicIdPartition against = null;
         int gained = 0;
         for (Reader other : readers) {
-            if (!isNear(other, far) || !reads(other, far)) {
+            if (!isNear(other, remote) || !reads(other, remote)) {
                 continue;
             }
             for (TopicIdPartition offered : inOrder(other.partitions())) {
@@ -84,10 +84,10 @@ final class RackSwaps {
             }
         }
         if (with != null && against != null) {
-            one.partitions().remove(far);
+            one.partitions().remove(remote);
             with.partitions().remove(against);
             one.partitions().add(against);
-            with.partitions().add(far);
+            with.partitions().add(remote);
         }
     }
 

@@ -19,9 +19,9 @@ final class Rebalances {
     private long startedMs = -1;
 
     /** Begins a rebalance. If one is under way, it continues and keeps its first cause. */
-    void began(String why, String member, long nowMs) {
+    void began(String reason, String member, long nowMs) {
         if (startedMs < 0) {
-            cause = why.length() <= CAUSE_CHARS_MAX ? why : why.substring(0, CAUSE_CHARS_MAX);
+            cause = reason.length() <= CAUSE_CHARS_MAX ? reason : reason.substring(0, CAUSE_CHARS_MAX);
             by = member;
             startedMs = nowMs;
         }

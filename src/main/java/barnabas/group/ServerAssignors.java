@@ -69,7 +69,7 @@ final class ServerAssignors {
         // Not for range: of each topic, it gives the partition with the same number to the same member, and a swap
         // would separate them.
         if (assignor.equals(UNIFORM)) {
-            RackSwaps.better(state, topics, targets);
+            RackSwaps.improve(state, topics, targets);
         }
         return targets;
     }

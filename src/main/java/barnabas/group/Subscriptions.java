@@ -45,9 +45,9 @@ final class Subscriptions {
     static Set<String> topicsOf(ClassicGroup group) {
         Set<String> topics = new HashSet<>();
         for (ClassicMember member : group.members.values()) {
-            ConsumerProtocolSubscription told = read(member.subscription(group.protocol()));
-            if (told != null) {
-                topics.addAll(told.topics());
+            ConsumerProtocolSubscription parsed = read(member.subscription(group.protocol()));
+            if (parsed != null) {
+                topics.addAll(parsed.topics());
             }
         }
         return topics;

@@ -32,12 +32,12 @@ public final class TopicRegex {
     private TopicRegex() {}
 
     /** Empty if the expression is valid. */
-    public static String wrongWith(String regex) {
+    public static String validate(String regex) {
         if (regex.length() > CHARS_MAX) {
             return "SubscribedTopicRegex has more than " + CHARS_MAX + " characters.";
         }
         try {
-            if (writtenOut(regex) <= WRITTEN_OUT_MAX) {
+            if (expandedLength(regex) <= WRITTEN_OUT_MAX) {
                 Pattern pattern = Pattern.compile(regex);
                 if (pattern.programSize() <= INSTRUCTIONS_MAX) {
                     pattern.matches("");
@@ -54,7 +54,7 @@ public final class TopicRegex {
     }
 
     /** The number of characters if each counted repetition is replaced by copies of what it repeats, or more. */
-    private static long writtenOut(String regex) {
+    private static long expandedLength(String regex) {
         long chars = regex.length();
         long copies = 1;
         Matcher found = REPETITION.matcher(regex);

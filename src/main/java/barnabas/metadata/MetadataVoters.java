@@ -31,7 +31,7 @@ public final class MetadataVoters {
     /** Adds a voter. Refused if the broker is not registered, or votes already. */
     public static Decision<Outcome> add(MetadataImage image, List<BrokerId> founders, BrokerId broker) {
         List<BrokerId> voters = new ArrayList<>(of(image, founders));
-        if (!mayHold(image, broker)) {
+        if (!hasDataDirectory(image, broker)) {
             return Decision.withoutRecords(Outcome.refused(
                     Errors.BROKER_ID_NOT_REGISTERED, "No broker with id " + broker + " is registered."));
         }
@@ -64,11 +64,11 @@ public final class MetadataVoters {
      */
     public static List<MetadataRecord> changesAtThreeBrokers(MetadataImage image, List<BrokerId> founders) {
         List<BrokerId> others = image.brokers().keySet().stream()
-                .filter(broker -> !founders.contains(broker) && mayHold(image, broker))
+                .filter(broker -> !founders.contains(broker) && hasDataDirectory(image, broker))
                 .sorted(Comparator.naturalOrder())
                 .toList();
         boolean chosen = !image.metadataVoters().isEmpty();
-        if (chosen || founders.size() != 1 || !mayHold(image, founders.get(0)) || others.size() + 1 < GROWN) {
+        if (chosen || founders.size() != 1 || !hasDataDirectory(image, founders.get(0)) || others.size() + 1 < GROWN) {
             return List.of();
         }
         List<BrokerId> voters = new ArrayList<>(founders);
@@ -81,7 +81,7 @@ public final class MetadataVoters {
         return records;
     }
 
-    private static boolean mayHold(MetadataImage image, BrokerId broker) {
+    private static boolean hasDataDirectory(MetadataImage image, BrokerId broker) {
         BrokerImage registered = image.brokers().get(broker);
         return registered != null && !registered.directory().equals(Uuid.ZERO_UUID);
     }

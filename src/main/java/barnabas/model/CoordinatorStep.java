@@ -23,7 +23,7 @@ public interface CoordinatorStep<R, W extends CoordinatorStep.Records<R>> {
         List<?> records();
 
         /** Responses that are true as soon as the records are committed. If the write fails, the callers get an error. */
-        List<? extends Response<R>> promises();
+        List<? extends Response<R>> answersOnCommit();
     }
 
     List<? extends Response<R>> answers();

@@ -13,7 +13,9 @@ import org.apache.kafka.common.Uuid;
  * again under the same name, the new topic has another id.
  */
 public record TopicIdPartition(Uuid topicId, int partition) {
-    /** Groups partitions by their topics, and calls {@code mapper} for each topic. Topics and partitions are in order. */
+    /**
+     * Groups partitions by their topics, and calls {@code mapper} for each topic. Topics and partitions are in order.
+     */
     public static <T> List<T> byTopic(
             Collection<TopicIdPartition> partitions, BiFunction<Uuid, List<Integer>, T> mapper) {
         Map<Uuid, TreeSet<Integer>> topics = new TreeMap<>();

@@ -15,8 +15,8 @@ import java.util.function.Function;
  */
 final class Relay {
     /**
-     * What is relayed to one broker: {@code unreachable} are the brokers that it is not connected to, and {@code relayed} those
-     * whose announcements it gets.
+     * What is relayed to one broker: {@code unreachable} are the brokers that it is not connected to, and
+     * {@code relayed} those whose announcements it gets.
      */
     private static final class Listener {
         private Set<BrokerId> unreachable = Set.of();

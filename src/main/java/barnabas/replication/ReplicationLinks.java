@@ -100,8 +100,8 @@ public interface ReplicationLinks {
      * Registers who answers the requests of a kind, whichever broker sends them. The function runs on the links'
      * threads, so it must not block. If it throws, or its stage fails, the sender gets the message of the exception.
      *
-     * @param handler returns a response of at most {@link #REQUEST_MAX} bytes. It must complete some time, because only a
-     *     limited number of requests can wait for one
+     * @param handler returns a response of at most {@link #REQUEST_MAX} bytes. It must complete some time, because only
+     *     a limited number of requests can wait for one
      */
     void registerHandler(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> handler);
 

@@ -203,7 +203,7 @@ final class NodeGuardian {
                 .eventStream()
                 .subscribe(Adapter.toClassic(quarantined), ThisActorSystemQuarantinedEvent.class);
         ActorRef<QuorumJoinDecider.Leaves> leaves =
-                context.messageAdapter(QuorumJoinDecider.Leaves.class, leaving -> new Out(leaving.why()));
+                context.messageAdapter(QuorumJoinDecider.Leaves.class, leaving -> new Out(leaving.reason()));
         system.classicSystem().eventStream().subscribe(Adapter.toClassic(leaves), QuorumJoinDecider.Leaves.class);
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "close-broker", () -> {
             self.tell(new Out("its actor system is ending"));

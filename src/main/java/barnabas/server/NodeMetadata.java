@@ -13,7 +13,7 @@ import barnabas.consensus.ReplicaId;
 import barnabas.controller.Controller;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ControllerClient;
-import barnabas.controller.ControllerSeat;
+import barnabas.controller.ControllerLocation;
 import barnabas.controller.ControllerSettings;
 import barnabas.controller.MetadataReplayer;
 import barnabas.controller.Registration;
@@ -167,11 +167,11 @@ final class NodeMetadata {
     }
 
     /** The active controller. Null while none is known, or its broker is no member of this broker's Akka cluster. */
-    @Nullable ControllerSeat controllerSeat() {
+    @Nullable ControllerLocation controllerSeat() {
         Leaders.Leader leader = cluster.leaders().leader(PartitionId.METADATA);
         ActorRef<?> there = leader == null ? null : cluster.actors().apply(leader.broker(), CONTROLLER);
         return leader == null || there == null
                 ? null
-                : new ControllerSeat(leader.broker(), leader.epoch(), there.unsafeUpcast());
+                : new ControllerLocation(leader.broker(), leader.epoch(), there.unsafeUpcast());
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** One thread of a {@link WorkerPool}, with its queue and its selector. */
 final class Worker implements Runnable {
     /** The worker looks at its sockets after so many tasks, even if more are waiting. */
-    static final int TASKS_PER_LOOK = 64;
+    static final int TASKS_PER_SELECT = 64;
 
     /** One task in four comes from the common queue if there is any, so that neither queue can starve the other. */
     private static final int COMMON_SHARE = 4;
@@ -98,7 +98,7 @@ final class Worker implements Runnable {
 
     /** Runs some tasks. Returns whether none is left. */
     private boolean runTasks() {
-        for (int i = 0; i < TASKS_PER_LOOK; i++) {
+        for (int i = 0; i < TASKS_PER_SELECT; i++) {
             Runnable task = next(i % COMMON_SHARE == 0);
             if (task == null) {
                 return true;

@@ -129,13 +129,13 @@ public final class LiveCertificates {
         List<String> warnings = new ArrayList<>();
         for (X509Certificate each : inUse.presented()) {
             String name = inUse.leaves().contains(each) ? "the certificate" : "the issuer " + Dates.name(each) + " in";
-            Dates.warning(each, now).ifPresent(date -> warnings.add(outdated(name, files.certificate(), date)));
+            Dates.warning(each, now).ifPresent(date -> warnings.add(expiryWarning(name, files.certificate(), date)));
         }
         Path ca = files.ca();
         if (ca != null) {
             for (X509Certificate each : inUse.authorities()) {
                 Dates.warning(each, now)
-                        .ifPresent(date -> warnings.add(outdated("the CA " + Dates.name(each) + " in", ca, date)));
+                        .ifPresent(date -> warnings.add(expiryWarning("the CA " + Dates.name(each) + " in", ca, date)));
             }
         }
         caProblem().ifPresent(warnings::add);
@@ -147,7 +147,7 @@ public final class LiveCertificates {
         return warnings;
     }
 
-    private static String outdated(String name, Path file, String date) {
+    private static String expiryWarning(String name, Path file, String date) {
         return name + " '" + file + "' " + date
                 + ": replace the file, and the broker uses the new one without a restart";
     }

@@ -1,7 +1,7 @@
 package barnabas.transaction;
 
 import barnabas.model.TopicPartition;
-import barnabas.transaction.Identity.Standing;
+import barnabas.transaction.Identity.Validity;
 import barnabas.transaction.TransactionState.Status;
 import barnabas.transaction.TransactionalId.Waiting;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Additions {
     private final StepContext context;
     private final TransactionalId id;
-    private final List<Answer> promises = new ArrayList<>();
+    private final List<Answer> answersOnCommit = new ArrayList<>();
     /** The state with the partitions that were added since the last write. Null if there are none. */
     private @Nullable TransactionState next;
 
@@ -34,7 +34,7 @@ final class Additions {
     /** Writes what was added. */
     void write() {
         if (next != null) {
-            id.write(next, promises, context.out());
+            id.write(next, answersOnCommit, context.out());
             next = null;
         }
     }
@@ -65,17 +65,17 @@ final class Additions {
         if (id.isDeciding()) {
             return false;
         } else if (state == null) {
-            context.refuse(request, Standing.UNKNOWN);
+            context.refuse(request, Validity.UNKNOWN);
             return true;
         }
-        if (by.in(state) != Standing.CURRENT) {
-            context.refuse(request, by.in(state));
+        if (by.validityIn(state) != Validity.CURRENT) {
+            context.refuse(request, by.validityIn(state));
             return true;
         } else if (state.isKept()) {
             refuseToChange(request);
             return true;
         }
-        context.heard(request);
+        context.recordConnection(request);
         boolean isOngoing = state.status() == Status.ONGOING;
         if (partitions.isEmpty() || (isOngoing && state.partitions().containsAll(partitions))) {
             context.answer(request, accepted(request, state.startMs()));
@@ -85,7 +85,7 @@ final class Additions {
             return false;
         }
         next = (next == null ? state : next).with(partitions, version, context.nowMs());
-        promises.add(new Answer(request.caller().ticket(), accepted(request, next.startMs())));
+        answersOnCommit.add(new Answer(request.caller().ticket(), accepted(request, next.startMs())));
         return true;
     }
 
@@ -94,12 +94,12 @@ final class Additions {
         if (id.isDeciding()) {
             return false;
         } else if (state == null) {
-            context.refuse(request, Standing.UNKNOWN);
+            context.refuse(request, Validity.UNKNOWN);
             return true;
         }
         boolean isIn = state.status() == Status.ONGOING && state.partitions().contains(partition);
-        if (by.in(state) != Standing.CURRENT) {
-            context.refuse(request, by.in(state));
+        if (by.validityIn(state) != Validity.CURRENT) {
+            context.refuse(request, by.validityIn(state));
         } else if (state.isKept()) {
             refuseToChange(request);
         } else if (isIn) {

@@ -35,7 +35,7 @@ final class Decision {
             Waiting next = waiting.next();
             if (isHandled(next, isFirst)) {
                 waiting.remove();
-                context.out().tell(new Notice.Waited(id.name, context.nowMs() - next.sinceMs()));
+                context.out().report(new Notice.Waited(id.name, context.nowMs() - next.sinceMs()));
             } else {
                 isFirst = false;
             }

@@ -1,6 +1,6 @@
 package barnabas.transaction;
 
-import barnabas.transaction.Identity.Standing;
+import barnabas.transaction.Identity.Validity;
 import barnabas.transaction.Notice.Cause;
 import barnabas.transaction.TransactionState.Status;
 import barnabas.transaction.TransactionalId.Waiting;
@@ -31,20 +31,20 @@ final class Endings {
         if (id.isWriting()) {
             return false;
         } else if (state == null) {
-            context.refuse(request, Standing.UNKNOWN);
+            context.refuse(request, Validity.UNKNOWN);
             return true;
         }
-        Standing standing = new Identity(body.producerId(), body.producerEpoch()).in(state);
+        Validity validity = new Identity(body.producerId(), body.producerEpoch()).validityIn(state);
         boolean hasEnded = state.status() != Status.EMPTY && state.status() != Status.ONGOING;
-        if (standing == Standing.LAST && state.isV2() && hasEnded) {
-            context.heard(request);
+        if (validity == Validity.LAST && state.isV2() && hasEnded) {
+            context.recordConnection(request);
             answer(request, retried(request, state, body.committed()), state);
             return true;
-        } else if (standing != Standing.CURRENT) {
-            context.refuse(request, standing == Standing.LAST ? Standing.FENCED : standing);
+        } else if (validity != Validity.CURRENT) {
+            context.refuse(request, validity == Validity.LAST ? Validity.FENCED : validity);
             return true;
         }
-        context.heard(request);
+        context.recordConnection(request);
         if (state.status() == Status.ONGOING) {
             return isFirst && endOngoing(request, state, body.committed());
         } else if (request.caller().version() >= RETURNS_IDENTITY) {
@@ -91,7 +91,7 @@ final class Endings {
             next = state.ending(commit, context.nowMs());
         }
         id.cause = commit ? Cause.COMMITTED : Cause.ABORTED;
-        promise(request, next);
+        writeAndAnswer(request, next);
         return true;
     }
 
@@ -100,12 +100,12 @@ final class Endings {
         if (spare.isEmpty()) {
             context.refuse(request, Errors.COORDINATOR_LOAD_IN_PROGRESS);
         } else {
-            promise(request, state.endedEmpty(commit, spare.getAsLong(), context.nowMs()));
+            writeAndAnswer(request, state.endedEmpty(commit, spare.getAsLong(), context.nowMs()));
         }
         return true;
     }
 
-    private void promise(Waiting request, TransactionState next) {
+    private void writeAndAnswer(Waiting request, TransactionState next) {
         Answer answer = new Answer(request.caller().ticket(), response(request, Errors.NONE, next));
         id.write(next, List.of(answer), context.out());
     }

@@ -9,7 +9,7 @@ record Identity(long producerId, short epoch) {
     static final short EPOCH_MAX = Short.MAX_VALUE - 1;
 
     /** What the coordinator knows of the producer that uses an identity. */
-    enum Standing {
+    enum Validity {
         /** The producer of the transactional id. */
         CURRENT,
         /** The same producer, if it has not received its current identity yet. */
@@ -19,16 +19,16 @@ record Identity(long producerId, short epoch) {
         UNKNOWN
     }
 
-    Standing in(TransactionState state) {
+    Validity validityIn(TransactionState state) {
         if (equals(current(state))) {
-            return Standing.CURRENT;
+            return Validity.CURRENT;
         } else if ((state.status() != Status.ONGOING || state.isKept()) && equals(last(state))) {
-            return Standing.LAST;
+            return Validity.LAST;
         }
         boolean belongs = producerId == state.producerId()
                 || producerId == state.nextProducerId()
                 || producerId == state.previousProducerId();
-        return belongs ? Standing.FENCED : Standing.UNKNOWN;
+        return belongs ? Validity.FENCED : Validity.UNKNOWN;
     }
 
     /** The identity with which the client continues. */

@@ -1,6 +1,6 @@
 package barnabas.transaction;
 
-import barnabas.transaction.Identity.Standing;
+import barnabas.transaction.Identity.Validity;
 import barnabas.transaction.Notice.Cause;
 import barnabas.transaction.TransactionState.Status;
 import barnabas.transaction.TransactionalId.Waiting;
@@ -26,7 +26,7 @@ final class Initialization {
     }
 
     /** Whether the message itself is valid. */
-    static Errors form(InitProducerIdRequestData body, TransactionSettings settings) {
+    static Errors validate(InitProducerIdRequestData body, TransactionSettings settings) {
         boolean hasId = body.producerId() != TransactionState.NONE;
         boolean hasEpoch = body.producerEpoch() != TransactionState.NONE;
         if (body.transactionalId().isEmpty() || hasId != hasEpoch) {
@@ -46,17 +46,17 @@ final class Initialization {
         } else if (state == null) {
             return create(request);
         }
-        Identity given = given(request);
-        Standing standing = given == null ? Standing.CURRENT : given.in(state);
+        Identity requested = requestedIdentity(request);
+        Validity validity = requested == null ? Validity.CURRENT : requested.validityIn(state);
         boolean takesOver = id.isTakingOver(request);
         boolean isOngoing = state.status() == Status.ONGOING;
-        if (!takesOver && standing != Standing.CURRENT && standing != Standing.LAST) {
+        if (!takesOver && validity != Validity.CURRENT && validity != Validity.LAST) {
             // Clients expect no other error, even if the producer id is unknown.
-            context.refuse(request, Standing.FENCED);
+            context.refuse(request, Validity.FENCED);
             return true;
         } else if (!isFirst || id.markers != null) {
             return false;
-        } else if (takesOver || (standing == Standing.LAST && (!isOngoing || keeps(request)))) {
+        } else if (takesOver || (validity == Validity.LAST && (!isOngoing || keepsPreparedTransaction(request)))) {
             // The identity was not given to anybody, or only to this producer.
             id.takingOver = null;
             initialized(request);
@@ -68,10 +68,10 @@ final class Initialization {
             context.refuse(request, Errors.COORDINATOR_LOAD_IN_PROGRESS);
             return true;
         }
-        boolean continues = given != null;
+        boolean continues = requested != null;
         int timeoutMs = timeoutMs(request, state);
-        if (isOngoing && keeps(request)) {
-            promise(request, state.kept(spare.getAsLong(), continues, timeoutMs, context.nowMs()));
+        if (isOngoing && keepsPreparedTransaction(request)) {
+            writeAndAnswer(request, state.kept(spare.getAsLong(), continues, timeoutMs, context.nowMs()));
             return true;
         } else if (isOngoing) {
             id.takingOver = request;
@@ -83,7 +83,7 @@ final class Initialization {
                     context.out());
             return false;
         }
-        promise(request, state.initialized(spare.getAsLong(), continues, timeoutMs, context.nowMs()));
+        writeAndAnswer(request, state.initialized(spare.getAsLong(), continues, timeoutMs, context.nowMs()));
         return true;
     }
 
@@ -96,23 +96,24 @@ final class Initialization {
         if (producerId.isEmpty()) {
             context.refuse(request, Errors.COORDINATOR_LOAD_IN_PROGRESS);
         } else {
-            promise(request, TransactionState.first(producerId.getAsLong(), timeoutMs(init.body()), context.nowMs()));
+            writeAndAnswer(
+                    request, TransactionState.first(producerId.getAsLong(), timeoutMs(init.body()), context.nowMs()));
         }
         return true;
     }
 
-    private void promise(Waiting request, TransactionState next) {
+    private void writeAndAnswer(Waiting request, TransactionState next) {
         initialized(request);
         Answer answer = new Answer(request.caller().ticket(), response(request, next));
         id.write(next, List.of(answer), context.out());
     }
 
     private void initialized(Waiting request) {
-        context.heard(request);
+        context.recordConnection(request);
         id.producer = request.caller();
     }
 
-    private static @Nullable Identity given(Waiting request) {
+    private static @Nullable Identity requestedIdentity(Waiting request) {
         return request.request() instanceof TransactionRequest.Init init
                         && init.body().producerId() != TransactionState.NONE
                 ? new Identity(init.body().producerId(), init.body().producerEpoch())
@@ -131,7 +132,7 @@ final class Initialization {
     }
 
     /** Whether the client wants to end the open transaction itself. */
-    private static boolean keeps(Waiting request) {
+    private static boolean keepsPreparedTransaction(Waiting request) {
         return request.request() instanceof TransactionRequest.Init init
                 && init.body().keepPreparedTxn();
     }

@@ -9,16 +9,16 @@ import org.apache.kafka.common.protocol.Errors;
 /** Sends the markers of the transactions that are ending, until each partition has its own. */
 final class Markers {
     /** So long after a takeover, the metadata may be behind (rule X18). */
-    private static final long BELIEVES_AFTER_MS = 10_000;
+    private static final long METADATA_TRUSTED_AFTER_MS = 10_000;
 
     private final int coordinatorEpoch;
-    private final long believesMs;
+    private final long metadataTrustedFromMs;
     private final Set<TransactionalId> ending = new LinkedHashSet<>();
 
     /** @param nowMs when the coordinator has taken over */
     Markers(int coordinatorEpoch, long nowMs) {
         this.coordinatorEpoch = coordinatorEpoch;
-        this.believesMs = nowMs + BELIEVES_AFTER_MS;
+        this.metadataTrustedFromMs = nowMs + METADATA_TRUSTED_AFTER_MS;
     }
 
     /** Sends all markers of a transaction whose result was committed. */
@@ -44,7 +44,7 @@ final class Markers {
     }
 
     /** Handles a partition's response. It may be late, and belong to an earlier transaction or coordinator (rule X19). */
-    void ended(TransactionalId id, End end, Errors result, long nowMs) {
+    void onResult(TransactionalId id, End end, Errors result, long nowMs) {
         TransactionState state = id.state();
         if (state == null
                 || id.markers == null
@@ -56,7 +56,7 @@ final class Markers {
                 switch (result) {
                         // After the second error, the partition has data of a later transaction. So this one has ended.
                     case NONE, INVALID_PRODUCER_EPOCH -> true;
-                    case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> nowMs >= believesMs;
+                    case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> nowMs >= metadataTrustedFromMs;
                     default -> false;
                 };
         if (isDone) {
@@ -87,7 +87,7 @@ final class Markers {
      * or believed to be deleted.
      */
     List<TransactionalId> topicDeleted(String topic, long nowMs) {
-        if (nowMs < believesMs) {
+        if (nowMs < metadataTrustedFromMs) {
             return List.of();
         }
         for (TransactionalId id : ending) {
@@ -99,7 +99,7 @@ final class Markers {
     }
 
     /** Whether all markers of a transaction have just become committed. */
-    boolean areThrough(TransactionalId id) {
+    boolean areAllCommitted(TransactionalId id) {
         return id.markers != null && id.markers.partitions().isEmpty() && ending.remove(id);
     }
 }

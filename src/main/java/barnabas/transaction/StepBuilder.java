@@ -23,7 +23,7 @@ final class StepBuilder {
         ends.add(end);
     }
 
-    void tell(Notice notice) {
+    void report(Notice notice) {
         notices.add(notice);
     }
 

@@ -1,6 +1,6 @@
 package barnabas.transaction;
 
-import barnabas.transaction.Identity.Standing;
+import barnabas.transaction.Identity.Validity;
 import barnabas.transaction.TransactionalId.Waiting;
 import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
@@ -22,16 +22,16 @@ record StepContext(
     }
 
     /** Refuses a request that does not come from the current producer. */
-    void refuse(Waiting to, Standing standing) {
-        if (standing == Standing.UNKNOWN) {
+    void refuse(Waiting to, Validity validity) {
+        if (validity == Validity.UNKNOWN) {
             refuse(to, Errors.INVALID_PRODUCER_ID_MAPPING);
             return;
         }
         Caller producer = id.producer;
         // A batch is refused without an event, because its producer sends an EndTxn request next.
         boolean isBatch = to.request() instanceof TransactionRequest.Join;
-        if (standing == Standing.FENCED && producer != null && !isBatch && id.cause != Notice.Cause.TIMED_OUT) {
-            out.tell(new Notice.Fenced(id.name, to.caller().client(), producer.client()));
+        if (validity == Validity.FENCED && producer != null && !isBatch && id.cause != Notice.Cause.TIMED_OUT) {
+            out.report(new Notice.Fenced(id.name, to.caller().client(), producer.client()));
         }
         refuse(to, fenced(to));
     }
@@ -46,7 +46,7 @@ record StepContext(
     }
 
     /** The current producer has sent this request, so older connections are obsolete (rule X16). */
-    void heard(Waiting request) {
+    void recordConnection(Waiting request) {
         id.connection = Math.max(id.connection, request.caller().connection());
     }
 }

@@ -113,12 +113,12 @@ final class TransactionalId {
     }
 
     /** @param next null to forget the id */
-    void write(@Nullable TransactionState next, List<Answer> promises, StepBuilder out) {
+    void write(@Nullable TransactionState next, List<Answer> answersOnCommit, StepBuilder out) {
         TransactionRecord record = new TransactionRecord(name, next);
         List<TransactionRecord> records = completed == null || completed.equals(next)
                 ? List.of(record)
                 : List.of(new TransactionRecord(name, completed), record);
-        writing = new Write(name, records, promises);
+        writing = new Write(name, records, answersOnCommit);
         out.write(writing);
     }
 

@@ -73,7 +73,7 @@ public final class Transactions {
     public Step serve(int coordinatorEpoch, long nowMs, long lastConnection) {
         markers = new Markers(coordinatorEpoch, nowMs);
         lateRequests = new LateRequests(lastConnection);
-        expiryMs = nowMs + Forgetting.LOOK_EVERY_MS;
+        expiryMs = nowMs + IdExpiry.CHECK_INTERVAL_MS;
         StepBuilder out = new StepBuilder();
         for (TransactionalId id : ids.values()) {
             TransactionState state = id.state();
@@ -83,7 +83,7 @@ public final class Transactions {
                 id.decidedMs = nowMs;
                 sendMarkers(id, state, nowMs, out);
             }
-            settle(id);
+            scheduleTimer(id);
         }
         return out.step();
     }
@@ -95,7 +95,7 @@ public final class Transactions {
 
     // Requests
 
-    /** Handles a request. The response is in the returned step, in a later one, or in the promises of a write. */
+    /** Handles a request. The response is in the returned step, in a later one, or among the answers of a write. */
     public Step on(Caller caller, TransactionRequest request, long nowMs) {
         StepBuilder out = new StepBuilder();
         TransactionalId id = ids.get(request.transactionalId());
@@ -106,30 +106,30 @@ public final class Transactions {
         } else if (id != null && lateRequests.isLate(caller, request, id)) {
             out.answer(caller.ticket(), null);
         } else {
-            Errors wrong = wrongWith(caller, request, id, out);
-            if (wrong != Errors.NONE) {
-                out.answer(caller.ticket(), request.refused(wrong));
+            Errors error = validate(caller, request, id, out);
+            if (error != Errors.NONE) {
+                out.answer(caller.ticket(), request.refused(error));
                 return out.step();
             }
             TransactionalId known = id != null ? id : create(request.transactionalId(), nowMs, out);
             decision(known, nowMs, out).on(new Waiting(caller, request, nowMs));
-            tidy(known);
+            removeOrSchedule(known);
         }
         return out.step();
     }
 
-    private Errors wrongWith(Caller caller, TransactionRequest request, @Nullable TransactionalId id, StepBuilder out) {
+    private Errors validate(Caller caller, TransactionRequest request, @Nullable TransactionalId id, StepBuilder out) {
         if (request instanceof TransactionRequest.Init init) {
-            Errors wrong = Initialization.form(init.body(), settings);
-            if (wrong == Errors.INVALID_TRANSACTION_TIMEOUT) {
-                out.tell(new Notice.TimeoutRefused(
+            Errors error = Initialization.validate(init.body(), settings);
+            if (error == Errors.INVALID_TRANSACTION_TIMEOUT) {
+                out.report(new Notice.TimeoutRefused(
                         request.transactionalId(),
                         caller.client(),
                         init.body().transactionTimeoutMs(),
                         settings.timeoutMax().toMillis()));
             }
-            if (wrong != Errors.NONE) {
-                return wrong;
+            if (error != Errors.NONE) {
+                return error;
             } else if (id == null && ids.size() >= 2 * settings.idsMax()) {
                 // So many can only be there if most of them have open transactions, or if nothing can be written.
                 return Errors.COORDINATOR_NOT_AVAILABLE;
@@ -146,7 +146,7 @@ public final class Transactions {
         TransactionalId created = new TransactionalId(name);
         ids.put(name, created);
         if (ids.size() > settings.idsMax()) {
-            forget(nowMs, out);
+            expireIds(nowMs, out);
         }
         return created;
     }
@@ -177,7 +177,7 @@ public final class Transactions {
             applied(id, before, state, nowMs, out);
         }
         decision(id, nowMs, out).advance();
-        tidy(id);
+        removeOrSchedule(id);
         return out.step();
     }
 
@@ -194,11 +194,11 @@ public final class Transactions {
             id.timeoutMs = timeoutMs(state, nowMs);
         }
         if (state.status() == Status.ONGOING && !wasOngoing) {
-            out.tell(new Notice.Begun(id.name));
+            out.report(new Notice.Begun(id.name));
         }
         if (state.status().isPrepare()) {
             id.decidedMs = nowMs;
-            out.tell(new Notice.Decided(
+            out.report(new Notice.Decided(
                     id.name,
                     id.cause,
                     state.partitions().size(),
@@ -223,15 +223,15 @@ public final class Transactions {
             out.answer(takingOver.caller().ticket(), takingOver.request().refused(error));
         }
         decision(id, nowMs, out).advance();
-        tidy(id);
+        removeOrSchedule(id);
         return out.step();
     }
 
-    private void tidy(TransactionalId id) {
+    private void removeOrSchedule(TransactionalId id) {
         if (id.state() == null && id.isIdle()) {
             ids.remove(id.name);
         } else {
-            settle(id);
+            scheduleTimer(id);
         }
     }
 
@@ -239,7 +239,7 @@ public final class Transactions {
 
     private void sendMarkers(TransactionalId id, TransactionState state, long nowMs, StepBuilder out) {
         markers.begin(id, state, out);
-        endIfThrough(id, nowMs, out);
+        completeIfMarkersCommitted(id, nowMs, out);
     }
 
     /** Handles the response of a partition's leader to a marker. Unless it is final, the marker is sent again later. */
@@ -249,9 +249,9 @@ public final class Transactions {
             return Step.NOTHING;
         }
         StepBuilder out = new StepBuilder();
-        markers.ended(id, end, result, nowMs);
-        endIfThrough(id, nowMs, out);
-        settle(id);
+        markers.onResult(id, end, result, nowMs);
+        completeIfMarkersCommitted(id, nowMs, out);
+        scheduleTimer(id);
         return out.step();
     }
 
@@ -266,17 +266,17 @@ public final class Transactions {
     public Step topicDeleted(String topic, long nowMs) {
         StepBuilder out = new StepBuilder();
         for (TransactionalId id : markers.topicDeleted(topic, nowMs)) {
-            endIfThrough(id, nowMs, out);
-            settle(id);
+            completeIfMarkersCommitted(id, nowMs, out);
+            scheduleTimer(id);
         }
         return out.step();
     }
 
-    private void endIfThrough(TransactionalId id, long nowMs, StepBuilder out) {
+    private void completeIfMarkersCommitted(TransactionalId id, long nowMs, StepBuilder out) {
         TransactionState state = id.state();
-        if (state != null && markers.areThrough(id)) {
+        if (state != null && markers.areAllCommitted(id)) {
             id.complete(nowMs);
-            out.tell(new Notice.Ended(id.name, state.status().isCommit(), nowMs - id.decidedMs));
+            out.report(new Notice.Ended(id.name, state.status().isCommit(), nowMs - id.decidedMs));
             decision(id, nowMs, out).advance();
         }
     }
@@ -322,14 +322,14 @@ public final class Transactions {
             if (id != null && id.timerMs == timer.dueMs()) {
                 id.timerMs = Long.MAX_VALUE;
                 onTime(id, nowMs, out);
-                settle(id);
+                scheduleTimer(id);
             }
         }
         if (expiryMs <= nowMs) {
             if (expires) {
-                forget(nowMs, out);
+                expireIds(nowMs, out);
             }
-            expiryMs = nowMs + Forgetting.LOOK_EVERY_MS;
+            expiryMs = nowMs + IdExpiry.CHECK_INTERVAL_MS;
         }
         return out.step();
     }
@@ -361,12 +361,12 @@ public final class Transactions {
         }
     }
 
-    private void forget(long nowMs, StepBuilder out) {
-        Forgetting.look(ids.values(), ids.size(), settings, nowMs, out);
+    private void expireIds(long nowMs, StepBuilder out) {
+        IdExpiry.expire(ids.values(), ids.size(), settings, nowMs, out);
     }
 
     /** Sets the timer of a transactional id, unless it is set to an earlier time already. */
-    private void settle(TransactionalId id) {
+    private void scheduleTimer(TransactionalId id) {
         long due = id.dueMs(settings.waitMax().toMillis());
         if (due < id.timerMs) {
             id.timerMs = due;

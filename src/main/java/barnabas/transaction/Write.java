@@ -6,13 +6,13 @@ import java.util.List;
 /**
  * Records of one transactional id that must be appended together.
  *
- * @param promises responses that are true as soon as the records are committed. If the write fails, the callers get an
- *     error instead
+ * @param answersOnCommit responses that are true as soon as the records are committed. If the write fails, the callers
+ *     get an error instead
  */
-public record Write(String transactionalId, List<TransactionRecord> records, List<Answer> promises)
+public record Write(String transactionalId, List<TransactionRecord> records, List<Answer> answersOnCommit)
         implements CoordinatorStep.Records<Object> {
     public Write {
         records = List.copyOf(records);
-        promises = List.copyOf(promises);
+        answersOnCommit = List.copyOf(answersOnCommit);
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class FixtureTest {
     private static final String ROOT = "barnabas.architecture.fixture";
 
-    private final Rooms rooms = new Rooms(ROOT);
-    private final Rules rules = new Rules(rooms);
+    private final PackageTable packages = new PackageTable(ROOT);
+    private final Rules rules = new Rules(packages);
     private final List<Source> sources = new SourceTree(Path.of("src/test/java")).below(ROOT);
 
     @Test
@@ -25,7 +25,7 @@ class FixtureTest {
                 .contains("imports point down the package table")
                 .contains("package broker (level 5) imports server (level 7)")
                 .doesNotContain("package server");
-        violationsOf(SourceRules.importsPointDown(rooms, sources))
+        violationsOf(SourceRules.importsPointDown(packages, sources))
                 .contains("imports point down the package table: package broker (level 5) imports server (level 7)")
                 .doesNotContain("package server");
     }
@@ -82,7 +82,7 @@ class FixtureTest {
 
     @Test
     void aCopiedConstantOfRecordInternalsIsReportedFromTheSource() {
-        violationsOf(SourceRules.onlyRecordsImportsRecordInternals(rooms, sources))
+        violationsOf(SourceRules.onlyRecordsImportsRecordInternals(packages, sources))
                 .contains("only the package records imports org.apache.kafka.common.record.internal")
                 .contains("CopiesAConstant.java")
                 .doesNotContain("Codec");

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Rules for the compiled classes below the root of {@link Rooms}. */
+/** Rules for the compiled classes below the root of {@link PackageTable}. */
 public final class Rules {
     static final String RECORD_INTERNALS = "org.apache.kafka.common.record.internal";
 
@@ -38,10 +38,10 @@ public final class Rules {
             "java.time.InstantSource",
             "java.util.Timer");
 
-    private final Rooms rooms;
+    private final PackageTable packages;
 
-    public Rules(Rooms rooms) {
-        this.rooms = rooms;
+    public Rules(PackageTable packages) {
+        this.packages = packages;
     }
 
     public ArchRule everyClassIsInAPackageOfTheTable() {
@@ -49,10 +49,10 @@ public final class Rules {
                 .should(new ArchCondition<>("be in a package of the table") {
                     @Override
                     public void check(JavaClass item, ConditionEvents events) {
-                        String name = rooms.of(item.getPackageName()).orElse("none");
+                        String name = packages.of(item.getPackageName()).orElse("none");
                         events.add(new SimpleConditionEvent(
                                 item,
-                                rooms.known(name),
+                                packages.known(name),
                                 item.getName() + " is in " + name + ", which is not in the table"));
                     }
                 })
@@ -71,19 +71,20 @@ public final class Rules {
     }
 
     private void judge(Dependency dependency, ConditionEvents events) {
-        String from = rooms.of(dependency.getOriginClass().getName()).orElse("");
-        String to = rooms.of(dependency.getTargetClass().getBaseComponentType().getName())
+        String from = packages.of(dependency.getOriginClass().getName()).orElse("");
+        String to = packages.of(
+                        dependency.getTargetClass().getBaseComponentType().getName())
                 .orElse("");
-        if (!rooms.mayImport(from, to)) {
+        if (!packages.mayImport(from, to)) {
             events.add(SimpleConditionEvent.violated(
                     dependency,
-                    "package " + rooms.described(from) + " imports " + rooms.described(to) + ": "
+                    "package " + packages.described(from) + " imports " + packages.described(to) + ": "
                             + dependency.getDescription()));
         }
     }
 
     public ArchRule packagesHaveNoCycles() {
-        return slices().matching(rooms.root() + ".(**)")
+        return slices().matching(packages.root() + ".(**)")
                 .should()
                 .beFreeOfCycles()
                 .as("packages do not import each other in a cycle");
@@ -91,7 +92,7 @@ public final class Rules {
 
     public ArchRule purePackagesOnlyCompute() {
         return noClasses()
-                .that(describe("are in a pure package", (JavaClass item) -> rooms.pure(item.getName())))
+                .that(describe("are in a pure package", (JavaClass item) -> packages.pure(item.getName())))
                 .should(dependOnClassesThat(describe("give access to the outside world", Rules::isOfTheOutsideWorld)))
                 .as("pure packages use no Akka, files, sockets, threads or clocks");
     }
@@ -105,7 +106,7 @@ public final class Rules {
 
     public ArchRule purePackagesReadNoClock() {
         return noClasses()
-                .that(describe("are in a pure package", (JavaClass item) -> rooms.pure(item.getName())))
+                .that(describe("are in a pure package", (JavaClass item) -> packages.pure(item.getName())))
                 .should(accessTargetWhere(target("a clock", Rules::readsAClock)))
                 .as("pure packages read no clock: the time is an argument");
     }
@@ -121,7 +122,7 @@ public final class Rules {
     public ArchRule onlyRecordsUsesRecordInternals() {
         return noClasses()
                 .that()
-                .resideOutsideOfPackage(rooms.root() + ".records..")
+                .resideOutsideOfPackage(packages.root() + ".records..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(RECORD_INTERNALS + "..")
@@ -133,10 +134,10 @@ public final class Rules {
      * append.
      */
     public ArchRule onlyJournalAppends() {
-        String log = rooms.root() + ".log.PartitionLog";
+        String log = packages.root() + ".log.PartitionLog";
         return noClasses()
                 .that()
-                .resideOutsideOfPackages(rooms.root() + ".journal..", rooms.root() + ".log..")
+                .resideOutsideOfPackages(packages.root() + ".journal..", packages.root() + ".log..")
                 .should(accessTargetWhere(target(
                         "PartitionLog.append",
                         target -> target.getOwner().getName().equals(log)

@@ -26,25 +26,25 @@ public final class SourceRules {
 
     private SourceRules() {}
 
-    public static List<String> importsPointDown(Rooms rooms, List<Source> sources) {
+    public static List<String> importsPointDown(PackageTable packages, List<Source> sources) {
         List<String> violations = new ArrayList<>();
         for (Source source : sources) {
-            String from = rooms.of(source.packageName()).orElseThrow();
+            String from = packages.of(source.packageName()).orElseThrow();
             for (String imported : source.imports()) {
-                rooms.of(imported)
-                        .filter(to -> !rooms.mayImport(from, to))
-                        .ifPresent(to ->
-                                violations.add("imports point down the package table: package " + rooms.described(from)
-                                        + " imports " + rooms.described(to) + " in " + source + ": " + imported));
+                packages.of(imported)
+                        .filter(to -> !packages.mayImport(from, to))
+                        .ifPresent(to -> violations.add(
+                                "imports point down the package table: package " + packages.described(from)
+                                        + " imports " + packages.described(to) + " in " + source + ": " + imported));
             }
         }
         return violations;
     }
 
-    public static List<String> onlyRecordsImportsRecordInternals(Rooms rooms, List<Source> sources) {
+    public static List<String> onlyRecordsImportsRecordInternals(PackageTable packages, List<Source> sources) {
         List<String> violations = new ArrayList<>();
         for (Source source : sources) {
-            if (rooms.of(source.packageName()).orElseThrow().equals("records")) {
+            if (packages.of(source.packageName()).orElseThrow().equals("records")) {
                 continue;
             }
             source.imports().stream()

@@ -9,7 +9,7 @@ import akka.cluster.typed.JoinSeedNodes;
 import barnabas.controller.Controller;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ControllerClient;
-import barnabas.controller.ControllerSeat;
+import barnabas.controller.ControllerLocation;
 import barnabas.controller.ControllerSettings;
 import barnabas.controller.MetadataReplayer;
 import barnabas.controller.RequestForwarder;
@@ -96,9 +96,9 @@ class BrokerActorsTest {
         assertThat(registered).isEqualTo(Outcome.DONE);
     }
 
-    private static @Nullable ControllerSeat seat() {
+    private static @Nullable ControllerLocation seat() {
         ActorRef<Controller.Command> there = actorsOfTwo.find(ONE, "controller");
-        return there == null ? null : new ControllerSeat(ONE, 1, there);
+        return there == null ? null : new ControllerLocation(ONE, 1, there);
     }
 
     @AfterAll

@@ -117,7 +117,7 @@ class BootstrapPromiseTest {
         answers("a");
         look(0);
         a.onSeedRefused("log-b:8558");
-        assertThat(((BootstrapPromise.Wait) look(100_000)).why())
+        assertThat(((BootstrapPromise.Wait) look(100_000)).reason())
                 .startsWith("waits for a majority of the 3 seeds: ")
                 .contains("log-b:8558 refuses connections", "log-c:8558 does not answer");
     }

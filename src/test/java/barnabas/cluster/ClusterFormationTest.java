@@ -32,7 +32,7 @@ class ClusterFormationTest {
 
     private static void assertWaits(ClusterFormation founding, long nowMs, String reason) {
         assertThat(founding.nextStep(nowMs))
-                .isInstanceOfSatisfying(ClusterFormation.Wait.class, wait -> assertThat(wait.why())
+                .isInstanceOfSatisfying(ClusterFormation.Wait.class, wait -> assertThat(wait.reason())
                         .contains(reason));
     }
 

@@ -63,7 +63,7 @@ final class Bench {
     static Bench leader(long committed, int... epochs) {
         Bench bench = follower(committed, epochs);
         bench.on(new Input.Tick());
-        int term = bench.replica.status(bench.moment()).term() + 1;
+        int term = bench.replica.status(bench.context()).term() + 1;
         bench.receive(new Message.VoteReply(TWO, ONE, term - 1, term, true, true, true, 0));
         bench.stored();
         bench.links.announced = term;
@@ -71,12 +71,12 @@ final class Bench {
         return bench;
     }
 
-    StepContext moment() {
+    StepContext context() {
         return new StepContext(nowMs, 0, links);
     }
 
     Output on(Input input) {
-        last = replica.on(input, moment());
+        last = replica.on(input, context());
         return last;
     }
 
@@ -108,7 +108,7 @@ final class Bench {
     }
 
     RaftNode.Status status() {
-        return replica.status(moment());
+        return replica.status(context());
     }
 
     <M extends Message> List<M> sent(Class<M> kind) {

@@ -28,7 +28,7 @@ public enum BrokenRules {
     }),
     T6_ANSWERS_BEFORE_THE_VOTE_IS_FLUSHED(new Rules() {
         @Override
-        boolean maySend(boolean promisesStored) {
+        boolean maySend(boolean termAndVoteStored) {
             return true;
         }
     }),
@@ -115,7 +115,7 @@ public enum BrokenRules {
         }
 
         @Override
-        boolean stepsDown(long sinceMs, long nowMs, long patienceMs) {
+        boolean stepsDown(long sinceMs, long nowMs, long silenceTimeoutMs) {
             return false;
         }
     }),

@@ -13,7 +13,7 @@ final class FakeLinks implements Links {
     final Map<BrokerId, Long> echoedMs = new HashMap<>();
     int announced = NO_EPOCH;
     long watchedSinceMs = NEVER;
-    long patienceMs = Settings.DEFAULT.electionTimeoutMs();
+    long silenceTimeoutMs = Settings.DEFAULT.electionTimeoutMs();
     boolean diskHangs;
 
     @Override
@@ -48,7 +48,7 @@ final class FakeLinks implements Links {
 
     @Override
     public long silenceTimeoutMs() {
-        return patienceMs;
+        return silenceTimeoutMs;
     }
 
     @Override

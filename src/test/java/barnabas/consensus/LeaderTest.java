@@ -62,7 +62,7 @@ class LeaderTest {
         Bench bench = Bench.leader(10, 1);
         bench.receive(bench.ack(TWO, 2, 10));
         bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
-        assertThat(bench.replica.admission(bench.moment())).isEqualTo(RaftNode.Admission.OPEN);
+        assertThat(bench.replica.admission(bench.context())).isEqualTo(RaftNode.Admission.OPEN);
         bench.nowMs += 800;
         assertThat(bench.on(new Input.Propose(List.of(1))).persists()).isEmpty();
 
@@ -151,7 +151,7 @@ class LeaderTest {
     @Test
     void leadsLongerWithoutAMajorityWhileBrokersAreWaitedForLonger() {
         Bench bench = Bench.leader(10, 1);
-        bench.links.patienceMs = 5000;
+        bench.links.silenceTimeoutMs = 5000;
         bench.nowMs += 9999;
         bench.on(new Input.Tick());
         assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
@@ -186,7 +186,7 @@ class LeaderTest {
         bench.on(new Input.Propose(List.of(1)));
         bench.flushed(0, 11);
         bench.on(new Input.Transfer(TWO));
-        assertThat(bench.replica.admission(bench.moment())).isEqualTo(RaftNode.Admission.PARKED);
+        assertThat(bench.replica.admission(bench.context())).isEqualTo(RaftNode.Admission.PARKED);
         assertThat(bench.sent(Message.TakeOver.class)).isEmpty();
 
         bench.receive(bench.ack(TWO, 2, 11));

@@ -5,30 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class SilenceTimeoutTest {
-    private final SilenceTimeout patience = new SilenceTimeout(1000);
+    private final SilenceTimeout silenceTimeout = new SilenceTimeout(1000);
 
     private void late(long... times) {
         for (long time : times) {
-            patience.onLocalPause(time);
+            silenceTimeout.onLocalPause(time);
         }
     }
 
     @Test
     void aSilentBrokerCountsAsDeadAfterOneElectionTimeout() {
-        assertThat(patience.ms(0)).isEqualTo(1000);
+        assertThat(silenceTimeout.ms(0)).isEqualTo(1000);
     }
 
     @Test
     void aPauseOfThisBrokerChangesNothing() {
         late(0, 9000, 15_000);
-        assertThat(patience.ms(15_000)).isEqualTo(1000);
+        assertThat(silenceTimeout.ms(15_000)).isEqualTo(1000);
     }
 
     @Test
     void aBrokerWithTooLittleProcessorTimeWaitsLonger() {
         late(0, 4000, 9000);
-        assertThat(patience.ms(9000)).isEqualTo(5000);
-        assertThat(patience.ms(18_999)).isEqualTo(5000);
-        assertThat(patience.ms(19_000)).isEqualTo(1000);
+        assertThat(silenceTimeout.ms(9000)).isEqualTo(5000);
+        assertThat(silenceTimeout.ms(18_999)).isEqualTo(5000);
+        assertThat(silenceTimeout.ms(19_000)).isEqualTo(1000);
     }
 }

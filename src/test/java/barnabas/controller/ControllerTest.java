@@ -62,7 +62,7 @@ class ControllerTest {
      * The controller that gets the requests. If it is null, the test's own controller gets them while its replica
      * leads.
      */
-    private final AtomicReference<ControllerSeat> seat = new AtomicReference<>();
+    private final AtomicReference<ControllerLocation> location = new AtomicReference<>();
 
     private final AtomicReference<ActorRef<Controller.Command>> theController = new AtomicReference<>();
     private final AtomicReference<CompletableFuture<Void>> registration = new AtomicReference<>();
@@ -236,11 +236,11 @@ class ControllerTest {
     void aRequestTimesOutIfItsControllerDies() {
         ControllerApi controller = startRegistered();
         TestProbe<Controller.Command> dying = KIT.createTestProbe();
-        seat.set(new ControllerSeat(new BrokerId(2), 1, dying.ref()));
+        location.set(new ControllerLocation(new BrokerId(2), 1, dying.ref()));
         var created = create(controller, "orders");
         dying.expectMessageClass(Controller.Ask.class);
 
-        seat.set(new ControllerSeat(SELF.id(), 2, theController.get()));
+        location.set(new ControllerLocation(SELF.id(), 2, theController.get()));
 
         assertThat(get(created).get(0).outcome().error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
         assertThat(cache.get().topics()).isEmpty();
@@ -250,7 +250,7 @@ class ControllerTest {
     void idempotentRequestsAreRepeatedAtTheNextController() {
         ControllerApi controller = startRegistered();
         TestProbe<Controller.Command> dying = KIT.createTestProbe();
-        seat.set(new ControllerSeat(new BrokerId(2), 1, dying.ref()));
+        location.set(new ControllerLocation(new BrokerId(2), 1, dying.ref()));
         var ids = controller.allocateProducerIds(SELF.id(), SOON);
         var changed = controller.changeConfigs(
                 List.of(new ConfigChanges(
@@ -262,7 +262,7 @@ class ControllerTest {
                 SOON);
         dying.receiveSeveralMessages(2);
 
-        seat.set(new ControllerSeat(SELF.id(), 2, theController.get()));
+        location.set(new ControllerLocation(SELF.id(), 2, theController.get()));
 
         assertThat(get(ids).error()).isEqualTo(Errors.NONE);
         assertThat(get(changed)).containsExactly(Outcome.DONE);
@@ -292,11 +292,11 @@ class ControllerTest {
     void aRequestGoesToTheNextControllerIfTheFormerOneRefusesItLate() {
         ControllerApi controller = startRegistered();
         TestProbe<Controller.Command> former = KIT.createTestProbe();
-        seat.set(new ControllerSeat(new BrokerId(2), 1, former.ref()));
+        location.set(new ControllerLocation(new BrokerId(2), 1, former.ref()));
         var created = create(controller, "orders");
         Controller.Ask ask = former.expectMessageClass(Controller.Ask.class);
 
-        seat.set(new ControllerSeat(SELF.id(), 2, theController.get()));
+        location.set(new ControllerLocation(SELF.id(), 2, theController.get()));
         former.expectNoMessage(SHORT); // meanwhile, the request learns of the new controller
         ask.replyTo()
                 .tell(new Controller.Answer(
@@ -564,11 +564,11 @@ class ControllerTest {
         started.add(controller);
         started.add(KIT.spawn(MetadataReplayer.create(replica::get, snapshotBytes, new MetadataReplayer.Listener() {
             @Override
-            public void applied(MetadataImage image, List<MetadataRecord> records, long reached) {
+            public void applied(MetadataImage image, List<MetadataRecord> records, long appliedOffset) {
                 cache.set(image);
                 changes.addAll(records);
-                applied.set(reached);
-                controller.tell(new Controller.Applied(image, reached));
+                applied.set(appliedOffset);
+                controller.tell(new Controller.Applied(image, appliedOffset));
             }
 
             @Override
@@ -578,7 +578,7 @@ class ControllerTest {
         })));
         theController.set(controller);
         ActorRef<RequestForwarder.Command> forwarder =
-                KIT.spawn(RequestForwarder.create(() -> seat(controller), () -> behind.get() ? -1 : applied.get()));
+                KIT.spawn(RequestForwarder.create(() -> location(controller), () -> behind.get() ? -1 : applied.get()));
         started.add(forwarder);
         ControllerApi client = new ControllerClient(forwarder, KIT.scheduler());
         CompletableFuture<Void> registered = new CompletableFuture<>();
@@ -587,13 +587,13 @@ class ControllerTest {
         return client;
     }
 
-    private @Nullable ControllerSeat seat(ActorRef<Controller.Command> controller) {
-        ControllerSeat said = seat.get();
-        MemoryReplica living = replica.get();
-        if (said != null || living == null || !living.snapshot().leading()) {
+    private @Nullable ControllerLocation location(ActorRef<Controller.Command> controller) {
+        ControllerLocation said = location.get();
+        MemoryReplica current = replica.get();
+        if (said != null || current == null || !current.snapshot().leading()) {
             return said;
         }
-        return new ControllerSeat(SELF.id(), living.snapshot().leaderEpoch(), controller);
+        return new ControllerLocation(SELF.id(), current.snapshot().leaderEpoch(), controller);
     }
 
     private void awaitRegistered() {

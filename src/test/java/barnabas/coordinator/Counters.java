@@ -30,7 +30,8 @@ final class Counters implements StateMachine<Counters.Increment, Counters.Count,
     record Answer(long ticket, Count response) implements CoordinatorStep.Response<Count> {}
 
     /** Its one record is the counter's new value. */
-    record Write(String name, List<Long> records, List<Answer> promises) implements CoordinatorStep.Records<Count> {}
+    record Write(String name, List<Long> records, List<Answer> answersOnCommit)
+            implements CoordinatorStep.Records<Count> {}
 
     record Step(List<Answer> answers, List<Write> writes) implements CoordinatorStep<Count, Write> {}
 

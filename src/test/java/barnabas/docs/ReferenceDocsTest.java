@@ -2,7 +2,7 @@ package barnabas.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.architecture.Rooms;
+import barnabas.architecture.PackageTable;
 import barnabas.gateway.ServedApis;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +25,8 @@ class ReferenceDocsTest {
     void theArchitectureListsAllPackagesWithTheirLevels() throws IOException {
         String page = Files.readString(Path.of("docs/ARCHITECTURE.md"));
         assertThat(PACKAGE.matcher(page).results().map(row -> row.group(1) + " " + row.group(2)))
-                .containsExactlyInAnyOrderElementsOf(
-                        new Rooms("barnabas").rows(name -> Files.isDirectory(Path.of("src/main/java/barnabas", name))));
+                .containsExactlyInAnyOrderElementsOf(new PackageTable("barnabas")
+                        .rows(name -> Files.isDirectory(Path.of("src/main/java/barnabas", name))));
     }
 
     @Test

@@ -55,7 +55,7 @@ class FirstLeadersTest {
             step();
         }
         assertThat(answer).isCompletedWithValue(List.of(TWO_PARTITIONS));
-        assertThat(waited).isEqualTo(FirstLeaders.PATIENCE);
+        assertThat(waited).isEqualTo(FirstLeaders.WAIT_MAX);
     }
 
     @Test

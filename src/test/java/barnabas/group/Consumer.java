@@ -152,7 +152,7 @@ final class Consumer {
 
     /** Stops a static member that is going to restart. */
     Errors pause() {
-        return goWith(CurrentAssignment.AWAY);
+        return goWith(CurrentAssignment.LEFT_TEMPORARILY_EPOCH);
     }
 
     private Errors goWith(int leaving) {

@@ -191,7 +191,7 @@ final class GroupsFixture {
         if (write == null) {
             take(groups.transactionEnded(done.producerId(), done.commit(), nowMs));
         } else {
-            write.promises().forEach(promise -> answers.put(promise.ticket(), promise.response()));
+            write.answersOnCommit().forEach(promise -> answers.put(promise.ticket(), promise.response()));
             take(groups.committed(write, done.offset(), nowMs));
         }
     }

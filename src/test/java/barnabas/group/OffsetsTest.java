@@ -269,7 +269,7 @@ class OffsetsTest {
         assertThat(group.committed()).isEqualTo(-1);
         group.failOver();
         assertThat(group.view().offsets()).isEmpty();
-        group.pass(OffsetExpiry.LOOK_EVERY_MS);
+        group.pass(OffsetExpiry.CHECK_INTERVAL_MS);
         assertThat(group.view()).as("an empty group expires").isNull();
     }
 
@@ -282,7 +282,7 @@ class OffsetsTest {
         assertThat(group.committed()).isEqualTo(7);
 
         group.expires = true;
-        group.pass(OffsetExpiry.LOOK_EVERY_MS);
+        group.pass(OffsetExpiry.CHECK_INTERVAL_MS);
         assertThat(group.committed()).isEqualTo(-1);
     }
 

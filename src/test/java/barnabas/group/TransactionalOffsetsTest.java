@@ -339,7 +339,7 @@ class TransactionalOffsetsTest {
         group.pass(8 * DAY_MS);
         assertThat(group.view().offsets()).containsOnlyKeys(new TopicPartition("orders", 0));
         group.endTransaction(A, false);
-        group.pass(OffsetExpiry.LOOK_EVERY_MS);
+        group.pass(OffsetExpiry.CHECK_INTERVAL_MS);
 
         assertThat(group.view()).isNull();
     }

@@ -3,7 +3,7 @@ package barnabas.replication;
 import static barnabas.replication.LinkedBroker.ONE;
 import static barnabas.replication.LinkedBroker.THREE;
 import static barnabas.replication.LinkedBroker.TWO;
-import static barnabas.replication.LinkedBroker.group;
+import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -277,16 +277,16 @@ class BrokerRequestsTest {
         });
         two.links.addLeaderListener(atTwo::add);
         one.member(0, TWO).link.announceLeader(1);
-        assertThat(atOne).containsExactly(group(0));
+        assertThat(atOne).containsExactly(partition(0));
         connect();
-        await().until(() -> atTwo.equals(List.of(group(0))));
+        await().until(() -> atTwo.equals(List.of(partition(0))));
         TestMember second = one.member(1, TWO);
         second.link.announceLeader(1);
-        await().until(() -> atTwo.equals(List.of(group(0), group(1))));
+        await().until(() -> atTwo.equals(List.of(partition(0), partition(1))));
         second.link.announceLeader(2);
-        await().until(() -> atTwo.equals(List.of(group(0), group(1), group(1))));
+        await().until(() -> atTwo.equals(List.of(partition(0), partition(1), partition(1))));
         second.link.withdraw(2);
-        await().until(() -> two.links.leader(group(1)).isEmpty());
+        await().until(() -> two.links.leader(partition(1)).isEmpty());
         assertThat(atTwo).hasSize(3);
     }
 

@@ -116,8 +116,8 @@ class FrameCodecTest {
                     random.nextLong());
             case 1 -> new Frame.LeaderList(
                     random.ints(random.nextInt(5)).mapToObj(i -> inSync(random)).toList(), random.nextBoolean());
-            case 2 -> new Frame.Lead(group(random), random.nextInt());
-            case 3 -> new Frame.Withdraw(group(random), random.nextInt());
+            case 2 -> new Frame.Lead(partition(random), random.nextInt());
+            case 3 -> new Frame.Withdraw(partition(random), random.nextInt());
             case 4 -> inSync(random);
             case 5 -> new Frame.Ping(random.nextLong());
             case 6 -> new Frame.Echo(random.nextLong());
@@ -128,7 +128,7 @@ class FrameCodecTest {
             case 17 -> new Frame.RelayEnded(broker(random));
             case 18 -> new Frame.Request(random.nextLong(), (byte) random.nextInt(), body(random));
             case 19 -> new Frame.Response(random.nextLong(), (byte) random.nextInt(), body(random));
-            default -> new Frame.RaftMessage(group(random), message(kind, random), random.nextInt());
+            default -> new Frame.RaftMessage(partition(random), message(kind, random), random.nextInt());
         };
     }
 
@@ -188,10 +188,10 @@ class FrameCodecTest {
     }
 
     private static Frame.InSync inSync(Random random) {
-        return new Frame.InSync(group(random), random.nextInt(), Set.of(broker(random)));
+        return new Frame.InSync(partition(random), random.nextInt(), Set.of(broker(random)));
     }
 
-    private static TopicIdPartition group(Random random) {
+    private static TopicIdPartition partition(Random random) {
         return new TopicIdPartition(new Uuid(random.nextLong(), random.nextLong()), random.nextInt());
     }
 

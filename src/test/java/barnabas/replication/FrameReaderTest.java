@@ -171,7 +171,7 @@ class FrameReaderTest {
     private static Frame.RaftMessage said(int term, int recordsBytes) {
         ReplicaId replica = new ReplicaId(new BrokerId(1), new UUID(1, 1));
         return new Frame.RaftMessage(
-                LinkedBroker.group(0),
+                LinkedBroker.partition(0),
                 new Message.Append(replica, replica, term, Position.START, List.of(), 0, 0, 0),
                 recordsBytes);
     }

@@ -3,7 +3,7 @@ package barnabas.replication;
 import static barnabas.replication.LinkedBroker.NOTHING;
 import static barnabas.replication.LinkedBroker.ONE;
 import static barnabas.replication.LinkedBroker.TWO;
-import static barnabas.replication.LinkedBroker.group;
+import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -117,7 +117,7 @@ class LinkLoadTest {
         private int next;
 
         Sink(LinkedBroker at) {
-            at.links.join(group(0), this).watchBrokers(Set.of());
+            at.links.join(partition(0), this).watchBrokers(Set.of());
         }
 
         @Override

@@ -3,7 +3,7 @@ package barnabas.replication;
 import static barnabas.replication.LinkedBroker.NOTHING;
 import static barnabas.replication.LinkedBroker.ONE;
 import static barnabas.replication.LinkedBroker.TWO;
-import static barnabas.replication.LinkedBroker.group;
+import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -122,7 +122,7 @@ class LinkLossTest {
         proxy.freeze();
         quickly().until(() -> !atOne.link.isAlive(TWO));
         assertThat(one.links.nowMs() - frozenMs).isBetween(700L, 1800L);
-        assertThat(one.links.leader(group(0))).isEmpty();
+        assertThat(one.links.leader(partition(0))).isEmpty();
         quickly().until(() -> atOne.changes.get() > changes);
         assertThat(one.links.contacts().get(TWO).knownDead()).isFalse();
         proxy.thaw();

@@ -4,7 +4,7 @@ import static barnabas.replication.LinkedBroker.NOTHING;
 import static barnabas.replication.LinkedBroker.ONE;
 import static barnabas.replication.LinkedBroker.THREE;
 import static barnabas.replication.LinkedBroker.TWO;
-import static barnabas.replication.LinkedBroker.group;
+import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -76,9 +76,9 @@ class LinkTest {
         await().until(() -> !follower.announced.isEmpty() && follower.changes.get() > 0);
         assertThat(follower.announced).containsExactly(new TestMember.Leads(one.replica(), 7));
         assertThat(follower.link.announcedEpoch(ONE)).isEqualTo(7);
-        assertThat(two.links.leader(group(0))).contains(new AnnouncedLeader(ONE, 4, Set.of(ONE)));
-        assertThat(two.links.leader(group(1))).contains(new AnnouncedLeader(ONE, 7, Set.of(ONE, TWO)));
-        assertThat(one.links.leader(group(1))).contains(new AnnouncedLeader(ONE, 7, Set.of(ONE, TWO)));
+        assertThat(two.links.leader(partition(0))).contains(new AnnouncedLeader(ONE, 4, Set.of(ONE)));
+        assertThat(two.links.leader(partition(1))).contains(new AnnouncedLeader(ONE, 7, Set.of(ONE, TWO)));
+        assertThat(one.links.leader(partition(1))).contains(new AnnouncedLeader(ONE, 7, Set.of(ONE, TWO)));
     }
 
     @Test
@@ -91,18 +91,18 @@ class LinkTest {
             leader.link.announceLeader(7);
             leader.link.announceInSync(7, Set.of(ONE, TWO));
         }
-        await().until(() -> two.links.leader(group(1)).equals(Optional.of(last)));
+        await().until(() -> two.links.leader(partition(1)).equals(Optional.of(last)));
 
         steppedDown.link.withdraw(7);
-        await().until(() -> two.links.leader(group(0)).isEmpty());
+        await().until(() -> two.links.leader(partition(0)).isEmpty());
         one.kill();
-        await().until(() -> two.links.leader(group(1)).isEmpty());
+        await().until(() -> two.links.leader(partition(1)).isEmpty());
 
-        assertThat(one.links.lastLeader(group(0))).contains(last);
-        assertThat(two.links.lastLeader(group(0))).contains(last);
-        assertThat(two.links.lastLeader(group(1))).contains(last);
-        two.links.topicDeleted(group(0).topicId());
-        assertThat(two.links.lastLeader(group(0))).isEmpty();
+        assertThat(one.links.lastLeader(partition(0))).contains(last);
+        assertThat(two.links.lastLeader(partition(0))).contains(last);
+        assertThat(two.links.lastLeader(partition(1))).contains(last);
+        two.links.topicDeleted(partition(0).topicId());
+        assertThat(two.links.lastLeader(partition(0))).isEmpty();
     }
 
     @Test
@@ -110,13 +110,13 @@ class LinkTest {
         TestMember leader = one.member(0, TWO);
         connect();
         leader.link.announceLeader(7);
-        await().until(() -> two.links.leader(group(0)).isPresent());
+        await().until(() -> two.links.leader(partition(0)).isPresent());
 
         leader.link.leave();
 
-        await().until(() -> two.links.leader(group(0)).isEmpty());
-        assertThat(one.links.lastLeader(group(0))).isEmpty();
-        assertThat(two.links.lastLeader(group(0))).isEmpty();
+        await().until(() -> two.links.leader(partition(0)).isEmpty());
+        assertThat(one.links.lastLeader(partition(0))).isEmpty();
+        assertThat(two.links.lastLeader(partition(0))).isEmpty();
     }
 
     @Test
@@ -137,8 +137,8 @@ class LinkTest {
         await().until(() -> follower.link.announcedEpoch(ONE) == Links.NO_EPOCH);
         await().until(() -> follower.changes.get() > changes);
         assertThat(leader.link.ownAnnouncedEpoch()).isEqualTo(Links.NO_EPOCH);
-        assertThat(two.links.leader(group(0))).isEmpty();
-        assertThat(one.links.leader(group(0))).isEmpty();
+        assertThat(two.links.leader(partition(0))).isEmpty();
+        assertThat(one.links.leader(partition(0))).isEmpty();
     }
 
     @Test
@@ -163,7 +163,7 @@ class LinkTest {
     void aReplicaThatJoinsLaterLearnsTheLeader() {
         one.member(0, TWO).link.announceLeader(3);
         connect();
-        await().until(() -> two.links.leader(group(0)).isPresent());
+        await().until(() -> two.links.leader(partition(0)).isPresent());
         assertThat(two.member(0, ONE).announced).containsExactly(new TestMember.Leads(one.replica(), 3));
     }
 
@@ -182,7 +182,7 @@ class LinkTest {
 
     @Test
     void aReplicaThatFailsDoesNotAffectTheOthers() {
-        one.links.join(group(0), new FailingMember());
+        one.links.join(partition(0), new FailingMember());
         TestMember follower = one.member(1, TWO);
         TestMember leader = two.member(1, ONE);
         two.member(0, ONE).link.announceLeader(1);
@@ -219,10 +219,10 @@ class LinkTest {
             one.member(0, TWO, THREE).link.announceLeader(5);
             three.member(0, ONE, TWO).link.announceLeader(6);
             await().until(() ->
-                    two.links.leader(group(0)).map(AnnouncedLeader::epoch).equals(Optional.of(6)));
+                    two.links.leader(partition(0)).map(AnnouncedLeader::epoch).equals(Optional.of(6)));
             await().until(() ->
-                    one.links.leader(group(0)).map(AnnouncedLeader::broker).equals(Optional.of(THREE)));
-            assertThat(two.links.leader(group(0)).orElseThrow().broker()).isEqualTo(THREE);
+                    one.links.leader(partition(0)).map(AnnouncedLeader::broker).equals(Optional.of(THREE)));
+            assertThat(two.links.leader(partition(0)).orElseThrow().broker()).isEqualTo(THREE);
             await().until(() -> two.links.directories().size() == 2);
             assertThat(two.links.directories()).isEqualTo(Map.of(ONE, one.directory, THREE, three.directory));
         }

@@ -107,7 +107,7 @@ class LinkTlsTest {
         one.member(0, TWO).link.announceLeader(1);
         one.knows(two);
         await().untilAsserted(() -> assertThat(log.lines()).anyMatch(line -> line.contains(reason)));
-        assertThat(two.links.leader(LinkedBroker.group(0))).isEmpty();
+        assertThat(two.links.leader(LinkedBroker.partition(0))).isEmpty();
     }
 
     private void awaitEvent(String reason) {

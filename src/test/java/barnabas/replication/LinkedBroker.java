@@ -128,7 +128,7 @@ public final class LinkedBroker implements AutoCloseable {
         }
     }
 
-    static TopicIdPartition group(int partition) {
+    static TopicIdPartition partition(int partition) {
         return new TopicIdPartition(new Uuid(5, 5), partition);
     }
 
@@ -163,7 +163,7 @@ public final class LinkedBroker implements AutoCloseable {
     }
 
     TestMember member(int partition, BrokerId... concerns) {
-        return new TestMember(member -> links.join(group(partition), member), Set.of(concerns));
+        return new TestMember(member -> links.join(partition(partition), member), Set.of(concerns));
     }
 
     public ReplicationLinks links() {

@@ -1,7 +1,7 @@
 package barnabas.replication;
 
 import static barnabas.replication.LinkedBroker.NOTHING;
-import static barnabas.replication.LinkedBroker.group;
+import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.replication.Outbox.Offer;
@@ -203,6 +203,6 @@ class OutboxTest {
     }
 
     private static ByteBuffer message() {
-        return FrameCodec.encode(new Frame.Lead(group(0), 1)); // its content does not matter here
+        return FrameCodec.encode(new Frame.Lead(partition(0), 1)); // its content does not matter here
     }
 }

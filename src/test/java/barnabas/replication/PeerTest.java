@@ -3,7 +3,7 @@ package barnabas.replication;
 import static barnabas.replication.LinkedBroker.ONE;
 import static barnabas.replication.LinkedBroker.THREE;
 import static barnabas.replication.LinkedBroker.TWO;
-import static barnabas.replication.LinkedBroker.group;
+import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.consensus.Links;
@@ -32,16 +32,16 @@ class PeerTest {
 
     @Test
     void theBrokerWithTheLowerIdDecidesWhichConnectionCounts() {
-        LinkSession ours = wire(true);
+        LinkSession ours = session(true);
         assertThat(higher.tryBeginDial(ours)).isTrue();
-        assertThat(greeted(higher, THREE, wire(false), 1))
+        assertThat(greeted(higher, THREE, session(false), 1))
                 .as("this broker is already connecting")
                 .isNotNull();
         assertThat(greeted(higher, THREE, ours, 1)).isNull();
 
-        LinkSession late = wire(true);
+        LinkSession late = session(true);
         assertThat(lower.tryBeginDial(late)).isTrue();
-        LinkSession theirs = wire(false);
+        LinkSession theirs = session(false);
         assertThat(greeted(lower, ONE, theirs, 1)).isNull();
         assertThat(announced).as("this broker's own attempt is given up").containsExactly(LinkSession.Command.ABORT);
         assertThat(greeted(lower, ONE, late, 1)).isNotNull();
@@ -55,7 +55,7 @@ class PeerTest {
         assertThat(announced).containsExactly(LinkSession.Command.ABORT);
         assertThat(second.number()).isEqualTo(first.number() + 1);
         assertThat(lower.onReceived(first, nowMs)).isFalse();
-        lower.onAnnounced(first, group(0), 9);
+        lower.onAnnounced(first, partition(0), 9);
         assertThat(glance(lower).announcedEpoch()).isEqualTo(Links.NO_EPOCH);
         assertThat(lower.onConnectionEnded(first, false, nowMs)).isFalse();
         assertThat(lower.current()).isEqualTo(second);
@@ -64,18 +64,18 @@ class PeerTest {
     @Test
     void anOlderProcessIsRefusedOnlyWhileTheNewerOneIsAlive() {
         session(lower, ONE, 5);
-        assertThat(greeted(lower, ONE, wire(false), 4))
+        assertThat(greeted(lower, ONE, session(false), 4))
                 .extracting(Refusal::warn)
                 .isEqualTo(true);
         nowMs += 1000;
-        assertThat(greeted(lower, ONE, wire(false), 4)).isNull();
+        assertThat(greeted(lower, ONE, session(false), 4)).isNull();
     }
 
     @Test
     void aRefusedConnectionMeansDeadUnlessThereIsASession() {
         lower.setAddress(ADDRESS);
         LinkSession session = session(lower, ONE, 1);
-        LinkSession dialed = wire(true);
+        LinkSession dialed = session(true);
         assertThat(lower.tryBeginDial(dialed)).isFalse();
         assertThat(lower.onConnectionEnded(dialed, true, nowMs)).isFalse();
         assertThat(glance(lower).alive()).isTrue();
@@ -95,7 +95,7 @@ class PeerTest {
         List<Long> waits = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             assertThat(lower.addressToDial(nowMs)).isEqualTo(ADDRESS);
-            LinkSession session = wire(true);
+            LinkSession session = session(true);
             lower.tryBeginDial(session);
             assertThat(lower.addressToDial(nowMs)).isNull();
             lower.onConnectionEnded(session, true, nowMs);
@@ -122,9 +122,9 @@ class PeerTest {
             for (int attempt = 0; attempt < 3; attempt++) {
                 nowMs += 200;
                 assertThat(lower.addressToDial(nowMs)).as("after reset %d", i).isEqualTo(ADDRESS);
-                LinkSession wire = wire(true);
-                lower.tryBeginDial(wire);
-                lower.onConnectionEnded(wire, false, nowMs);
+                LinkSession connection = session(true);
+                lower.tryBeginDial(connection);
+                lower.onConnectionEnded(connection, false, nowMs);
             }
         }
     }
@@ -144,16 +144,16 @@ class PeerTest {
     @Test
     void aBrokerThatIsSilentForTheTimeOfALeaseIsNotShownAsALeader() {
         LinkSession session = session(lower, ONE, 1);
-        lower.onAnnounced(session, group(0), 9);
+        lower.onAnnounced(session, partition(0), 9);
         nowMs += 799;
-        assertThat(router.leader(group(0), nowMs))
+        assertThat(router.leader(partition(0), nowMs))
                 .map(ReplicationLinks.AnnouncedLeader::broker)
                 .contains(ONE);
         nowMs += 1;
-        assertThat(router.leader(group(0), nowMs)).isEmpty();
+        assertThat(router.leader(partition(0), nowMs)).isEmpty();
         assertThat(glance(lower).alive()).as("no election begins yet").isTrue();
         assertThat(lower.onReceived(session, nowMs)).isTrue();
-        assertThat(router.leader(group(0), nowMs)).as("it was only slow").isPresent();
+        assertThat(router.leader(partition(0), nowMs)).as("it was only slow").isPresent();
     }
 
     @Test
@@ -210,7 +210,7 @@ class PeerTest {
         LinkSession session = session(lower, ONE, 1);
         lower.setAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 10));
         lower.onConnectionEnded(session, false, nowMs);
-        LinkSession dialed = wire(true);
+        LinkSession dialed = session(true);
         assertThat(lower.tryBeginDial(dialed)).isTrue();
         assertThat(lower.onConnectionEnded(dialed, true, nowMs)).isFalse();
         assertThat(glance(lower).alive()).isTrue();
@@ -220,7 +220,7 @@ class PeerTest {
 
     @Test
     void afterItsOwnPauseABrokerDoesNotTreatOthersAsDead() {
-        RaftLink link = new TestMember(member -> router.join(group(0), member), Set.of()).link;
+        RaftLink link = new TestMember(member -> router.join(partition(0), member), Set.of()).link;
         session(lower, ONE, 1);
         router.tick();
         nowMs += 10_000;
@@ -241,7 +241,7 @@ class PeerTest {
     /** Otherwise, nobody would be elected in its place while this broker waits for it again. */
     @Test
     void aBrokerThatCountsAsDeadStaysDeadAfterAPauseOfThisOne() {
-        RaftLink link = new TestMember(member -> router.join(group(0), member), Set.of()).link;
+        RaftLink link = new TestMember(member -> router.join(partition(0), member), Set.of()).link;
         session(lower, ONE, 1);
         while (nowMs < 5950) {
             nowMs += LinkRouter.TICK_MS;
@@ -274,7 +274,7 @@ class PeerTest {
 
     @Test
     void oneDecisionUsesOneConsistentViewOfASessionAndItsEchoes() {
-        RaftLink link = new TestMember(member -> router.join(group(0), member), Set.of()).link;
+        RaftLink link = new TestMember(member -> router.join(partition(0), member), Set.of()).link;
         session(lower, ONE, 1);
         Links decision = link.at(nowMs);
         long session = decision.session(ONE);
@@ -287,8 +287,8 @@ class PeerTest {
 
     @Test
     void whenTheDiskHangsForOneReplicaAllLeadersAreNotified() {
-        TestMember waits = new TestMember(member -> router.join(group(0), member), Set.of());
-        TestMember leads = new TestMember(member -> router.join(group(1), member), Set.of());
+        TestMember waits = new TestMember(member -> router.join(partition(0), member), Set.of());
+        TestMember leads = new TestMember(member -> router.join(partition(1), member), Set.of());
         leads.link.announceLeader(3);
         waits.link.reportDisk(true);
         assertThat(leads.changes).hasValue(1);
@@ -308,10 +308,10 @@ class PeerTest {
     }
 
     private Peer.Snapshot glance(Peer peer) {
-        return peer.snapshot(group(0), nowMs);
+        return peer.snapshot(partition(0), nowMs);
     }
 
-    private LinkSession wire(boolean dialed) {
+    private LinkSession session(boolean dialed) {
         return new LinkSession(announced::add, dialed, 1 << 20);
     }
 
@@ -325,7 +325,7 @@ class PeerTest {
     }
 
     private LinkSession session(Peer peer, BrokerId id, long incarnation) {
-        LinkSession session = wire(false);
+        LinkSession session = session(false);
         assertThat(greeted(peer, id, session, incarnation)).isNull();
         assertThat(open(peer, id, session)).isTrue();
         return session;

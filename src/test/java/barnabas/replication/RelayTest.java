@@ -3,7 +3,7 @@ package barnabas.replication;
 import static barnabas.replication.LinkedBroker.ONE;
 import static barnabas.replication.LinkedBroker.THREE;
 import static barnabas.replication.LinkedBroker.TWO;
-import static barnabas.replication.LinkedBroker.group;
+import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -178,6 +178,6 @@ class RelayTest {
     }
 
     private static Optional<AnnouncedLeader> leader(LinkedBroker at, int partition) {
-        return at.links.leader(group(partition));
+        return at.links.leader(partition(partition));
     }
 }

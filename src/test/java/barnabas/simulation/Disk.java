@@ -31,7 +31,7 @@ final class Disk {
     private HardState durableState = HardState.NEW;
     private final List<Output.Store> storing = new ArrayList<>();
     private final List<List<Entry>> writing = new ArrayList<>();
-    private LogIntegrity standing = LogIntegrity.SOUND;
+    private LogIntegrity integrity = LogIntegrity.SOUND;
     private long commitPoint;
 
     Disk(ReplicaId self, Membership created) {
@@ -135,7 +135,7 @@ final class Disk {
     void setAside() {
         reset(Position.START, created);
         cachedState = new HardState(cachedState.term(), cachedState.vote(), 0);
-        standing = LogIntegrity.DAMAGED;
+        integrity = LogIntegrity.DAMAGED;
     }
 
     /** The machine loses its power. Some unflushed batches may be lost, and truncated ones may return. */
@@ -151,8 +151,8 @@ final class Disk {
             cachedState = durableState;
         }
         durableState = cachedState;
-        if (!acksWhenFlushed && standing == LogIntegrity.SOUND) {
-            standing = LogIntegrity.MAY_HAVE_LOST;
+        if (!acksWhenFlushed && integrity == LogIntegrity.SOUND) {
+            integrity = LogIntegrity.MAY_HAVE_LOST;
         }
     }
 
@@ -163,15 +163,15 @@ final class Disk {
         keep = Math.max(keep, Math.min(indexOf(start), cached.size()));
         cached = new ArrayList<>(cached.subList(0, keep));
         commitPoint = 0;
-        standing = LogIntegrity.DAMAGED;
+        integrity = LogIntegrity.DAMAGED;
     }
 
     boolean sound() {
-        return standing == LogIntegrity.SOUND;
+        return integrity == LogIntegrity.SOUND;
     }
 
     void soundAgain() {
-        standing = LogIntegrity.SOUND;
+        integrity = LogIntegrity.SOUND;
     }
 
     /** Rule L5: the log is flushed before the replica reports a position. */
@@ -217,7 +217,7 @@ final class Disk {
                 Math.max(start, Math.min(commitPoint, end())),
                 atStart,
                 memberships,
-                standing);
+                integrity);
     }
 
     Membership created() {

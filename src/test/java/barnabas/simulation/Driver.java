@@ -36,7 +36,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     private record Delete(long offset) {}
 
     private final Node node;
-    private final Group group;
+    private final ReplicaSet replicaSet;
     private final World world;
     private final Disk disk;
     private final RaftNode replica;
@@ -53,16 +53,16 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     /** The lease that readers see. */
     private Optional<LeaseCondition> lease = Optional.empty();
 
-    Driver(Node node, Group group, Disk disk) {
+    Driver(Node node, ReplicaSet replicaSet, Disk disk) {
         this.node = node;
-        this.group = group;
+        this.replicaSet = replicaSet;
         this.world = node.world;
         this.disk = disk;
-        this.replica = group.rules().open(disk.open(true));
-        this.writes = new DriverWrites(node, group, disk, this);
+        this.replica = replicaSet.rules().open(disk.open(true));
+        this.writes = new DriverWrites(node, replicaSet, disk, this);
         this.loop = new ReplicaLoop<>(replica, this, this::own);
         this.highWatermark = 0;
-        group.history().opened(node.id);
+        replicaSet.history().opened(node.id);
     }
 
     void gone() {
@@ -104,7 +104,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     }
 
     private Entry made(Entry entry) {
-        group.history().made(node.id, entry);
+        replicaSet.history().made(node.id, entry);
         return entry;
     }
 
@@ -112,12 +112,12 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     private Entry received(Batch batch, Position previous, Output.Persist persist) {
         return kind == RaftNode.Kind.LEADER
                 ? own(batch, previous, persist)
-                : group.history().copied(node.id, batch, previous, persist.expectedEnd());
+                : replicaSet.history().copied(node.id, batch, previous, persist.expectedEnd());
     }
 
     @Override
     public StepContext context() {
-        return node.moment();
+        return node.context();
     }
 
     @Override
@@ -134,7 +134,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     public void announce(Output.Leadership leadership) {
         node.announce(leadership.epoch(), leadership.leads());
         if (leadership.leads()) {
-            group.history().elected(node.id, disk.self, leadership.epoch(), logOf(status()));
+            replicaSet.history().elected(node.id, disk.self, leadership.epoch(), logOf(status()));
             waiting.clear();
         }
     }
@@ -146,7 +146,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     @Override
     public void publish(Output output) {
         lease = replica.leaseCondition();
-        group.history().exposed(node.id, highWatermark, output.highWatermark(), output.logStart(), disk);
+        replicaSet.history().exposed(node.id, highWatermark, output.highWatermark(), output.logStart(), disk);
         if (output.highWatermark() > highWatermark && world.chance(RECORDS_COMMIT)) {
             disk.committed(output.highWatermark());
         }
@@ -193,7 +193,8 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
             bytes += (int) (batch.nextOffset() - batch.baseOffset()) * 100;
             next = batch.nextOffset();
         }
-        group.network()
+        replicaSet
+                .network()
                 .send(node.id, feed.head().to().broker().value(), feed.head().with(read));
         return new Input.BatchesSent(feed.head().to(), from, next, bytes);
     }
@@ -206,7 +207,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
             throw new AssertionError(
                     "node=" + node.id + " C6: " + message.to() + " may lead now, and readers here still see a lease");
         }
-        group.network().send(node.id, message.to().broker().value(), message);
+        replicaSet.network().send(node.id, message.to().broker().value(), message);
     }
 
     /** Rule T1: what a leader sends comes after the announcement that it leads. */
@@ -239,14 +240,14 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         }
         RaftNode.Status status = status();
         if (status.serves() && status.knowsLatest()) {
-            group.history().served(node.id, status);
+            replicaSet.history().served(node.id, status);
         }
         Iterator<Waiting> open = waiting.iterator();
         while (open.hasNext()) {
             Waiting next = open.next();
             if (next.endOffset() <= output.ackThrough()) {
                 open.remove();
-                group.history().acked(next.request(), next.endOffset());
+                replicaSet.history().acked(next.request(), next.endOffset());
                 next.request().answer().accept(Request.Answer.ACKED);
             }
         }
@@ -254,7 +255,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
             Delete delete = each.next();
             if (output.recordedLogStart() >= delete.offset()) {
                 each.remove();
-                group.history().deleted(delete.offset());
+                replicaSet.history().deleted(delete.offset());
             }
         }
     }
@@ -263,10 +264,10 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     public void notice(Output.Notice notice) {
         switch (notice) {
             case SOUND_AGAIN -> disk.soundAgain();
-            case DATA_MAY_BE_LOST -> group.history().mayBeLost(node.id);
+            case DATA_MAY_BE_LOST -> replicaSet.history().mayBeLost(node.id);
             case CONTRADICTION -> {
                 contradicted = true;
-                group.history().contradicted(node.id);
+                replicaSet.history().contradicted(node.id);
             }
             case DISK_HANGS -> node.reportDisk(true);
             case DISK_ANSWERS -> node.reportDisk(false);
@@ -309,7 +310,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
             request.answer().accept(Request.Answer.NOT_LEADER);
             return;
         }
-        switch (replica.admission(node.moment())) {
+        switch (replica.admission(node.context())) {
             case CLOSED -> request.answer().accept(Request.Answer.NOT_LEADER);
             case PARKED -> {
                 if (parked.size() < PARKED_MAX) {
@@ -326,7 +327,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         if (request.sequence() <= lastSequence) {
             // Rule A5: the original may not be committed yet, so the answer waits for it.
             if (node.flaw == Flaw.ACKS_RESENT_AT_ONCE) {
-                group.history().acked(request, last.batch().nextOffset());
+                replicaSet.history().acked(request, last.batch().nextOffset());
                 request.answer().accept(Request.Answer.ACKED);
                 return;
             }
@@ -347,7 +348,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     /** One request at a time, because the next one may be a repetition of it. */
     private void retryParked() {
-        while (!gone && !parked.isEmpty() && replica.admission(node.moment()) != RaftNode.Admission.PARKED) {
+        while (!gone && !parked.isEmpty() && replica.admission(node.context()) != RaftNode.Admission.PARKED) {
             produce(parked.poll());
         }
     }
@@ -371,7 +372,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     }
 
     RaftNode.Status status() {
-        return replica.status(node.moment());
+        return replica.status(node.context());
     }
 
     RaftNode.Kind kind() {

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class DriverWrites {
     private final Node node;
-    private final Group group;
+    private final ReplicaSet replicaSet;
     private final Disk disk;
     private final Driver driver;
     private final World world;
@@ -31,9 +31,9 @@ final class DriverWrites {
     private long storedAtMs;
     private int pending;
 
-    DriverWrites(Node node, Group group, Disk disk, Driver driver) {
+    DriverWrites(Node node, ReplicaSet replicaSet, Disk disk, Driver driver) {
         this.node = node;
-        this.group = group;
+        this.replicaSet = replicaSet;
         this.disk = disk;
         this.driver = driver;
         this.world = node.world;
@@ -53,7 +53,7 @@ final class DriverWrites {
     Entry lastOf(int producer) {
         List<Entry> entries = byProducer.get(producer);
         return entries == null || entries.isEmpty()
-                ? group.history().lastBelow(producer, base.endOffset())
+                ? replicaSet.history().lastBelow(producer, base.endOffset())
                 : entries.get(entries.size() - 1);
     }
 
@@ -83,7 +83,7 @@ final class DriverWrites {
         disk.store(store);
         storedAtMs = Math.max(storedAtMs, world.nowMs() + delay(0, 4));
         later(storedAtMs - world.nowMs(), () -> {
-            if (group.faults().failsStore(node.id)) {
+            if (replicaSet.faults().failsStore(node.id)) {
                 tell(new Input.StorageFailed());
                 return;
             }
@@ -93,8 +93,8 @@ final class DriverWrites {
     }
 
     private long delay(long low, long high) {
-        return world.chance(group.faults().slowDisk())
-                ? world.between(20, group.faults().slowMs())
+        return world.chance(replicaSet.faults().slowDisk())
+                ? world.between(20, replicaSet.faults().slowMs())
                 : world.between(low, high);
     }
 
@@ -106,11 +106,11 @@ final class DriverWrites {
         writtenAtMs = Math.max(writtenAtMs, world.nowMs() + delay(0, 1));
         later(writtenAtMs - world.nowMs(), () -> {
             pending--;
-            if (group.faults().failsWrite(node.id) || !disk.written(persist.expectedEnd())) {
+            if (replicaSet.faults().failsWrite(node.id) || !disk.written(persist.expectedEnd())) {
                 tell(new Input.StorageFailed());
                 return;
             }
-            if (group.acksWhenFlushed()) {
+            if (replicaSet.acksWhenFlushed()) {
                 tell(new Input.Written(persist.generation(), disk.end()));
             }
             flush(persist.generation(), disk.end());
@@ -118,7 +118,7 @@ final class DriverWrites {
     }
 
     private void flush(long of, long endOffset) {
-        if (!group.acksWhenFlushed()) {
+        if (!replicaSet.acksWhenFlushed()) {
             if (world.chance(0.2)) {
                 disk.flushed(endOffset);
             }
@@ -127,7 +127,7 @@ final class DriverWrites {
         }
         flushedAtMs = Math.max(flushedAtMs, world.nowMs() + delay(1, 4));
         later(flushedAtMs - world.nowMs(), () -> {
-            if (group.faults().failsFlush(node.id)) {
+            if (replicaSet.faults().failsFlush(node.id)) {
                 tell(new Input.StorageFailed());
                 return;
             }
@@ -157,7 +157,7 @@ final class DriverWrites {
         reindex();
         later(delay(0, 20), () -> {
             disk.reset(reset.start(), reset.membership());
-            group.history().opened(node.id);
+            replicaSet.history().opened(node.id);
             tell(new Input.ResetDone(reset.generation()));
         });
     }

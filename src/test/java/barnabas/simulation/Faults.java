@@ -25,7 +25,7 @@ final class Faults {
     private static final int NOBODY = -1;
 
     private final World world;
-    private final Group group;
+    private final ReplicaSet replicaSet;
     private final Scenario scenario;
     private final Failing[] failing;
     private final Set<Integer> lostDisks = new HashSet<>();
@@ -34,9 +34,9 @@ final class Faults {
     private boolean over;
     private int leftStuck = NOBODY;
 
-    Faults(World world, Group group, Scenario scenario) {
+    Faults(World world, ReplicaSet replicaSet, Scenario scenario) {
         this.world = world;
-        this.group = group;
+        this.replicaSet = replicaSet;
         this.scenario = scenario;
         this.failing = new Failing[scenario.nodes()];
         java.util.Arrays.fill(failing, Failing.NOTHING);
@@ -65,9 +65,9 @@ final class Faults {
             case 2 -> kill(node, true);
             case 3 -> killAll();
             case 4, 5 -> pause(node);
-            case 6, 7 -> cutOneWay(node.id, world.index(group.size()));
+            case 6, 7 -> cutOneWay(node.id, world.index(replicaSet.size()));
             case 8, 9 -> isolate(node.id);
-            case 10 -> reset(node.id, world.index(group.size()));
+            case 10 -> reset(node.id, world.index(replicaSet.size()));
             case 11 -> badNetwork();
             case 12, 13 -> stick(node);
             case 14 -> fail(node.id);
@@ -86,12 +86,12 @@ final class Faults {
 
     /** Chooses the leader half of the time. */
     private Node someone() {
-        Node leader = group.leader();
-        return leader != null && world.chance(0.5) ? leader : group.node(world.index(group.size()));
+        Node leader = replicaSet.leader();
+        return leader != null && world.chance(0.5) ? leader : replicaSet.node(world.index(replicaSet.size()));
     }
 
     private void tell(String what) {
-        group.history().tell(what);
+        replicaSet.history().tell(what);
     }
 
     private void kill(Node node, boolean powerCut) {
@@ -117,7 +117,7 @@ final class Faults {
 
     private void killAll() {
         boolean powerCut = world.chance(0.5);
-        for (Node node : group.nodes()) {
+        for (Node node : replicaSet.nodes()) {
             kill(node, powerCut);
         }
     }
@@ -137,13 +137,13 @@ final class Faults {
     private void cutOneWay(int from, int to) {
         if (from != to) {
             tell("cut from=" + from + " to=" + to);
-            group.network().cut(from, to, true);
-            world.after(world.between(100, 4000), () -> group.network().cut(from, to, false));
+            replicaSet.network().cut(from, to, true);
+            world.after(world.between(100, 4000), () -> replicaSet.network().cut(from, to, false));
         }
     }
 
     private void isolate(int id) {
-        for (int other = 0; other < group.size(); other++) {
+        for (int other = 0; other < replicaSet.size(); other++) {
             if (other != id) {
                 cutOneWay(id, other);
                 cutOneWay(other, id);
@@ -152,27 +152,27 @@ final class Faults {
     }
 
     private void reset(int one, int other) {
-        if (one != other && group.node(one).up() && group.node(other).up()) {
+        if (one != other && replicaSet.node(one).up() && replicaSet.node(other).up()) {
             tell("reset one=" + one + " other=" + other);
-            group.network().reset(one, other);
-            group.node(one).linkReset(other);
-            group.node(other).linkReset(one);
+            replicaSet.network().reset(one, other);
+            replicaSet.node(one).linkReset(other);
+            replicaSet.node(other).linkReset(one);
         }
     }
 
     private void resetAll(int id) {
-        for (int other = 0; other < group.size(); other++) {
+        for (int other = 0; other < replicaSet.size(); other++) {
             reset(id, other);
         }
     }
 
     /** Begins a hand-over, and cuts off the old leader before it learns the result. */
     private void transferAndCut() {
-        Node leader = group.leader();
+        Node leader = replicaSet.leader();
         if (leader != null) {
             transfer();
             world.after(world.between(0, 30), () -> {
-                for (int other = 0; other < group.size(); other++) {
+                for (int other = 0; other < replicaSet.size(); other++) {
                     cutOneWay(other, leader.id);
                 }
             });
@@ -184,17 +184,17 @@ final class Faults {
      * this.
      */
     private void cutAndKill() {
-        Node leader = group.leader();
+        Node leader = replicaSet.leader();
         if (leader != null) {
-            for (int other = 0; other < group.size(); other++) {
+            for (int other = 0; other < replicaSet.size(); other++) {
                 if (other != leader.id) {
                     cutOneWay(leader.id, other);
                 }
             }
             world.after(world.between(0, 500), () -> {
                 kill(leader, false);
-                for (int other = 0; other < group.size(); other++) {
-                    group.network().cut(leader.id, other, false);
+                for (int other = 0; other < replicaSet.size(); other++) {
+                    replicaSet.network().cut(leader.id, other, false);
                 }
             });
         }
@@ -204,15 +204,15 @@ final class Faults {
      * Cuts off one follower from the leader. Then the other follower restarts, and forgets that the leader is alive.
      */
     private void restartTheWitness() {
-        Node leader = group.leader();
-        if (leader == null || group.size() < 3) {
+        Node leader = replicaSet.leader();
+        if (leader == null || replicaSet.size() < 3) {
             return;
         }
-        Node deaf = group.node((leader.id + 1) % group.size());
-        Node witness = group.node((leader.id + 2) % group.size());
+        Node deaf = replicaSet.node((leader.id + 1) % replicaSet.size());
+        Node witness = replicaSet.node((leader.id + 2) % replicaSet.size());
         for (int[] way : new int[][] {{leader.id, deaf.id}, {deaf.id, leader.id}}) {
-            group.network().cut(way[0], way[1], true);
-            world.after(2000, () -> group.network().cut(way[0], way[1], false));
+            replicaSet.network().cut(way[0], way[1], true);
+            world.after(2000, () -> replicaSet.network().cut(way[0], way[1], false));
         }
         world.after(world.between(1100, 1500), () -> {
             if (witness.up()) {
@@ -224,8 +224,8 @@ final class Faults {
     }
 
     private void badNetwork() {
-        group.network().quality(0.15 * world.index(3), 0.1, 0.2);
-        world.after(world.between(500, 3000), () -> group.network().quality(0, 0, 0.02));
+        replicaSet.network().quality(0.15 * world.index(3), 0.1, 0.2);
+        world.after(world.between(500, 3000), () -> replicaSet.network().quality(0, 0, 0.02));
     }
 
     private void stick(Node node) {
@@ -252,8 +252,8 @@ final class Faults {
     }
 
     private void transfer() {
-        Node leader = group.leader();
-        List<ReplicaId> target = group.target();
+        Node leader = replicaSet.leader();
+        List<ReplicaId> target = replicaSet.target();
         if (leader != null) {
             ReplicaId to = target.get(world.index(target.size()));
             tell("transfer to=" + to);
@@ -267,12 +267,12 @@ final class Faults {
         }
         int size = 1 + world.index(3);
         List<ReplicaId> all = new ArrayList<>();
-        for (Node node : group.nodes()) {
+        for (Node node : replicaSet.nodes()) {
             all.add(world.index(all.size() + 1), node.disk().self);
         }
         List<ReplicaId> next = all.subList(0, Math.min(size, all.size()));
         tell("target " + next);
-        group.retarget(next);
+        replicaSet.retarget(next);
     }
 
     /**
@@ -281,8 +281,8 @@ final class Faults {
      */
     private void loseDisk(Node node) {
         if (!scenario.acksWhenFlushed()
-                || group.target().size() < 3
-                || !group.target().contains(node.disk().self)) {
+                || replicaSet.target().size() < 3
+                || !replicaSet.target().contains(node.disk().self)) {
             return;
         }
         if (!othersAreWhole()) {
@@ -292,7 +292,7 @@ final class Faults {
         lostDisks.add(node.id);
         if (world.chance(0.5)) {
             tell("wiped node=" + node.id);
-            group.wipe(node.id);
+            replicaSet.wipe(node.id);
         } else {
             tell("damaged node=" + node.id);
             node.disk().damaged(world);
@@ -303,7 +303,7 @@ final class Faults {
     }
 
     private boolean othersAreWhole() {
-        Node leader = group.leader();
+        Node leader = replicaSet.leader();
         if (leader == null
                 || leader.paused()
                 || leader.stuck()
@@ -312,7 +312,9 @@ final class Faults {
         }
         RaftNode.Status status = leader.driver().status();
         List<ReplicaId> voters = status.membership().voters();
-        if (!status.serves() || voters.size() != group.target().size() || !voters.containsAll(group.target())) {
+        if (!status.serves()
+                || voters.size() != replicaSet.target().size()
+                || !voters.containsAll(replicaSet.target())) {
             return false;
         }
         return lostDisksAreWhole();
@@ -320,11 +322,11 @@ final class Faults {
 
     private boolean lostDisksAreWhole() {
         for (int id : lostDisks) {
-            Node node = group.node(id);
+            Node node = replicaSet.node(id);
             if (!node.up()
                     || node.driver() == null
                     || node.driver().status().integrity() != LogIntegrity.SOUND
-                    || node.driver().highWatermark() < group.history().committedEnd()) {
+                    || node.driver().highWatermark() < replicaSet.history().committedEnd()) {
                 return false;
             }
         }
@@ -332,7 +334,7 @@ final class Faults {
     }
 
     private void deleteRecords() {
-        Node leader = group.leader();
+        Node leader = replicaSet.leader();
         if (leader != null) {
             long highWatermark = leader.driver().highWatermark();
             if (highWatermark > 20) {
@@ -347,7 +349,7 @@ final class Faults {
         tell("last fault");
         slowDisk = 0;
         java.util.Arrays.fill(failing, Failing.NOTHING);
-        group.network().heal();
+        replicaSet.network().heal();
         if (scenario.leavesOneStuck() && lostDisks.isEmpty() && allSound()) {
             Node left = someone();
             leftStuck = left.id;
@@ -355,7 +357,7 @@ final class Faults {
                 left.stick();
             }
         }
-        for (Node node : group.nodes()) {
+        for (Node node : replicaSet.nodes()) {
             if (!node.up()) {
                 node.start();
             }
@@ -367,7 +369,7 @@ final class Faults {
     }
 
     private boolean allSound() {
-        for (Node node : group.nodes()) {
+        for (Node node : replicaSet.nodes()) {
             if (!node.disk().sound()) {
                 return false;
             }

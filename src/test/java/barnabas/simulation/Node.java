@@ -20,7 +20,7 @@ import java.util.Map;
  * and announcements. {@link Driver} carries out what the replica decides.
  */
 final class Node implements Links {
-    static final String GROUP = "group";
+    static final String PARTITION = "group";
     private static final long BEAT_MS = 100;
     private static final long LATE_MS = 200;
     private static final long PROBE_MS = 300;
@@ -28,7 +28,7 @@ final class Node implements Links {
     final int id;
     final World world;
     final Flaw flaw;
-    private final Group group;
+    private final ReplicaSet replicaSet;
     private final LinkWatch<String>[] watches;
     private final Deque<Runnable> whilePaused = new ArrayDeque<>();
     private final Deque<Runnable> whileStuck = new ArrayDeque<>();
@@ -43,19 +43,19 @@ final class Node implements Links {
     private long clockAheadMs;
     private long lastBeatMs;
     private ObservedSince uptime;
-    private SilenceTimeout patience = new SilenceTimeout(Settings.DEFAULT.electionTimeoutMs());
+    private SilenceTimeout silenceTimeout = new SilenceTimeout(Settings.DEFAULT.electionTimeoutMs());
     private int announced = NO_EPOCH;
     private long seen;
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    Node(int id, World world, Group group, Disk disk, Flaw flaw) {
+    Node(int id, World world, ReplicaSet replicaSet, Disk disk, Flaw flaw) {
         this.id = id;
         this.world = world;
-        this.group = group;
+        this.replicaSet = replicaSet;
         this.disk = disk;
         this.flaw = flaw;
         this.clockAheadMs = world.between(0, 100_000);
-        this.watches = new LinkWatch[group.size()];
+        this.watches = new LinkWatch[replicaSet.size()];
         this.uptime = new ObservedSince(Settings.DEFAULT.electionTimeoutMs(), clockMs());
     }
 
@@ -67,15 +67,15 @@ final class Node implements Links {
         announced = NO_EPOCH;
         whilePaused.clear();
         whileStuck.clear();
-        patience = new SilenceTimeout(Settings.DEFAULT.electionTimeoutMs());
+        silenceTimeout = new SilenceTimeout(Settings.DEFAULT.electionTimeoutMs());
         for (int i = 0; i < watches.length; i++) {
-            watches[i] = new LinkWatch<>(patience);
+            watches[i] = new LinkWatch<>(silenceTimeout);
         }
         lastBeatMs = clockMs();
         uptime = new ObservedSince(Settings.DEFAULT.electionTimeoutMs(), lastBeatMs);
         seen = -1;
         openReplica();
-        group.network().started(id);
+        replicaSet.network().started(id);
         beat(incarnation);
         ping(incarnation);
     }
@@ -83,8 +83,8 @@ final class Node implements Links {
     /** Opens the replica from the disk, at the start or after it has resigned. */
     void openReplica() {
         diskHangs = false;
-        driver = new Driver(this, group, disk);
-        driver.input(new Input.Target(group.target(), java.util.Set.of()));
+        driver = new Driver(this, replicaSet, disk);
+        driver.input(new Input.Target(replicaSet.target(), java.util.Set.of()));
     }
 
     void kill(boolean powerCut, boolean missed) {
@@ -94,14 +94,14 @@ final class Node implements Links {
         driver = null;
         announced = NO_EPOCH;
         if (powerCut) {
-            disk.powerCut(world, group.acksWhenFlushed());
+            disk.powerCut(world, replicaSet.acksWhenFlushed());
             if (flaw == Flaw.TRUSTS_UNCLEAN_DISK) {
                 disk.soundAgain();
             }
         } else {
             disk.killed(world);
         }
-        group.network().ended(id, !powerCut, missed);
+        replicaSet.network().ended(id, !powerCut, missed);
     }
 
     long clockMs() {
@@ -136,13 +136,13 @@ final class Node implements Links {
 
     void processFrom(int peer, long session, Runnable what) {
         process(() -> {
-            if (!group.network().current(id, peer, session)) {
+            if (!replicaSet.network().current(id, peer, session)) {
                 return;
             }
             if (watches[peer].onReceived(clockMs())) {
                 what.run();
             } else {
-                group.network().reset(id, peer);
+                replicaSet.network().reset(id, peer);
             }
         });
     }
@@ -174,7 +174,7 @@ final class Node implements Links {
                 watch.onLocalPause(lastBeatMs, now);
             }
             uptime.onLocalPause(lastBeatMs, now);
-            patience.onLocalPause(now);
+            silenceTimeout.onLocalPause(now);
             lastBeatMs = now;
         }
     }
@@ -193,7 +193,7 @@ final class Node implements Links {
                 }
                 sees = sees * 31
                         + (isAlive(new BrokerId(peer)) ? 1 : 0)
-                        + 7L * (watches[peer].announcedEpoch(GROUP) + 2)
+                        + 7L * (watches[peer].announcedEpoch(PARTITION) + 2)
                         + 1001L * watches[peer].session();
             }
             if (sees != seen) {
@@ -221,7 +221,7 @@ final class Node implements Links {
     private void ping(int peer) {
         long sentMs = clockMs();
         long session = watches[peer].session();
-        group.network().say(id, peer, () -> group.network().say(peer, id, () -> {
+        replicaSet.network().say(id, peer, () -> replicaSet.network().say(peer, id, () -> {
             long counts = flaw == Flaw.LEASE_FROM_ECHO ? clockMs() : sentMs;
             watches[peer].onEcho(session, counts);
         }));
@@ -231,10 +231,10 @@ final class Node implements Links {
         watches[peer].onSessionOpened(clockMs());
         Map<String, Integer> led = new HashMap<>();
         if (announced != NO_EPOCH) {
-            led.put(GROUP, announced);
+            led.put(PARTITION, announced);
         }
         ReplicaId self = disk.self;
-        group.network().say(id, peer, () -> group.node(peer).listed(id, self, led));
+        replicaSet.network().say(id, peer, () -> replicaSet.node(peer).listed(id, self, led));
         ping(peer);
         toReplica(() -> driver.input(new Input.Tick()));
     }
@@ -245,7 +245,7 @@ final class Node implements Links {
     }
 
     private void tellOfLeader(int peer, ReplicaId leader) {
-        int epoch = watches[peer].announcedEpoch(GROUP);
+        int epoch = watches[peer].announcedEpoch(PARTITION);
         if (epoch == NO_EPOCH) {
             toReplica(() -> driver.input(new Input.Tick()));
         } else {
@@ -263,12 +263,12 @@ final class Node implements Links {
         for (int i = 0; i < watches.length; i++) {
             int peer = i;
             if (peer != id) {
-                group.network().say(id, peer, () -> {
-                    Node other = group.node(peer);
+                replicaSet.network().say(id, peer, () -> {
+                    Node other = replicaSet.node(peer);
                     if (leads) {
-                        other.watches[id].onAnnounced(GROUP, epoch);
+                        other.watches[id].onAnnounced(PARTITION, epoch);
                     } else {
-                        other.watches[id].onWithdrawn(GROUP, epoch);
+                        other.watches[id].onWithdrawn(PARTITION, epoch);
                     }
                     other.tellOfLeader(id, self);
                 });
@@ -342,7 +342,7 @@ final class Node implements Links {
         disk = empty;
     }
 
-    StepContext moment() {
+    StepContext context() {
         return new StepContext(clockMs(), world.number(), this);
     }
 
@@ -387,7 +387,7 @@ final class Node implements Links {
 
     @Override
     public int announcedEpoch(BrokerId broker) {
-        return watches[broker.value()].announcedEpoch(GROUP);
+        return watches[broker.value()].announcedEpoch(PARTITION);
     }
 
     @Override
@@ -402,7 +402,7 @@ final class Node implements Links {
 
     @Override
     public long silenceTimeoutMs() {
-        return patience.ms(clockMs());
+        return silenceTimeout.ms(clockMs());
     }
 
     @Override

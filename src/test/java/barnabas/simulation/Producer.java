@@ -9,18 +9,18 @@ final class Producer {
 
     private final int id;
     private final World world;
-    private final Group group;
+    private final ReplicaSet replicaSet;
     private int sequence;
     private long attempt;
     private int target;
     private long acked;
     private boolean stopped;
 
-    Producer(int id, World world, Group group) {
+    Producer(int id, World world, ReplicaSet replicaSet) {
         this.id = id;
         this.world = world;
-        this.group = group;
-        this.target = world.index(group.size());
+        this.replicaSet = replicaSet;
+        this.target = world.index(replicaSet.size());
     }
 
     void send() {
@@ -28,10 +28,10 @@ final class Producer {
             return;
         }
         long mine = ++attempt;
-        int at = group.leaderHint(target);
+        int at = replicaSet.leaderHint(target);
         Request request = new Request(id, sequence, 1 + sequence % 3, answer -> onAnswer(mine, answer));
-        world.after(world.between(0, 3), () -> group.node(at).process(() -> {
-            Node node = group.node(at);
+        world.after(world.between(0, 3), () -> replicaSet.node(at).process(() -> {
+            Node node = replicaSet.node(at);
             node.toReplica(() -> node.driver().produce(request));
         }));
         world.after(TIMEOUT_MS, () -> {
@@ -42,13 +42,13 @@ final class Producer {
     }
 
     private void again() {
-        target = world.index(group.size());
+        target = world.index(replicaSet.size());
         send();
     }
 
     private void onAnswer(long of, Request.Answer answer) {
         if (answer == Request.Answer.OUT_OF_ORDER) {
-            group.history().outOfOrder(new Request(id, sequence, 1, any -> {}));
+            replicaSet.history().outOfOrder(new Request(id, sequence, 1, any -> {}));
         }
         if (of != attempt) {
             return; // the answer to an earlier attempt
@@ -57,7 +57,7 @@ final class Producer {
         if (answer == Request.Answer.ACKED) {
             sequence++;
             acked++;
-            world.after(world.between(5, group.restMs()), this::send);
+            world.after(world.between(5, replicaSet.restMs()), this::send);
         } else {
             world.after(world.between(10, 60), this::again);
         }

@@ -25,7 +25,7 @@ final class Simulation {
     record Result(long acked, long steps, long servedAfterMs, boolean lossy) {}
 
     private final World world;
-    private final Group group;
+    private final ReplicaSet replicaSet;
     private final Scenario scenario;
     private final List<Producer> producers = new ArrayList<>();
 
@@ -44,18 +44,18 @@ final class Simulation {
     Simulation(World world, Scenario scenario, RuleBook rules, Flaw flaw) {
         this.world = world;
         this.scenario = scenario;
-        group = new Group(world, scenario, rules, flaw);
+        replicaSet = new ReplicaSet(world, scenario, rules, flaw);
     }
 
     Result run() {
-        for (Node node : group.nodes()) {
+        for (Node node : replicaSet.nodes()) {
             node.start();
         }
         for (int id = 0; id < PRODUCERS; id++) {
-            producers.add(new Producer(id, world, group));
+            producers.add(new Producer(id, world, replicaSet));
             world.after(world.between(0, 500), producers.get(id)::send);
         }
-        group.faults().begin();
+        replicaSet.faults().begin();
         runUntil(scenario.faultsUntilMs());
         long lastFaultMs = world.nowMs();
         long[] before = producers.stream().mapToLong(Producer::acked).toArray();
@@ -63,7 +63,7 @@ final class Simulation {
         long servesAgainMs = SERVES_AGAIN_MS + (scenario.leavesOneStuck() ? Settings.DEFAULT.hungDiskMs() : 0);
         while (!settled(before)) {
             if (world.nowMs() - lastFaultMs > servesAgainMs) {
-                throw group.history().stuck(state());
+                throw replicaSet.history().stuck(state());
             }
             if (world.nowMs() - lastFaultMs > servesAgainMs - 3000 || acknowledgedAll(before)) {
                 producers.forEach(Producer::stop);
@@ -71,10 +71,10 @@ final class Simulation {
             runUntil(world.nowMs() + CHECK_MS);
         }
         return new Result(
-                group.history().acks(),
+                replicaSet.history().acks(),
                 world.steps(),
                 world.nowMs() - lastFaultMs,
-                group.history().lossy());
+                replicaSet.history().lossy());
     }
 
     private void runUntil(long untilMs) {
@@ -85,7 +85,7 @@ final class Simulation {
 
     private void onlyOneServes() {
         Node first = null;
-        for (Node node : group.nodes()) {
+        for (Node node : replicaSet.nodes()) {
             if (!node.up() || node.paused() || node.driver() == null) {
                 continue;
             }
@@ -93,7 +93,7 @@ final class Simulation {
                 if (first != null
                         && first.driver().status().serves()
                         && node.driver().status().serves()) {
-                    throw group.history().bothServe(first.id, node.id);
+                    throw replicaSet.history().bothServe(first.id, node.id);
                 }
                 first = first == null || !first.driver().status().serves() ? node : first;
             }
@@ -114,21 +114,21 @@ final class Simulation {
      * should have, and all of them have the whole log.
      */
     private boolean settled(long[] before) {
-        Node leader = group.leader();
-        if (leader == null || (!acknowledgedAll(before) && !group.history().lossy())) {
+        Node leader = replicaSet.leader();
+        if (leader == null || (!acknowledgedAll(before) && !replicaSet.history().lossy())) {
             return false;
         }
         RaftNode.Status status = leader.driver().status();
         if (!status.serves()
                 || !status.knowsLatest()
                 || status.highWatermark() != status.logEnd()
-                || !group.target().containsAll(status.membership().voters())
-                || status.membership().size() != group.target().size()) {
+                || !replicaSet.target().containsAll(status.membership().voters())
+                || status.membership().size() != replicaSet.target().size()) {
             return false;
         }
-        for (ReplicaId replica : group.target()) {
-            Node node = group.node(replica.broker().value());
-            if (node.id == group.faults().leftStuck()) {
+        for (ReplicaId replica : replicaSet.target()) {
+            Node node = replicaSet.node(replica.broker().value());
+            if (node.id == replicaSet.faults().leftStuck()) {
                 continue;
             }
             if (node.driver() == null || node.driver().highWatermark() != status.highWatermark()) {
@@ -139,8 +139,8 @@ final class Simulation {
     }
 
     private String state() {
-        StringBuilder all = new StringBuilder(scenario + " target=" + group.target());
-        for (Node node : group.nodes()) {
+        StringBuilder all = new StringBuilder(scenario + " target=" + replicaSet.target());
+        for (Node node : replicaSet.nodes()) {
             all.append("\n  node=")
                     .append(node.id)
                     .append(' ')
@@ -150,10 +150,10 @@ final class Simulation {
     }
 
     int elections() {
-        return group.history().elections();
+        return replicaSet.history().elections();
     }
 
     List<String> story() {
-        return group.history().story();
+        return replicaSet.history().story();
     }
 }

@@ -29,7 +29,7 @@ class TlsChannelTest {
 
     private final AtomicInteger reports = new AtomicInteger();
     private final Random random = new Random(7);
-    private final MemoryWire[] wires = MemoryWire.pair(random);
+    private final MemoryChannel[] channels = MemoryChannel.pair(random);
     private SSLEngine serverEngine;
     private SSLEngine clientEngine;
     private TlsChannel server;
@@ -53,8 +53,8 @@ class TlsChannelTest {
         clientEngine = ofClient.createSSLEngine();
         clientEngine.setUseClientMode(true);
         clientEngine.setEnabledProtocols(new String[] {protocol});
-        server = new TlsChannel(wires[0], serverEngine, reports::incrementAndGet, failure -> {});
-        client = new TlsChannel(wires[1], clientEngine, () -> {}, failure -> {});
+        server = new TlsChannel(channels[0], serverEngine, reports::incrementAndGet, failure -> {});
+        client = new TlsChannel(channels[1], clientEngine, () -> {}, failure -> {});
     }
 
     /** Sends bytes in pieces of random size. Fails if the other end does not read exactly these bytes. */
@@ -84,11 +84,11 @@ class TlsChannelTest {
     void bytesArriveUnchangedHoweverLittleTheSocketTakes(String protocol) throws IOException {
         connect(protocol);
         send(client, server, 3_000_000);
-        wires[0].slow(70_000);
-        wires[1].slow(50_000);
+        channels[0].slow(70_000);
+        channels[1].slow(50_000);
         send(server, client, 3_000_000);
         send(client, server, 3_000_000);
-        wires[0].slow(20);
+        channels[0].slow(20);
         send(server, client, 20_000);
         assertThat(serverEngine.getSession().getProtocol()).isEqualTo(protocol);
     }
@@ -163,7 +163,7 @@ class TlsChannelTest {
     @Test
     void aClientThatSpeaksNoTlsIsRefused() throws IOException {
         connect("TLSv1.3");
-        wires[1].write(ByteBuffer.wrap(new byte[] {0, 0, 0, 20, 0, 18, 0, 3, 0, 0, 0, 1, 0, 3, 'a', 'b', 'c'}));
+        channels[1].write(ByteBuffer.wrap(new byte[] {0, 0, 0, 20, 0, 18, 0, 3, 0, 0, 0, 1, 0, 3, 'a', 'b', 'c'}));
         assertThatThrownBy(() -> server.read(ByteBuffer.allocate(100)))
                 .isInstanceOf(SSLException.class)
                 .hasMessageContaining("plaintext");
@@ -174,7 +174,7 @@ class TlsChannelTest {
     void aFailureIsReportedUntilTheOutputIsClosed() throws IOException {
         connect("TLSv1.3");
         send(client, server, 1);
-        wires[1].write(ByteBuffer.wrap(
+        channels[1].write(ByteBuffer.wrap(
                 new byte[] {23, 3, 3, 0, 20, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20}));
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> server.read(ByteBuffer.allocate(100))).isInstanceOf(SSLException.class);

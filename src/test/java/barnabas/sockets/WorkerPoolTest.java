@@ -145,7 +145,7 @@ class WorkerPoolTest {
             for (int i = 0; i < 20; i++) {
                 asked.set(tasksOfOthers.get());
                 watch.awaitReadable();
-                assertThat(waited.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isBetween(0, 2 * Worker.TASKS_PER_LOOK);
+                assertThat(waited.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isBetween(0, 2 * Worker.TASKS_PER_SELECT);
             }
         } finally {
             over.set(true);

@@ -159,7 +159,7 @@ final class TransactionsFixture {
         holdsWrites = false;
         for (Write write : List.copyOf(held)) {
             held.remove(write);
-            write.promises()
+            write.answersOnCommit()
                     .forEach(promise -> answers.put(
                             promise.ticket(), asked.get(promise.ticket()).refused(error)));
             take(transactions.failed(write, error, nowMs));
@@ -190,7 +190,7 @@ final class TransactionsFixture {
     private void commit(Write write) {
         log.addAll(write.records());
         writes.add(write.records().size());
-        write.promises().forEach(promise -> answers.put(promise.ticket(), promise.response()));
+        write.answersOnCommit().forEach(promise -> answers.put(promise.ticket(), promise.response()));
         take(transactions.committed(write, nowMs));
     }
 

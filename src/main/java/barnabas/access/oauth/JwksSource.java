@@ -33,7 +33,7 @@ final class JwksSource implements JwksCache.Source {
     @Override
     public Jwks read() throws IOException {
         try {
-            return Jwks.parse(SavedText.of(isFile() ? file() : get()).text());
+            return Jwks.parse(SavedText.of(isFile() ? readFile() : get()).text());
         } catch (IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }
@@ -43,7 +43,7 @@ final class JwksSource implements JwksCache.Source {
         return "file".equalsIgnoreCase(url.getScheme());
     }
 
-    private byte[] file() throws IOException {
+    private byte[] readFile() throws IOException {
         try (InputStream in = Files.newInputStream(Path.of(url))) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {

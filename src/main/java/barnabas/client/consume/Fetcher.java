@@ -320,7 +320,7 @@ public final class Fetcher {
             }
             return;
         }
-        boolean told = result != null
+        boolean hasNewLeader = result != null
                 && brokers.metadata()
                         .newLeader(
                                 fetch.partition(),
@@ -328,7 +328,7 @@ public final class Fetcher {
                                         result.currentLeader().leaderId(),
                                         result.currentLeader().leaderEpoch()),
                                 FetchCall.node(response, result.currentLeader().leaderId()));
-        if (told) {
+        if (hasNewLeader) {
             onMetadata(); // KIP-951: the new leader can be asked at once
         } else {
             fetch.preferReplica(-1);

@@ -173,9 +173,9 @@ final class GroupSession {
         }
     }
 
-    private void refuse(Errors error, @Nullable String said) {
+    private void refuse(Errors error, @Nullable String detail) {
         String message = "group=" + coordinator.key() + " rejected this member: error=" + error
-                + (said == null ? "" : " " + said);
+                + (detail == null ? "" : " " + detail);
         close();
         owner.onRefused(Failure.of(Remedy.GIVE_UP, message, error.exception(message)));
     }
@@ -228,15 +228,15 @@ final class GroupSession {
     }
 
     private void revoke(Set<GroupMember.Part> revoked) {
-        Set<GroupMember.Part> never = new HashSet<>(revoked);
-        never.retainAll(unresolved);
+        Set<GroupMember.Part> unassigned = new HashSet<>(revoked);
+        unassigned.retainAll(unresolved);
         unresolved.removeAll(revoked);
         Set<TopicPartition> named = names(revoked);
         if (!named.isEmpty()) {
             owner.onRevoked(named);
         }
-        if (!never.isEmpty()) {
-            loop.execute(() -> apply(member.onRevoked(never)));
+        if (!unassigned.isEmpty()) {
+            loop.execute(() -> apply(member.onRevoked(unassigned)));
         }
     }
 

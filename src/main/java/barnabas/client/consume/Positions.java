@@ -104,14 +104,14 @@ final class Positions {
             this.tickets = tickets;
         }
 
-        private @Nullable PartitionFetch waiting(TopicPartition partition) {
+        private @Nullable PartitionFetch takeExpectedFetch(TopicPartition partition) {
             PartitionFetch fetch = owner.fetch(partition);
             return fetch != null && fetch.acceptResponse(tickets.getOrDefault(partition, -1)) ? fetch : null;
         }
 
         @Override
         public void found(TopicPartition partition, Locator.Found found) {
-            PartitionFetch fetch = waiting(partition);
+            PartitionFetch fetch = takeExpectedFetch(partition);
             if (fetch != null) {
                 if (found.error() == Errors.NONE) {
                     found(fetch, found);
@@ -126,7 +126,7 @@ final class Positions {
 
         @Override
         public void failed(TopicPartition partition, RequestFailure failure) {
-            PartitionFetch fetch = waiting(partition);
+            PartitionFetch fetch = takeExpectedFetch(partition);
             if (fetch != null) {
                 owner.onLeaderless(fetch);
                 owner.onSettled();

@@ -16,7 +16,7 @@ public abstract class CoordinatorQuery<T> {
      */
     private static final int ATTEMPTS_MIN = 3;
 
-    private static final Duration PATIENCE_MAX = Duration.ofSeconds(10);
+    private static final Duration ATTEMPT_TIMEOUT_MAX = Duration.ofSeconds(10);
 
     private final Loop loop;
     private final Coordinator coordinator;
@@ -36,7 +36,7 @@ public abstract class CoordinatorQuery<T> {
         this.coordinator = coordinator;
         this.backoff = coordinator.retries();
         Duration share = timeout.dividedBy(ATTEMPTS_MIN);
-        this.attemptTimeout = share.compareTo(PATIENCE_MAX) < 0 ? share : PATIENCE_MAX;
+        this.attemptTimeout = share.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? share : ATTEMPT_TIMEOUT_MAX;
         this.untilMs = loop.nowMs() + timeout.toMillis();
         this.late = late;
         this.what = what + " of " + coordinator;
@@ -47,8 +47,8 @@ public abstract class CoordinatorQuery<T> {
     protected abstract void ask(Coordinator.Reply answer);
 
     /**
-     * Processes the response. Must call {@link #completeOrRetry}, {@link #complete}, {@link #fail} or {@link #retry}, now or
-     * later.
+     * Processes the response. Must call {@link #completeOrRetry}, {@link #complete}, {@link #fail} or {@link #retry},
+     * now or later.
      */
     protected abstract void on(ApiMessage response, short version);
 

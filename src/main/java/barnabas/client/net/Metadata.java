@@ -82,9 +82,9 @@ public final class Metadata {
         for (MetadataResponsePartition partition : response.partitions()) {
             int index = partition.partitionIndex();
             if (index >= 0 && index < leaders.length) {
-                Leader told = new Leader(partition.leaderId(), partition.leaderEpoch());
+                Leader announced = new Leader(partition.leaderId(), partition.leaderEpoch());
                 Leader old = index < before.size() ? before.get(index) : Leader.NONE;
-                leaders[index] = told.epoch() != NO_EPOCH && told.epoch() < old.epoch() ? old : told;
+                leaders[index] = announced.epoch() != NO_EPOCH && announced.epoch() < old.epoch() ? old : announced;
             }
         }
         if (known != null) {

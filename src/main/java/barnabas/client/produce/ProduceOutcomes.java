@@ -75,8 +75,8 @@ final class ProduceOutcomes {
                 throttled(response.throttleTimeMs());
                 acked(part, result.baseOffset(), result.logAppendTimeMs());
             } else {
-                String said = result.errorMessage() == null ? "" : result.errorMessage();
-                onError(part, Errors.forCode(result.errorCode()), said, response, result);
+                String detail = result.errorMessage() == null ? "" : result.errorMessage();
+                onError(part, Errors.forCode(result.errorCode()), detail, response, result);
             }
         });
     }
@@ -103,7 +103,7 @@ final class ProduceOutcomes {
     private void onError(
             ProduceCall.Part part,
             Errors error,
-            String said,
+            String detail,
             ProduceResponseData response,
             @Nullable PartitionProduceResponse result) {
         PartitionQueue queue = part.queue();
@@ -112,7 +112,7 @@ final class ProduceOutcomes {
             case DUPLICATE_SEQUENCE_NUMBER -> acked(part, -1, -1); // an earlier attempt has written it
             case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH -> {
                 if (gate != null && (error == Errors.INVALID_PRODUCER_EPOCH || queue.isOldest(batch))) {
-                    refuse(part, error, said); // only the coordinator can begin another epoch (rule X45)
+                    refuse(part, error, detail); // only the coordinator can begin another epoch (rule X45)
                 } else {
                     queue.onOutOfSequence(batch);
                 }
@@ -121,14 +121,14 @@ final class ProduceOutcomes {
                 if (batch.recordCount() > 1) {
                     queue.split(batch);
                 } else {
-                    refuse(part, error, said);
+                    refuse(part, error, detail);
                 }
             }
             default -> {
                 if (error.exception() instanceof RetriableException) {
                     retry(part, error, response, result);
                 } else {
-                    refuse(part, error, said);
+                    refuse(part, error, detail);
                 }
             }
         }
@@ -165,11 +165,11 @@ final class ProduceOutcomes {
         }
     }
 
-    private void refuse(ProduceCall.Part part, Errors error, String said) {
+    private void refuse(ProduceCall.Part part, Errors error, String detail) {
         part.queue().complete(part.batch());
         settled.accept(part.batch().weight());
         String message = "batch of records=" + part.batch().recordCount() + " partition="
-                + part.queue().partition() + " was refused error=" + error + (said.isEmpty() ? "" : ": " + said);
+                + part.queue().partition() + " was refused error=" + error + (detail.isEmpty() ? "" : ": " + detail);
         Failure failure =
                 new Failure(remedy(part, error), message, part.queue().partition(), -1, error.exception(message));
         if (gate != null) {

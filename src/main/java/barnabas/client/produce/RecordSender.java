@@ -120,7 +120,7 @@ public final class RecordSender {
     }
 
     /** From now on, batches do not wait for more records. */
-    public void hurry() {
+    public void stopLingering() {
         flushing = true;
         drainSoon();
     }

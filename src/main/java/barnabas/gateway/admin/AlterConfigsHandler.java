@@ -48,7 +48,7 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
                 response.responses().add(result(resource, Outcome.refused(Errors.INVALID_REQUEST, message)));
             } else {
                 asked.add(resource);
-                changes.add(new ConfigChanges(target, resource.resourceName(), settings(resource), true));
+                changes.add(new ConfigChanges(target, resource.resourceName(), changes(resource), true));
             }
         }
         if (changes.isEmpty()) {
@@ -71,7 +71,7 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
         return new ConfigTargets.Name(resource.resourceType(), resource.resourceName());
     }
 
-    private static List<Change> settings(AlterConfigsResource resource) {
+    private static List<Change> changes(AlterConfigsResource resource) {
         return resource.configs().stream()
                 .map(config -> new Change(config.name(), Op.SET, config.value()))
                 .toList();

@@ -151,9 +151,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                             .produce(batches, body.acks(), timeoutMs(body, topic, partition.index()), sender(request))
                     : CompletableFuture.completedFuture(ProduceResult.refused(readable));
             gathering.await(outcome, (produced, failure) -> {
-                ProduceResult became = produced == null ? serverError(failure) : produced;
-                count(meter, taken, became);
-                fill(result, became, request, topic);
+                ProduceResult produceResult = produced == null ? serverError(failure) : produced;
+                count(meter, taken, produceResult);
+                fill(result, produceResult, request, topic);
             });
         }
     }

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
  * The parts of this broker that the handlers of consumer-group APIs use.
  *
  * @param createsStateTopic creates {@code __transaction_state}, which does not exist yet
- * @param patient names of client software (KIP-511) whose members continue to consume while a heartbeat waits for its
- *     response
+ * @param heartbeatWaitClients names of client software (KIP-511) whose members continue to consume while a heartbeat
+ *     waits for its response
  */
 public record GroupContext(
         MetadataCache metadata,
         Leaders leaders,
         GroupCoordinators coordinators,
         Consumer<MetadataImage> createsStateTopic,
-        Set<String> patient) {
+        Set<String> heartbeatWaitClients) {
     public GroupContext {
-        patient = Set.copyOf(patient);
+        heartbeatWaitClients = Set.copyOf(heartbeatWaitClients);
     }
 
     /**

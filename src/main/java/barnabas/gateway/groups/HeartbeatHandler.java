@@ -28,7 +28,7 @@ final class HeartbeatHandler implements ApiHandler<HeartbeatRequestData, Heartbe
     @Override
     public void handle(ApiRequest<HeartbeatRequestData> request, Reply<HeartbeatResponseData> reply) {
         HeartbeatRequestData body = request.body();
-        boolean mayWait = context.patient().contains(request.software());
+        boolean mayWait = context.heartbeatWaitClients().contains(request.software());
         Answers.send(
                 context.ask(new GroupRequest.Heartbeat(body, mayWait), request),
                 HeartbeatResponseData.class::cast,

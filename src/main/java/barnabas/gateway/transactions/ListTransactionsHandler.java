@@ -39,7 +39,7 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
         String pattern = request.body().transactionalIdPattern();
         if (pattern != null
                 && !pattern.isEmpty()
-                && !TopicRegex.wrongWith(pattern).isEmpty()) {
+                && !TopicRegex.validate(pattern).isEmpty()) {
             reply.send(new ListTransactionsResponseData().setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code()));
             return;
         }

@@ -14,7 +14,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.TransferResponder;
 import barnabas.controller.Controller;
 import barnabas.controller.ControllerClient;
-import barnabas.controller.ControllerSeat;
+import barnabas.controller.ControllerLocation;
 import barnabas.controller.ControllerSettings;
 import barnabas.controller.MetadataReplayer;
 import barnabas.controller.ProducerIds;
@@ -124,7 +124,8 @@ public final class AdminBroker implements AutoCloseable {
                 }));
         client = new ControllerClient(
                 Adapter.spawnAnonymous(
-                        system, RequestForwarder.create(() -> new ControllerSeat(SELF, 1, controller), applied::get)),
+                        system,
+                        RequestForwarder.create(() -> new ControllerLocation(SELF, 1, controller), applied::get)),
                 Adapter.toTyped(system).scheduler());
         client.registerBroker(
                         "castle",

@@ -244,7 +244,7 @@ final class Coordinator implements Partition.Coordination, Server<TransactionReq
         step.answers().forEach(this::answer);
         for (Write write : step.writes()) {
             if (flaw == Flaw.ANSWERS_BEFORE_THE_COMMIT) {
-                write.promises().forEach(this::answer);
+                write.answersOnCommit().forEach(this::answer);
             }
             queue.add(flaw == Flaw.ABORTS_RAISE_THE_EPOCH_TWICE ? FlawedState.raised(write) : write);
         }
@@ -276,12 +276,12 @@ final class Coordinator implements Partition.Coordination, Server<TransactionReq
     }
 
     private void commit(Write write) {
-        write.promises().forEach(this::answer);
+        write.answersOnCommit().forEach(this::answer);
         carryOut(serving().committed(write, nowMs()));
     }
 
     private void fail(Write write) {
-        write.promises().forEach(promise -> {
+        write.answersOnCommit().forEach(promise -> {
             Ask ask = asked.get(promise.ticket());
             if (ask != null) {
                 answer(new Answer(promise.ticket(), ask.request().refused(Errors.COORDINATOR_NOT_AVAILABLE)));

@@ -22,7 +22,7 @@ final class FlawedState {
                             : record;
                 })
                 .toList();
-        return new Write(write.transactionalId(), records, write.promises());
+        return new Write(write.transactionalId(), records, write.answersOnCommit());
     }
 
     static TransactionRecord forgetful(TransactionRecord record) {

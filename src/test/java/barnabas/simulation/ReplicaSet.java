@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** The brokers of a simulation, their network, and the replicas that the partition should have. */
-final class Group {
+final class ReplicaSet {
     private final World world;
     private final Scenario scenario;
     private final RuleBook rules;
@@ -24,7 +24,7 @@ final class Group {
     private List<ReplicaId> target;
     private long directories;
 
-    Group(World world, Scenario scenario, RuleBook rules, Flaw flaw) {
+    ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw) {
         this.world = world;
         this.scenario = scenario;
         this.rules = rules;

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
  * and of its own level only those that its entry names. Sub-packages, such as {@code gateway.admin}, belong to their
  * package.
  */
-public final class Rooms {
+public final class PackageTable {
     /** @param beside packages of the same level that may be imported */
-    private record Room(int level, boolean pure, Set<String> beside) {}
+    private record Row(int level, boolean pure, Set<String> beside) {}
 
-    private static final Map<String, Room> TABLE = Map.ofEntries(
+    private static final Map<String, Row> TABLE = Map.ofEntries(
             Map.entry("cli", level(8)),
             Map.entry("server", level(7)),
             Map.entry("cluster", level(6)),
@@ -51,16 +51,16 @@ public final class Rooms {
     private final String root;
 
     /** @param root the package whose sub-packages are in the table */
-    public Rooms(String root) {
+    public PackageTable(String root) {
         this.root = root;
     }
 
-    private static Room level(int level, String... beside) {
-        return new Room(level, false, Set.of(beside));
+    private static Row level(int level, String... beside) {
+        return new Row(level, false, Set.of(beside));
     }
 
-    private static Room pure(int level, String... beside) {
-        return new Room(level, true, Set.of(beside));
+    private static Row pure(int level, String... beside) {
+        return new Row(level, true, Set.of(beside));
     }
 
     public String root() {
@@ -85,13 +85,13 @@ public final class Rooms {
     }
 
     public boolean pure(String fullName) {
-        return of(fullName).map(TABLE::get).filter(Room::pure).isPresent();
+        return of(fullName).map(TABLE::get).filter(Row::pure).isPresent();
     }
 
     /** Whether {@code from} may import {@code to}. Another rule reports packages that are not in the table. */
     public boolean mayImport(String from, String to) {
-        Room importer = TABLE.get(from);
-        Room imported = TABLE.get(to);
+        Row importer = TABLE.get(from);
+        Row imported = TABLE.get(to);
         if (from.equals(to) || importer == null || imported == null) {
             return true;
         }
@@ -115,7 +115,7 @@ public final class Rooms {
 
     /** For the text of a failure: {@code gateway (level 6)}. */
     public String described(String name) {
-        Room known = TABLE.get(name);
+        Row known = TABLE.get(name);
         return known == null ? name + " (not in the table)" : name + " (level " + known.level() + ")";
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * Rule F6: if the other side is not a broker of this cluster, or not the expected one, its connection is closed with
  * one log line.
  */
-class StrangerTest {
+class UnknownPeerTest {
     private final LogLines log = new LogLines();
     private LinkedBroker one;
 

@@ -9,4 +9,4 @@ import barnabas.model.BrokerId;
  * @param epoch the epoch in which it leads; each new controller has a new epoch
  * @param controller its {@link Controller}, on this broker or over remoting
  */
-public record ControllerSeat(BrokerId broker, int epoch, ActorRef<Controller.Command> controller) {}
+public record ControllerLocation(BrokerId broker, int epoch, ActorRef<Controller.Command> controller) {}

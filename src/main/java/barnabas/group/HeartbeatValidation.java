@@ -7,20 +7,20 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the fields of a ConsumerGroupHeartbeat, before its group is looked up (KIP-848). */
-final class HeartbeatForm {
+final class HeartbeatValidation {
     static final int JOINS = 0;
 
     /** Since this version, the client creates the member id (KIP-1082). */
     private static final short OWN_ID_SINCE = 1;
 
-    private static final int NOT_SAID = -1;
+    private static final int NOT_SET = -1;
 
-    private HeartbeatForm() {}
+    private HeartbeatValidation() {}
 
     /** Null if the request is valid. */
-    static @Nullable Refusal wrongWith(
+    static @Nullable Refusal validate(
             ConsumerGroupHeartbeatRequestData body, short version, ConsumerSettings settings) {
-        String wrong = wrongWith(body, version);
+        String wrong = validate(body, version);
         if (!wrong.isEmpty()) {
             return new Refusal(Errors.INVALID_REQUEST, wrong);
         }
@@ -32,11 +32,11 @@ final class HeartbeatForm {
                             + ".");
         }
         String regex = body.subscribedTopicRegex();
-        String badRegex = regex == null || regex.isEmpty() ? "" : TopicRegex.wrongWith(regex);
+        String badRegex = regex == null || regex.isEmpty() ? "" : TopicRegex.validate(regex);
         return badRegex.isEmpty() ? null : new Refusal(Errors.INVALID_REGULAR_EXPRESSION, badRegex);
     }
 
-    private static String wrongWith(ConsumerGroupHeartbeatRequestData body, short version) {
+    private static String validate(ConsumerGroupHeartbeatRequestData body, short version) {
         int epoch = body.memberEpoch();
         if (isBlank(body.instanceId())) {
             return "The instance id is blank.";
@@ -48,16 +48,18 @@ final class HeartbeatForm {
             return "An id or a name in the request is too long.";
         }
         return switch (epoch) {
-            case JOINS -> wrongWithJoin(body);
-            case CurrentAssignment.AWAY -> body.instanceId() == null
+            case JOINS -> validateJoin(body);
+            case CurrentAssignment.LEFT_TEMPORARILY_EPOCH -> body.instanceId() == null
                     ? "Only a member with an instance id can leave for a while."
                     : "";
-            default -> epoch < CurrentAssignment.AWAY ? "A member cannot have the epoch " + epoch + "." : "";
+            default -> epoch < CurrentAssignment.LEFT_TEMPORARILY_EPOCH
+                    ? "A member cannot have the epoch " + epoch + "."
+                    : "";
         };
     }
 
-    private static String wrongWithJoin(ConsumerGroupHeartbeatRequestData body) {
-        if (body.rebalanceTimeoutMs() <= NOT_SAID) {
+    private static String validateJoin(ConsumerGroupHeartbeatRequestData body) {
+        if (body.rebalanceTimeoutMs() <= NOT_SET) {
             return "A member that joins must send its rebalance timeout.";
         } else if (body.topicPartitions() == null || !body.topicPartitions().isEmpty()) {
             return "A member that joins must send an empty list of partitions.";
@@ -81,7 +83,7 @@ final class HeartbeatForm {
     /** Whether the request has all fields. Members send them all if they are not sure what the coordinator knows. */
     static boolean isFull(ConsumerGroupHeartbeatRequestData body) {
         return body.memberEpoch() == JOINS
-                || (body.rebalanceTimeoutMs() != NOT_SAID
+                || (body.rebalanceTimeoutMs() != NOT_SET
                         && (body.subscribedTopicNames() != null || body.subscribedTopicRegex() != null)
                         && body.topicPartitions() != null);
     }

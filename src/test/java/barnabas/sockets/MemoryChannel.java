@@ -4,22 +4,22 @@ import java.nio.ByteBuffer;
 import java.util.Random;
 
 /** One end of a connection in memory. It takes and returns some bytes at a time, and sometimes none. */
-final class MemoryWire extends FakeChannel {
+final class MemoryChannel extends FakeChannel {
     private static final int ROOM = 200_000;
 
     private final Random random;
     private final ByteBuffer arrived = ByteBuffer.allocate(ROOM);
-    private MemoryWire other = this;
+    private MemoryChannel other = this;
     private boolean ended;
     private int most = Integer.MAX_VALUE;
 
-    private MemoryWire(Random random) {
+    private MemoryChannel(Random random) {
         this.random = random;
     }
 
     /** Connects two ends. */
-    static MemoryWire[] pair(Random random) {
-        MemoryWire[] ends = {new MemoryWire(random), new MemoryWire(random)};
+    static MemoryChannel[] pair(Random random) {
+        MemoryChannel[] ends = {new MemoryChannel(random), new MemoryChannel(random)};
         ends[0].other = ends[1];
         ends[1].other = ends[0];
         return ends;

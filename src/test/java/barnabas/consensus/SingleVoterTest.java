@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class GroupOfOneTest {
+class SingleVoterTest {
     private static final Membership ALONE = new Membership(List.of(Bench.ONE));
 
     @Test
@@ -37,7 +37,7 @@ class GroupOfOneTest {
         bench.on(new Input.Tick());
         bench.links.announced = 1;
         bench.stored();
-        assertThat(bench.replica.admission(bench.moment())).isEqualTo(RaftNode.Admission.OPEN);
+        assertThat(bench.replica.admission(bench.context())).isEqualTo(RaftNode.Admission.OPEN);
 
         Output.Persist persist =
                 bench.on(new Input.Propose(List.of(3, 2))).persists().get(0);
