@@ -7,7 +7,7 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.japi.AsyncWriteJournal;
 import akka.serialization.SerializationExtension;
 import barnabas.log.SegmentFiles;
-import barnabas.log.file.SpareRoom;
+import barnabas.log.file.SpareSpace;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.time.InstantSource;
@@ -46,7 +46,7 @@ public final class BarnabasJournal extends AsyncWriteJournal {
         JournalSettings settings = JournalSettings.of(config, configPath);
         return new EventJournal(
                 settings,
-                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareRoom(settings.dir(), "events.spare")),
+                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareSpace(settings.dir(), "events.spare")),
                 system.dispatchers().lookup(config.getString("blocking-dispatcher")),
                 new EventCodec(SerializationExtension.get(system), InstantSource.system()),
                 OpenLogs.get(system).writtenCounter());

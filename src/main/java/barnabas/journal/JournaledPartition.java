@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A write that arrives while the partition is shut comes from an earlier incarnation of that actor, and is refused
  * (rule L6).
  *
- * <p>The journal's actor calls {@link #shut} and {@link #mayAsk} at any time. The other methods may wait for the disk.
+ * <p>The journal's actor calls {@link #shut} and {@link #accepts} at any time. The other methods may wait for the disk.
  * Except for {@link #keep}, only one of them runs at a time.
  */
 final class JournaledPartition {
@@ -67,7 +67,7 @@ final class JournaledPartition {
     }
 
     /** A log that is shut after a truncation can still be released. */
-    boolean mayAsk(OpenLog.Request request) {
+    boolean accepts(OpenLog.Request request) {
         return request instanceof OpenLog.Release ? log == request.log().log() : open == request.log();
     }
 

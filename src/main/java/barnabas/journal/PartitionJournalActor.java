@@ -176,7 +176,7 @@ public final class PartitionJournalActor extends AbstractActor {
     private void serve(OpenLog.Request request) {
         String persistenceId = request.log().id().value();
         JournaledPartition partition = partitions.get(persistenceId);
-        if (partition == null || !partition.mayAsk(request)) {
+        if (partition == null || !partition.accepts(request)) {
             request.done()
                     .completeExceptionally(new IllegalStateException(
                             "persistenceId=" + persistenceId + " is no longer open for this incarnation"));

@@ -128,7 +128,7 @@ public final class Checkpoints {
         }
         try {
             Checkpoint atStart = replay(log.view(), newStart, limits.aside());
-            log.files().toFreeRoom(() -> store(log, atStart));
+            log.files().toFreeSpace(() -> store(log, atStart));
         } catch (IOException | CorruptBatchException e) {
             LOG.warn(
                     "log={} deletes the batches below offset={} without a checkpoint, so a crash would make it forget"

@@ -48,7 +48,7 @@ record Cleanable(long firstDirtyOffset, long endOffset, long cleanBytes, long di
             }
             end = segment.endOffset();
             if (segment.baseOffset() < firstDirtyOffset) {
-                clean += segment.bytes(); // the map of the last pass had no room for all of its keys
+                clean += segment.bytes(); // the map of the last pass had no space for all of its keys
             } else {
                 dirty += segment.bytes();
             }

@@ -121,10 +121,10 @@ final class Cleaning {
                 requireCrc(segment, batches);
                 // A batch that does not fit into an empty map never will. Its keys are left out, and their older values
                 // stay.
-                if (!map.hasRoomFor(header.recordCount()) && map.keys() > 0) {
+                if (!map.hasCapacityFor(header.recordCount()) && map.keys() > 0) {
                     return header.baseOffset();
                 }
-                if (!header.isControl() && !aborted.contains(header) && map.hasRoomFor(header.recordCount())) {
+                if (!header.isControl() && !aborted.contains(header) && map.hasCapacityFor(header.recordCount())) {
                     put(map, batches.batch());
                 }
                 moved.bytes(header.sizeInBytes());

@@ -49,7 +49,7 @@ final class FlushLogFile {
         return path;
     }
 
-    long room() {
+    long freeBytes() {
         return bytesMax - end;
     }
 

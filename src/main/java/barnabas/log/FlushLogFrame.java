@@ -15,14 +15,14 @@ final class FlushLogFrame {
 
     private int bytesMax;
 
-    /** Begins a frame for a file with this much room. */
-    void begin(long room) {
-        bytesMax = (int) Math.min(room, FRAME_BYTES_MAX);
+    /** Begins a frame for a file with this much space. */
+    void begin(long freeBytes) {
+        bytesMax = (int) Math.min(freeBytes, FRAME_BYTES_MAX);
         buffer.clear().position(FRAME_HEAD_BYTES);
     }
 
-    /** The room that a frame with one entry of this length needs. */
-    static int roomFor(int length) {
+    /** The space that a frame with one entry of this length needs. */
+    static int bytesFor(int length) {
         return FlushLogFormat.padded(FRAME_HEAD_BYTES + ENTRY_HEAD_BYTES + length);
     }
 

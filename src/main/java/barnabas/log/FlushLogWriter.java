@@ -125,7 +125,7 @@ final class FlushLogWriter {
             request.safeUpTo(safe.offset());
             return null;
         }
-        if (!makeRoom(end.position() - safe.position())) {
+        if (!ensureFrameFits(end.position() - safe.position())) {
             return OwnFlush.UNAVAILABLE;
         }
         try {
@@ -140,14 +140,14 @@ final class FlushLogWriter {
         return null;
     }
 
-    private boolean makeRoom(int length) {
+    private boolean ensureFrameFits(int length) {
         if (target != null && frame.fits(length)) {
             return true;
         }
         writeFrame();
         FlushLogFile next = usableFile.get();
         if (next != null) {
-            frame.begin(next.room());
+            frame.begin(next.freeBytes());
         }
         target = next;
         return next != null;
@@ -179,7 +179,7 @@ final class FlushLogWriter {
         copies.forEach(copy -> logs.add(copy.request().log()));
         try {
             counters.frame(file.append(frame.buffer(), logs));
-            files.written(file, file.room() < FlushLogFrame.roomFor(copyBytesMax));
+            files.written(file, file.freeBytes() < FlushLogFrame.bytesFor(copyBytesMax));
             return true;
         } catch (IOException e) {
             failed(e);

@@ -2,7 +2,7 @@ package barnabas.log;
 
 import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.DurableFiles;
-import barnabas.log.file.SpareRoom;
+import barnabas.log.file.SpareSpace;
 import barnabas.model.Position;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ record LogEditor(
         DurableFiles.syncFolder(log.directory());
     }
 
-    void advanceStart(long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion) throws IOException {
+    void advanceStart(long newStart, List<Vote> voters, SpareSpace.Step beforeDeletion) throws IOException {
         flushes.requireUsable();
         LogView now = log.view();
         if (newStart > now.endOffset()) {
@@ -82,7 +82,7 @@ record LogEditor(
         }
     }
 
-    private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion)
+    private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, SpareSpace.Step beforeDeletion)
             throws IOException {
         synchronized (flushes) {
             if (drop > 0) {
@@ -96,14 +96,14 @@ record LogEditor(
                 }
                 DurableFiles.createFolders(log.directory());
                 LogOrigin start = new LogOrigin(new Position(now.epochBelow(newStart), newStart), voters);
-                log.files().toFreeRoom(() -> StartFile.write(log.directory(), start));
+                log.files().toFreeSpace(() -> StartFile.write(log.directory(), start));
                 beforeDeletion.run();
                 Segment[] rest = Arrays.copyOfRange(now.segments(), drop, now.segments().length);
                 log.publish(rest, newStart, now.position(), now.active());
                 for (int i = 0; i < drop; i++) {
                     now.segments()[i].delete();
                 }
-                log.files().keepSpareRoom();
+                log.files().keepSpareSpace();
             } catch (IOException e) {
                 throw flushes.failed("cannot move its start to=" + newStart, e);
             }

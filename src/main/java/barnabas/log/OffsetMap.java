@@ -29,9 +29,9 @@ final class OffsetMap {
 
     /** @param bytes the memory that the map may use */
     OffsetMap(int bytes) {
-        int room = bytes / BYTES_PER_KEY;
-        this.places = new long[room * WORDS];
-        this.keysMax = (int) (room * LOAD_MAX);
+        int capacity = bytes / BYTES_PER_KEY;
+        this.places = new long[capacity * WORDS];
+        this.keysMax = (int) (capacity * LOAD_MAX);
         try {
             this.digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {
@@ -40,7 +40,7 @@ final class OffsetMap {
     }
 
     /** Whether so many further keys fit in any case. */
-    boolean hasRoomFor(int more) {
+    boolean hasCapacityFor(int more) {
         return more <= keysMax - keys;
     }
 
@@ -78,14 +78,14 @@ final class OffsetMap {
         ByteBuffer hash = ByteBuffer.wrap(digest.digest());
         high = hash.getLong();
         low = hash.getLong();
-        int room = places.length / WORDS;
-        int index = (int) Long.remainderUnsigned(high, room);
+        int capacity = places.length / WORDS;
+        int index = (int) Long.remainderUnsigned(high, capacity);
         while (true) {
             int at = index * WORDS;
             if (places[at + 2] == 0 || (places[at] == high && places[at + 1] == low)) {
                 return at;
             }
-            index = index + 1 == room ? 0 : index + 1;
+            index = index + 1 == capacity ? 0 : index + 1;
         }
     }
 }

@@ -3,7 +3,7 @@ package barnabas.log;
 import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.DamageFile;
 import barnabas.log.file.DurableFiles;
-import barnabas.log.file.SpareRoom;
+import barnabas.log.file.SpareSpace;
 import barnabas.log.producer.Checkpoint;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
@@ -185,7 +185,7 @@ public final class PartitionLog implements AutoCloseable {
      * @throws UnexpectedEndException if the log ends elsewhere
      * @throws IllegalArgumentException if offsets are not contiguous (but see {@link #allowGapsBelow}), if epochs go
      *     back, or if a buffer has anything but whole batches
-     * @throws DiskFullException if there is no room. Nothing was appended, and a later append may succeed
+     * @throws DiskFullException if there is no space. Nothing was appended, and a later append may succeed
      * @throws LogFailedException if a write failed for another reason, now or before
      */
     public Appended append(ByteBuffer[] batches, long expectedEndOffset) throws IOException {
@@ -279,7 +279,7 @@ public final class PartitionLog implements AutoCloseable {
      * @param beforeDeletion runs if segments are to be deleted, when the new start is on disk and the view still has
      *     them
      */
-    void advanceStart(long newStart, List<Vote> voters, SpareRoom.Step beforeDeletion) throws IOException {
+    void advanceStart(long newStart, List<Vote> voters, SpareSpace.Step beforeDeletion) throws IOException {
         editor.advanceStart(newStart, voters, beforeDeletion);
     }
 

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 public sealed interface ReadResult {
     /** Batches, in memory or in their file. */
     sealed interface Found extends ReadResult {
-        WireBytes wire();
+        WireBytes batches();
     }
 
     /** There is nothing to read at this offset now: it is at the end or at the bound, or the log has just changed. */
@@ -19,13 +19,13 @@ public sealed interface ReadResult {
      */
     record Batches(ByteBuffer bytes) implements Found {
         @Override
-        public WireBytes wire() {
+        public WireBytes batches() {
             return new WireBytes.InMemory(bytes);
         }
     }
 
     /** The same batches, left in their file. Only {@link LogView#readToSend} returns this. */
-    record InFile(WireBytes.InFile wire) implements Found {}
+    record InFile(WireBytes.InFile batches) implements Found {}
 
     /** The offset is below the log's start or above its end, or its segment was deleted meanwhile. */
     record OutOfRange() implements ReadResult {}

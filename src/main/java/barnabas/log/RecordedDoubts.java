@@ -23,12 +23,12 @@ record RecordedDoubts(StateLog stateLog, Uuid bootId) implements FlushLog.Doubts
     public void record(Map<Path, Boolean> logs) throws IOException {
         List<CompletableFuture<?>> updates = new ArrayList<>();
         logs.forEach((folder, failed) -> {
-            TopicIdPartition group = PartitionFolder.parse(String.valueOf(folder.getFileName()))
+            TopicIdPartition partition = PartitionFolder.parse(String.valueOf(folder.getFileName()))
                     .orElseThrow()
                     .key();
-            ReplicaRecord state = stateLog.state(group);
+            ReplicaRecord state = stateLog.state(partition);
             if (!state.clean() && (failed || !state.bootId().equals(bootId))) {
-                updates.add(stateLog.update(group, ReplicaRecord::inDoubt).toCompletableFuture());
+                updates.add(stateLog.update(partition, ReplicaRecord::inDoubt).toCompletableFuture());
             }
         });
         try {

@@ -23,7 +23,7 @@ final class Retention {
     }
 
     long dueStart(long nowMs, long highWatermark) throws IOException {
-        log.files().toFreeRoom(() -> appender.rollIfOld(nowMs));
+        log.files().toFreeSpace(() -> appender.rollIfOld(nowMs));
         cleaner.deleteReplaced(nowMs);
         return dueStart(segmentsToDrop(log.view(), log.options(), nowMs, highWatermark));
     }
@@ -37,7 +37,7 @@ final class Retention {
         LogView now = log.view();
         if (drop == now.segments().length) {
             LogView full = now;
-            log.files().toFreeRoom(() -> appender.roll(full));
+            log.files().toFreeSpace(() -> appender.roll(full));
             now = log.view();
         }
         if (drop == 0 && endAtLastRetention == now.endOffset()) {

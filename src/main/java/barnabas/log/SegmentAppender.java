@@ -89,7 +89,7 @@ final class SegmentAppender {
                 DurableFiles.syncParent(log.directory());
             }
             DurableFiles.createFolders(log.directory());
-            log.files().keepSpareRoom();
+            log.files().keepSpareSpace();
             segment.created();
             segment.writing().lease().close();
             flushes.folderChanged();

@@ -1,7 +1,7 @@
 package barnabas.log;
 
 import barnabas.log.file.DurableFiles;
-import barnabas.log.file.SpareRoom;
+import barnabas.log.file.SpareSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +23,14 @@ public final class SegmentFiles {
     private final LogFile.Disk disk;
     private final ArrayDeque<OpenFile> open = new ArrayDeque<>();
     private final FailedLogs failedLogs = new FailedLogs();
-    private final @Nullable SpareRoom spare;
+    private final @Nullable SpareSpace spare;
 
     public SegmentFiles(int openMax) {
         this(openMax, ChannelFile::open, null);
     }
 
-    /** Keeps room for the operations that delete records when the disk is full. */
-    public SegmentFiles(int openMax, SpareRoom spare) {
+    /** Keeps space for the operations that delete records when the disk is full. */
+    public SegmentFiles(int openMax, SpareSpace spare) {
         this(openMax, ChannelFile::open, spare);
     }
 
@@ -39,14 +39,14 @@ public final class SegmentFiles {
         this(openMax, disk, null);
     }
 
-    private SegmentFiles(int openMax, LogFile.Disk disk, @Nullable SpareRoom spare) {
+    private SegmentFiles(int openMax, LogFile.Disk disk, @Nullable SpareSpace spare) {
         this.openMax = openMax;
         this.disk = disk;
         this.spare = spare;
     }
 
-    /** Runs a step that frees room on the disk. It works on a full disk too. */
-    void toFreeRoom(SpareRoom.Step step) throws IOException {
+    /** Runs a step that frees space on the disk. It works on a full disk too. */
+    void toFreeSpace(SpareSpace.Step step) throws IOException {
         if (spare == null) {
             step.run();
         } else {
@@ -54,8 +54,8 @@ public final class SegmentFiles {
         }
     }
 
-    /** Call this while the disk has room. */
-    void keepSpareRoom() {
+    /** Call this while the disk has space. */
+    void keepSpareSpace() {
         if (spare != null) {
             spare.keep();
         }

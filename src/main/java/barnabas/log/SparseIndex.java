@@ -141,8 +141,8 @@ final class SparseIndex {
         Rows now = rows;
         int count = now.count;
         if (count == now.keys.length) {
-            int room = Math.max(MEMORY_ROWS_FIRST, 2 * count);
-            now = new Rows(now.inFile, Arrays.copyOf(now.keys, room), Arrays.copyOf(now.values, room), count);
+            int capacity = Math.max(MEMORY_ROWS_FIRST, 2 * count);
+            now = new Rows(now.inFile, Arrays.copyOf(now.keys, capacity), Arrays.copyOf(now.values, capacity), count);
             rows = now;
         }
         now.keys[count] = key;

@@ -137,8 +137,8 @@ final class ClientRequests {
      * Gives the result when everything below {@code endOffset} is as safe as the request's {@code acks} demand.
      */
     void await(Produce request, long endOffset, ProduceResult result, long nowMs) {
-        WaitingAcks<Answer> group = request.acks() == 0 ? written : request.acks() == 1 ? safe : committed;
-        group.add(endOffset, deadline(request, nowMs), new Answer(request.reply(), result));
+        WaitingAcks<Answer> acks = request.acks() == 0 ? written : request.acks() == 1 ? safe : committed;
+        acks.add(endOffset, deadline(request, nowMs), new Answer(request.reply(), result));
     }
 
     void reachedWritten(long offset) {
@@ -271,8 +271,8 @@ final class ClientRequests {
     }
 
     private void refuseLater() {
-        for (WaitingAcks<Answer> group : List.of(committed, safe, written)) {
-            group.all().forEach(answer -> refused.add(new Answer(answer.reply(), MAYBE_WRITTEN)));
+        for (WaitingAcks<Answer> acks : List.of(committed, safe, written)) {
+            acks.all().forEach(answer -> refused.add(new Answer(answer.reply(), MAYBE_WRITTEN)));
         }
         refuseWaitingLater();
     }

@@ -7,7 +7,7 @@ import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.config.TopicSettings;
-import barnabas.partition.PhaseCommand.Happened;
+import barnabas.partition.PhaseCommand.WriterEvent;
 import barnabas.partition.ReplicaEvent.Failed;
 import barnabas.partition.ReplicaEvent.WriterStopped;
 import java.util.Objects;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link LogWriter} that a replica has at the moment. Each writer opens an incarnation of the log. Its end, and the
- * results of work that was begun for it, reach the replica as {@link Happened}. Used by the replica's actor only.
+ * results of work that was begun for it, reach the replica as {@link WriterEvent}. Used by the replica's actor only.
  */
 final class CurrentWriter implements LogAppender.Work {
     private final ActorContext<ReplicaCommand> context;
@@ -46,13 +46,13 @@ final class CurrentWriter implements LogAppender.Work {
         }
     }
 
-    boolean isStale(Happened happened) {
-        return !happened.writer().equals(writer);
+    boolean isStale(WriterEvent event) {
+        return !event.writer().equals(writer);
     }
 
     Behavior<ReplicaCommand> onTerminated(Terminated ended) {
         Throwable cause = ended instanceof ChildFailed failed ? failed.getCause() : null;
-        context.getSelf().tell(new Happened(ended.getRef(), new WriterStopped(cause)));
+        context.getSelf().tell(new WriterEvent(ended.getRef(), new WriterStopped(cause)));
         return Behaviors.same();
     }
 
@@ -62,7 +62,8 @@ final class CurrentWriter implements LogAppender.Work {
         ActorRef<LogWriter.Write> of = writer;
         if (of != null) {
             context.pipeToSelf(
-                    work, (result, cause) -> new Happened(of, cause == null ? done.apply(result) : new Failed(cause)));
+                    work,
+                    (result, cause) -> new WriterEvent(of, cause == null ? done.apply(result) : new Failed(cause)));
         }
     }
 }

@@ -13,7 +13,7 @@ public final class FeedMemory {
         this.limit = limit;
     }
 
-    /** Returns false if there is no room. */
+    /** Returns false if that would exceed the limit. */
     boolean take(long bytes) {
         if (used.addAndGet(bytes) <= limit) {
             return true;

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how fast this broker sends batches to replicas that do not vote yet, so that moving replicas leaves room for
+ * Limits how fast this broker sends batches to replicas that do not vote yet, so that moving replicas leaves bandwidth for
  * clients (KIP-73). The limits are in bytes per second over all partitions. There is one for this broker as a leader,
  * and one for each other broker as a follower, which every leader applies on its own. Voters are never limited, because
  * producers wait for them. Thread-safe.
@@ -92,11 +92,11 @@ public final class FeedThrottle {
         long asFollower = rates.follower(partition, to);
         synchronized (this) {
             List<Bucket> bounds = bounds(to, asLeader, asFollower, nowMs);
-            long room = wanted;
+            long allowed = wanted;
             for (Bucket bound : bounds) {
-                room = Math.min(room, bound.bytes);
+                allowed = Math.min(allowed, bound.bytes);
             }
-            int taken = (int) Math.max(0, room);
+            int taken = (int) Math.max(0, allowed);
             bounds.forEach(bound -> bound.bytes -= taken);
             return taken;
         }

@@ -29,7 +29,7 @@ final class InSync {
     }
 
     /** Looks at the followers of a leader whose log ends at {@code end}. */
-    Set<BrokerId> look(long nowMs, long end, List<FollowerStatus> followers) {
+    Set<BrokerId> update(long nowMs, long end, List<FollowerStatus> followers) {
         Set<BrokerId> inSync = new TreeSet<>();
         inSync.add(self);
         for (FollowerStatus follower : followers) {

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class InSyncAnnouncer {
     /** Under load, the followers are looked at this often. */
-    private static final long LOOK_MS = 100;
+    private static final long CHECK_MS = 100;
 
     /** The timer for a partition that gets no more input, while a follower is still behind. */
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+    private static final Duration CHECK_AGAIN = Duration.ofMillis(200);
 
     private final BrokerId self;
     private final RaftLink link;
@@ -25,7 +25,7 @@ final class InSyncAnnouncer {
     private final ReplicaMailbox mailbox;
     private @Nullable InSync inSync;
     private Set<BrokerId> announced = Set.of();
-    private long lookedMs;
+    private long checkedMs;
 
     InSyncAnnouncer(BrokerId self, RaftLink link, RaftEvents events, ReplicaMailbox mailbox) {
         this.self = self;
@@ -37,26 +37,26 @@ final class InSyncAnnouncer {
     void elected(long nowMs, long logEnd) {
         inSync = new InSync(self, nowMs, logEnd);
         announced = Set.of();
-        lookedMs = 0;
+        checkedMs = 0;
     }
 
     void stop() {
         inSync = null;
-        mailbox.cancel(RaftCommand.Tick.LOOK);
+        mailbox.cancel(RaftCommand.Tick.CHECK_IN_SYNC);
     }
 
     /** Whether this replica leads, and it is time to look at the followers again. */
     boolean isDue(long nowMs) {
-        return inSync != null && nowMs - lookedMs >= LOOK_MS;
+        return inSync != null && nowMs - checkedMs >= CHECK_MS;
     }
 
-    void look(long nowMs, long logEnd, int epoch, List<FollowerStatus> followers) {
-        InSync look = inSync;
-        if (look == null) {
+    void check(long nowMs, long logEnd, int epoch, List<FollowerStatus> followers) {
+        InSync tracker = inSync;
+        if (tracker == null) {
             return;
         }
-        lookedMs = nowMs;
-        Set<BrokerId> now = look.look(nowMs, logEnd, followers);
+        checkedMs = nowMs;
+        Set<BrokerId> now = tracker.update(nowMs, logEnd, followers);
         if (!now.equals(announced)) {
             events.inSync(announced, now, link);
             announced = now;
@@ -67,7 +67,7 @@ final class InSyncAnnouncer {
                         && (follower.match() < logEnd
                                 || !now.contains(follower.replica().broker())));
         if (catchingUp) {
-            mailbox.start(RaftCommand.Tick.LOOK, LOOK_AGAIN);
+            mailbox.start(RaftCommand.Tick.CHECK_IN_SYNC, CHECK_AGAIN);
         }
     }
 }

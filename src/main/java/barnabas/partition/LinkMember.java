@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 record LinkMember(ActorRef<ReplicaCommand> replica) implements RaftMember {
     @Override
     public void received(Message message, ByteBuffer records, long session, Runnable done) {
-        replica.tell(new RaftCommand.Heard(message, records, session, done));
+        replica.tell(new RaftCommand.Received(message, records, session, done));
     }
 
     @Override

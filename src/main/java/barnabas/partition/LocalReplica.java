@@ -93,7 +93,7 @@ final class LocalReplica implements Replica {
     }
 
     /** Sets the link that shows whether the current leader's lease is valid. Called by the replica's actor only. */
-    void show(RaftLink newer) {
+    void setLink(RaftLink newer) {
         link = newer;
     }
 
@@ -220,7 +220,7 @@ final class LocalReplica implements Replica {
         Published now = published;
         return fetch(
                 now,
-                new Shown(
+                new VisibleRange(
                         now.log().startOffset(),
                         now.highWatermark(),
                         now.highWatermark(),
@@ -237,7 +237,7 @@ final class LocalReplica implements Replica {
         Published now = published;
         return fetch(
                 now,
-                new Shown(
+                new VisibleRange(
                         now.earliestOffset(),
                         now.end(isolation),
                         now.latestOffset(offset),
@@ -267,7 +267,7 @@ final class LocalReplica implements Replica {
 
     /** Uses the leader's last announcement on a link that is alive. */
     @Override
-    public boolean inStep() {
+    public boolean isInSyncFollower() {
         Published now = published;
         return !closed
                 && !now.leads()
@@ -290,7 +290,8 @@ final class LocalReplica implements Replica {
      * @param highWatermark the high watermark that this reader gets
      * @param lastStableOffset the last stable offset that this reader gets
      */
-    private record Shown(long start, long end, long highWatermark, long lastStableOffset, IsolationLevel isolation) {
+    private record VisibleRange(
+            long start, long end, long highWatermark, long lastStableOffset, IsolationLevel isolation) {
         FetchResult nothing(Errors error) {
             return with(error, WireBytes.NOTHING, isolation == IsolationLevel.READ_COMMITTED ? List.of() : null);
         }
@@ -300,26 +301,26 @@ final class LocalReplica implements Replica {
         }
     }
 
-    private FetchResult fetch(Published now, Shown shown, Read reading, long offset, int currentLeaderEpoch) {
+    private FetchResult fetch(Published now, VisibleRange visible, Read reading, long offset, int currentLeaderEpoch) {
         Errors wrong = check(now, currentLeaderEpoch);
         if (wrong != Errors.NONE) {
             return FetchResult.refused(wrong);
         }
-        if (offset >= shown.end() && offset >= shown.start() && !serves(now)) {
+        if (offset >= visible.end() && offset >= visible.start() && !serves(now)) {
             // Rule T2: a client must not wait at a replica that may never learn of new records.
             return FetchResult.refused(Errors.NOT_LEADER_OR_FOLLOWER);
         }
-        if (offset < shown.start() || offset > now.log().endOffset()) {
-            return shown.nothing(Errors.OFFSET_OUT_OF_RANGE);
+        if (offset < visible.start() || offset > now.log().endOffset()) {
+            return visible.nothing(Errors.OFFSET_OUT_OF_RANGE);
         }
         try {
             long from = Math.max(offset, now.log().startOffset());
-            ReadResult read = reading.from(from, shown.end());
+            ReadResult read = reading.from(from, visible.end());
             return read instanceof ReadResult.Found found
-                    ? shown.with(Errors.NONE, found.wire(), aborted(now.log(), shown, from, found.wire()))
-                    : shown.nothing(Errors.OFFSET_OUT_OF_RANGE);
+                    ? visible.with(Errors.NONE, found.batches(), aborted(now.log(), visible, from, found.batches()))
+                    : visible.nothing(Errors.OFFSET_OUT_OF_RANGE);
         } catch (NoSuchFileException deleted) {
-            return shown.nothing(Errors.NONE); // the next fetch uses the newer log
+            return visible.nothing(Errors.NONE); // the next fetch uses the newer log
         } catch (IOException broken) {
             cannotRead(broken);
             return FetchResult.refused(Errors.KAFKA_STORAGE_ERROR);
@@ -330,9 +331,9 @@ final class LocalReplica implements Replica {
      * The aborted transactions among the batches that were read from {@code from} on (rule X32); null if the reader
      * has not asked for them.
      */
-    private static @Nullable List<AbortedTransaction> aborted(LogView log, Shown shown, long from, WireBytes batches)
-            throws IOException {
-        if (shown.isolation() != IsolationLevel.READ_COMMITTED) {
+    private static @Nullable List<AbortedTransaction> aborted(
+            LogView log, VisibleRange visible, long from, WireBytes batches) throws IOException {
+        if (visible.isolation() != IsolationLevel.READ_COMMITTED) {
             return null;
         }
         return batches.size() == 0
@@ -477,7 +478,7 @@ final class LocalReplica implements Replica {
 
     @Override
     public CompletionStage<Producers> producers() {
-        return ask(RaftCommand.TellProducers::new, new Producers(Errors.NOT_LEADER_OR_FOLLOWER, List.of()));
+        return ask(RaftCommand.DescribeProducers::new, new Producers(Errors.NOT_LEADER_OR_FOLLOWER, List.of()));
     }
 
     @Override

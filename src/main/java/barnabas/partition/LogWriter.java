@@ -122,7 +122,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
     }
 
     private void tell(ReplicaEvent event) {
-        replica.tell(new PhaseCommand.Happened(context.getSelf(), event));
+        replica.tell(new PhaseCommand.WriterEvent(context.getSelf(), event));
     }
 
     private static Replayed restored(Replayed replayed, Restored restored) {

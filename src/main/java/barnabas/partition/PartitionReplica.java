@@ -14,8 +14,8 @@ import barnabas.log.DamagedIndexException;
 import barnabas.model.Backoff;
 import barnabas.model.PartitionId;
 import barnabas.partition.PhaseCommand.Closed;
-import barnabas.partition.PhaseCommand.Happened;
-import barnabas.partition.PhaseCommand.LookAtDamage;
+import barnabas.partition.PhaseCommand.WriterEvent;
+import barnabas.partition.PhaseCommand.CheckRepair;
 import barnabas.partition.PhaseCommand.Marked;
 import barnabas.partition.PhaseCommand.Released;
 import barnabas.partition.PhaseCommand.SetAside;
@@ -161,7 +161,7 @@ public final class PartitionReplica {
      */
     private BehaviorBuilder<ReplicaCommand> phase() {
         return Behaviors.receive(ReplicaCommand.class)
-                .onMessage(Happened.class, writer::isStale, stale -> Behaviors.same())
+                .onMessage(WriterEvent.class, writer::isStale, stale -> Behaviors.same())
                 .onSignal(Terminated.class, writer::onTerminated)
                 .onSignal(PreRestart.class, crashed -> onCrashed())
                 .onSignal(PostStop.class, stopped -> onStopped());
@@ -195,12 +195,12 @@ public final class PartitionReplica {
      */
     private BehaviorBuilder<ReplicaCommand> busy() {
         return refusingForNow()
-                .onMessage(Stop.class, this::keep)
-                .onMessage(Delete.class, this::keep)
-                .onMessage(Leave.class, this::keep);
+                .onMessage(Stop.class, this::stashForLater)
+                .onMessage(Delete.class, this::stashForLater)
+                .onMessage(Leave.class, this::stashForLater);
     }
 
-    private Behavior<ReplicaCommand> keep(ReplicaCommand early) {
+    private Behavior<ReplicaCommand> stashForLater(ReplicaCommand early) {
         if (!stash.isFull()) {
             stash.stash(early);
         }
@@ -257,9 +257,9 @@ public final class PartitionReplica {
         context.pipeToSelf(storage.contradicted(), (recorded, failure) -> new Marked(failure));
         return undecided()
                 .onMessage(Marked.class, this::onMarked)
-                .onMessage(Stop.class, this::keep)
-                .onMessage(Delete.class, this::keep)
-                .onMessage(Leave.class, this::keep)
+                .onMessage(Stop.class, this::stashForLater)
+                .onMessage(Delete.class, this::stashForLater)
+                .onMessage(Leave.class, this::stashForLater)
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
@@ -307,7 +307,7 @@ public final class PartitionReplica {
     private Behavior<ReplicaCommand> open() {
         TopicSettings openedWith = settings;
         writer.start(settings);
-        return busy().onMessage(Happened.class, now -> whileOpening(openedWith, now.event()))
+        return busy().onMessage(WriterEvent.class, now -> whileOpening(openedWith, now.event()))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
@@ -332,12 +332,12 @@ public final class PartitionReplica {
         LocalReplica replica = presence.attach(driver);
         outage.over();
         damaged = false;
-        driver.show(replica);
+        driver.publishTo(replica);
         driver.reconfigure(settings);
         driver.retarget(target);
         shared.registry().opened(replica);
         if (repair.damage() != null) {
-            lookAtDamageLater();
+            scheduleRepairCheck();
         }
         return stash.unstashAll(serving(driver));
     }
@@ -352,11 +352,11 @@ public final class PartitionReplica {
     // serving
 
     private Behavior<ReplicaCommand> serving(RaftDriver driver) {
-        return driving(driver)
+        return whileOpen(driver)
                 .onMessage(Produce.class, produce -> onProduce(driver, produce))
                 .onMessage(Stop.class, stop -> handOver(driver))
                 .onMessage(Unreadable.class, found -> onUnreadable(driver, found))
-                .onMessage(LookAtDamage.class, look -> repair(driver))
+                .onMessage(CheckRepair.class, look -> repair(driver))
                 .build();
     }
 
@@ -384,22 +384,22 @@ public final class PartitionReplica {
             driver.handOver(new CompletableFuture<>());
         }
         if (damage != null) {
-            lookAtDamageLater();
+            scheduleRepairCheck();
         }
         return after(driver);
     }
 
-    private void lookAtDamageLater() {
-        timers.startSingleTimer(new LookAtDamage(), repair.pause());
+    private void scheduleRepairCheck() {
+        timers.startSingleTimer(new CheckRepair(), repair.pause());
     }
 
     /** What all phases with an open log do. */
-    private BehaviorBuilder<ReplicaCommand> driving(RaftDriver driver) {
+    private BehaviorBuilder<ReplicaCommand> whileOpen(RaftDriver driver) {
         return phase().onMessage(RaftCommand.class, command -> {
-                    driver.take(command);
+                    driver.handle(command);
                     return after(driver);
                 })
-                .onMessage(Happened.class, now -> whileServing(driver, now.event()))
+                .onMessage(WriterEvent.class, now -> whileServing(driver, now.event()))
                 .onMessage(Retarget.class, changed -> {
                     target = changed;
                     driver.retarget(changed);
@@ -485,7 +485,7 @@ public final class PartitionReplica {
         }
         phase = Phase.HANDING_OVER;
         timers.startSingleTimer(new TimeOut(), HAND_OVER_MAX);
-        return driving(driver)
+        return whileOpen(driver)
                 .onMessage(Produce.class, produce -> onProduce(driver, produce))
                 .onMessage(TimeOut.class, late -> drain(driver))
                 .build();
@@ -501,7 +501,7 @@ public final class PartitionReplica {
             return close(driver);
         }
         timers.startSingleTimer(new TimeOut(), DRAIN_MAX);
-        return driving(driver)
+        return whileOpen(driver)
                 .onMessage(Produce.class, produce -> {
                     ClientRequests.refuse(produce, Errors.NOT_LEADER_OR_FOLLOWER, STOPPING);
                     return Behaviors.same();
@@ -559,7 +559,7 @@ public final class PartitionReplica {
         context.stop(writer.ref()); // it stays the current writer, so that its end is not ignored
         return refusing(why.error, why.message)
                 .onMessage(
-                        Happened.class,
+                        WriterEvent.class,
                         now -> now.event() instanceof WriterStopped ? removeFiles(why) : Behaviors.same())
                 .onAnyMessage(late -> Behaviors.same())
                 .build();

@@ -9,7 +9,7 @@ sealed interface PhaseCommand extends ReplicaCommand {
      * An event of the log's incarnation that {@code writer} has opened. Late events of earlier incarnations are
      * ignored, because they say nothing about the log that is open now.
      */
-    record Happened(ActorRef<?> writer, ReplicaEvent event) implements PhaseCommand {}
+    record WriterEvent(ActorRef<?> writer, ReplicaEvent event) implements PhaseCommand {}
 
     record Released() implements PhaseCommand {}
 
@@ -29,7 +29,7 @@ sealed interface PhaseCommand extends ReplicaCommand {
      */
     record Unreadable(@Nullable LocalReplica by, Throwable cause) implements PhaseCommand {}
 
-    record LookAtDamage() implements PhaseCommand {}
+    record CheckRepair() implements PhaseCommand {}
 
     record Closed(String how, @Nullable Throwable failure) implements PhaseCommand {}
 }

@@ -21,7 +21,7 @@ final class Proposer {
     private final RaftOutputs outputs;
     private final LogAppender appender;
     private final ClientRequests requests;
-    private final LeaderBatches own;
+    private final LeaderBatches leaderBatches;
     private final TransactionJoins joins;
     private final RequestSelection selection;
 
@@ -33,14 +33,14 @@ final class Proposer {
             RaftOutputs outputs,
             LogAppender appender,
             ClientRequests requests,
-            LeaderBatches own) {
+            LeaderBatches leaderBatches) {
         this.shared = storage.shared();
         this.replica = replica;
         this.loop = loop;
         this.outputs = outputs;
         this.appender = appender;
         this.requests = requests;
-        this.own = own;
+        this.leaderBatches = leaderBatches;
         this.joins = new TransactionJoins(storage.id(), requests, (question, ticket) -> ask(mailbox, question, ticket));
         this.selection = new RequestSelection(requests, joins);
     }
@@ -110,7 +110,7 @@ final class Proposer {
         long clockMs = shared.clock().millis();
         boolean brokersTime = outputs.readers().settings().timestampType() == TimestampType.LOG_APPEND_TIME;
         long appendTimeMs = brokersTime ? clockMs : -1;
-        Proposal proposal = new Proposal(own, appender.producers(), appendTimeMs);
+        Proposal proposal = new Proposal(leaderBatches, appender.producers(), appendTimeMs);
         if (requests.markers().areWaiting()) {
             selection.chooseMarkers(
                     proposal, leader(), appender.producers(), appender.end().endOffset(), clockMs);

@@ -30,7 +30,7 @@ sealed interface RaftCommand extends ReplicaCommand {
     record CommittedVoters(CompletableFuture<Set<BrokerId>> reply) implements RaftCommand {}
 
     /** Asks for the idempotent producers, see {@link Replica#producers}. */
-    record TellProducers(CompletableFuture<Replica.Producers> reply) implements RaftCommand {}
+    record DescribeProducers(CompletableFuture<Replica.Producers> reply) implements RaftCommand {}
 
     /** Ends a producer's transaction, see {@link Replica#endTransaction}. */
     record EndTransaction(EndRequest request, CompletableFuture<Errors> reply) implements RaftCommand {}
@@ -39,7 +39,7 @@ sealed interface RaftCommand extends ReplicaCommand {
     record Joined(JoinRequest request, long ticket, JoinResult answer) implements RaftCommand {}
 
     /** A message of another replica of the partition, see {@link barnabas.replication.RaftMember#received}. */
-    record Heard(Message message, ByteBuffer records, long session, Runnable done) implements RaftCommand {}
+    record Received(Message message, ByteBuffer records, long session, Runnable done) implements RaftCommand {}
 
     record Announced(ReplicaId leader, int epoch) implements RaftCommand {}
 
@@ -49,7 +49,7 @@ sealed interface RaftCommand extends ReplicaCommand {
         PROPOSE,
         TICK,
         LINK_CHANGED,
-        LOOK,
+        CHECK_IN_SYNC,
         SUCCESSOR,
         HELD,
         EXPIRY
@@ -84,12 +84,12 @@ sealed interface RaftCommand extends ReplicaCommand {
             handOver.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
         } else if (command instanceof CommittedVoters voters) {
             voters.reply().complete(Set.of());
-        } else if (command instanceof TellProducers tell) {
-            tell.reply().complete(new Replica.Producers(Errors.NOT_LEADER_OR_FOLLOWER, List.of()));
+        } else if (command instanceof DescribeProducers describe) {
+            describe.reply().complete(new Replica.Producers(Errors.NOT_LEADER_OR_FOLLOWER, List.of()));
         } else if (command instanceof EndTransaction end) {
             end.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
-        } else if (command instanceof Heard heard) {
-            heard.done().run();
+        } else if (command instanceof Received incoming) {
+            incoming.done().run();
         }
     }
 }

@@ -41,13 +41,13 @@ final class RaftDriver {
     private final LogUpkeep upkeep;
     private final ClientRequests requests = new ClientRequests();
     private final RaftOutputs outputs;
-    private final LeaderBatches own;
+    private final LeaderBatches leaderBatches;
     private final ReplicaLoop<BatchBytes> loop;
     private final Proposer proposer;
     private final LeadershipTransfers transfers;
     private final FlushChanges flushChanges;
     /** This replica will get {@link RaftCommand.Tick#PROPOSE}. */
-    private boolean gathering;
+    private boolean proposalScheduled;
 
     RaftDriver(
             ActorContext<ReplicaCommand> context,
@@ -68,21 +68,21 @@ final class RaftDriver {
         this.appender = new LogAppender(storage, work, writer, ready, settings.flush());
         this.upkeep = new LogUpkeep(storage, mailbox, work, ready.open().log().reachesBelowStart() ? -1 : base);
         this.outputs = new RaftOutputs(storage, mailbox, link, replica, appender, upkeep, requests, settings, base);
-        this.own = new LeaderBatches(shared.brokerId(), shared.clock(), replica::membership);
-        this.loop = new ReplicaLoop<>(replica, outputs, own);
-        this.proposer = new Proposer(storage, mailbox, replica, loop, outputs, appender, requests, own);
+        this.leaderBatches = new LeaderBatches(shared.brokerId(), shared.clock(), replica::membership);
+        this.loop = new ReplicaLoop<>(replica, outputs, leaderBatches);
+        this.proposer = new Proposer(storage, mailbox, replica, loop, outputs, appender, requests, leaderBatches);
         this.transfers = new LeadershipTransfers(shared.brokerId(), replica, outputs, requests);
         this.flushChanges = new FlushChanges(storage, mailbox, appender);
     }
 
     /** From here on, readers see each change. */
-    void show(LocalReplica local) {
+    void publishTo(LocalReplica local) {
         outputs.readers().begin(local, link);
         input(new Input.MinInsync(outputs.readers().settings().minInsyncReplicas()));
     }
 
     private void input(Input input) {
-        input(input, own);
+        input(input, leaderBatches);
     }
 
     private void input(Input input, BatchBytes batches) {
@@ -109,7 +109,7 @@ final class RaftDriver {
             proposer.leadershipLost();
         }
         proposer.proposeWaiting();
-        outputs.lookIfDue();
+        outputs.checkInSyncIfDue();
     }
 
     // what the actor asks
@@ -183,14 +183,14 @@ final class RaftDriver {
 
     // commands
 
-    void take(RaftCommand command) {
-        if (command instanceof RaftCommand.Heard heard) {
-            heard(heard);
+    void handle(RaftCommand command) {
+        if (command instanceof RaftCommand.Received incoming) {
+            onReceived(incoming);
         } else if (command instanceof RaftCommand.Tick timer) {
             onTimer(timer);
         } else if (command instanceof RaftCommand.Later later) {
             if (later.to() == mailbox) {
-                take(later.result());
+                handle(later.result());
             }
         } else if (command instanceof RaftCommand.Stored stored) {
             stored(stored);
@@ -210,27 +210,27 @@ final class RaftDriver {
             handOver(handOver.reply());
         } else if (command instanceof RaftCommand.EndTransaction end) {
             requests.markers().add(end.request(), end.reply());
-            gather();
+            scheduleProposal();
         } else if (command instanceof RaftCommand.Joined joined) {
             proposer.joined(joined);
             settle();
         } else if (command instanceof RaftCommand.CommittedVoters asked) {
             asked.reply().complete(committedVoters());
-        } else if (command instanceof RaftCommand.TellProducers tell) {
-            tell.reply()
+        } else if (command instanceof RaftCommand.DescribeProducers describe) {
+            describe.reply()
                     .complete(new Producers(Errors.NONE, appender.producers().active()));
         }
     }
 
-    private void heard(RaftCommand.Heard heard) {
-        Message message = heard.message();
-        ByteBuffer records = heard.records();
+    private void onReceived(RaftCommand.Received incoming) {
+        Message message = incoming.message();
+        ByteBuffer records = incoming.records();
         if (message instanceof Message.Reset) {
             outputs.resetCarries(records);
         }
         if (!(message instanceof Message.Append append) || !records.hasRemaining()) {
-            input(new Input.Received(message, heard.session()));
-            heard.done().run();
+            input(new Input.Received(message, incoming.session()));
+            incoming.done().run();
             return;
         }
         ReceivedBatches received;
@@ -238,21 +238,21 @@ final class RaftDriver {
             received = ReceivedBatches.of(records);
         } catch (CorruptBatchException damaged) {
             mailbox.log().warn("partition={} append from={} dropped: {}", id, append.from(), damaged.getMessage());
-            heard.done().run();
+            incoming.done().run();
             return;
         }
-        input(new Input.Received(append.with(received.seen()), heard.session()), received);
+        input(new Input.Received(append.with(received.seen()), incoming.session()), received);
         if (appender.end().endOffset() > appender.writtenEnd()) {
-            appender.holdUntilWritten(appender.end().endOffset(), heard.done());
+            appender.holdUntilWritten(appender.end().endOffset(), incoming.done());
         } else {
-            heard.done().run();
+            incoming.done().run();
         }
     }
 
     private void onTimer(RaftCommand.Tick timer) {
         switch (timer) {
             case PROPOSE -> {
-                gathering = false;
+                proposalScheduled = false;
                 settle();
             }
             case TICK -> {
@@ -261,11 +261,13 @@ final class RaftDriver {
             }
             case LINK_CHANGED -> {
                 tick();
-                outputs.look();
+                outputs.checkInSync();
             }
-            case LOOK -> outputs.look();
+            case CHECK_IN_SYNC -> outputs.checkInSync();
             case SUCCESSOR -> outputs.successorKnown();
-            case HELD -> outputs.reads().takeHeld(outputs.status()).forEach(feed -> follow(outputs.sendBatches(feed)));
+            case HELD -> outputs.reads()
+                    .takeHeld(outputs.status())
+                    .forEach(feed -> inputIfAny(outputs.sendBatches(feed)));
             case EXPIRY -> {
                 // What requests wait for may have changed without any input, for example a link.
                 input(new Input.Tick());
@@ -283,7 +285,7 @@ final class RaftDriver {
     }
 
     /** Carries out what a command or an event has made possible. */
-    private void follow(@Nullable Input next) {
+    private void inputIfAny(@Nullable Input next) {
         if (next != null) {
             input(next);
         }
@@ -304,7 +306,7 @@ final class RaftDriver {
         if (read.failure() != null) {
             outputs.readers().cannotRead(read.failure());
         } else {
-            follow(outputs.reads().send(read.feed(), read.records(), outputs.status(), open().log()));
+            inputIfAny(outputs.reads().send(read.feed(), read.records(), outputs.status(), open().log()));
         }
     }
 
@@ -334,12 +336,12 @@ final class RaftDriver {
     /** Requests that are already in the mailbox share one step of consensus and one write. */
     void produce(Produce request) {
         requests.add(request, shared.links().nowMs());
-        gather();
+        scheduleProposal();
     }
 
-    private void gather() {
-        if (!gathering) {
-            gathering = true;
+    private void scheduleProposal() {
+        if (!proposalScheduled) {
+            proposalScheduled = true;
             mailbox.tell(RaftCommand.Tick.PROPOSE);
         }
     }

@@ -39,11 +39,11 @@ final class RaftEvents {
     /** The last leader that was known, also while there is none. */
     private @Nullable BrokerId lastLeader;
 
-    private String standsBecause = "";
+    private String candidacyReason = "";
     private int attempts;
     private long leaderlessSinceMs = NEVER;
     private long leadsSinceMs = NEVER;
-    private @Nullable BrokerId heir;
+    private @Nullable BrokerId successor;
 
     RaftEvents(Events events, PartitionId id, BrokerId self, InstantSource clock) {
         this.events = events;
@@ -58,85 +58,85 @@ final class RaftEvents {
      * @param links the links at the moment of the input
      * @param nowMs a time of the monotonic clock
      */
-    void after(Input input, RaftNode group, Links links, long nowMs) {
-        Kind now = group.kind();
-        ReplicaId leads = group.leader();
-        if (now == kind && group.term() == term && Objects.equals(leads, leader)) {
-            voters(group);
+    void after(Input input, RaftNode node, Links links, long nowMs) {
+        Kind now = node.kind();
+        ReplicaId leads = node.leader();
+        if (now == kind && node.term() == term && Objects.equals(leads, leader)) {
+            voters(node);
             return;
         }
         if (kind == Kind.LEADER && now != Kind.LEADER) {
-            resigned(input, group, nowMs);
+            resigned(input, node, nowMs);
         }
         if (now != Kind.LEADER && leads == null && leaderlessSinceMs == NEVER) {
             leaderlessSinceMs = nowMs;
         }
         if (kind != Kind.CANDIDATE && (now == Kind.CANDIDATE || now == Kind.LEADER)) {
-            standsBecause = why(input, group, links);
+            candidacyReason = whyCandidate(input, node, links);
             leaderlessSinceMs = leaderlessSinceMs == NEVER ? nowMs : leaderlessSinceMs;
         }
         if (now == Kind.LEADER && kind != Kind.LEADER) {
-            elected(group, nowMs);
+            elected(node, nowMs);
         } else if (now == Kind.FOLLOWER && leads == null && kind == Kind.CANDIDATE) {
-            inVain(group);
+            electionLost(node);
         } else if (now == Kind.FOLLOWER && leads != null && !leads.equals(leader)) {
-            follows(leads.broker(), group, links, nowMs);
+            follows(leads.broker(), node, links, nowMs);
         }
         kind = now;
-        term = group.term();
+        term = node.term();
         leader = leads;
-        voters(group);
+        voters(node);
     }
 
-    private void elected(RaftNode group, long nowMs) {
-        Event elected = about(EventKind.LEADER_ELECTED, standsBecause)
+    private void elected(RaftNode node, long nowMs) {
+        Event elected = event(EventKind.LEADER_ELECTED, candidacyReason)
                 .took(nowMs - leaderlessSinceMs)
-                .with("epoch", group.term());
+                .with("epoch", node.term());
         if (attempts > 0) {
             elected = elected.with("attemptsBefore", attempts);
         }
         events.tell(lastLeader == null || lastLeader.equals(self) ? elected : elected.with("before", lastLeader));
-        leads(self);
+        leaderKnown(self);
         leadsSinceMs = nowMs;
     }
 
-    private void follows(BrokerId broker, RaftNode group, Links links, long nowMs) {
+    private void follows(BrokerId broker, RaftNode node, Links links, long nowMs) {
         String why = broker.equals(lastLeader) ? "it was elected again" : lost(links);
         Event changed =
-                about(EventKind.LEADER_CHANGED, why).with("leader", broker).with("epoch", group.term());
+                event(EventKind.LEADER_CHANGED, why).with("leader", broker).with("epoch", node.term());
         events.tell(leaderlessSinceMs == NEVER ? changed : changed.took(nowMs - leaderlessSinceMs));
-        leads(broker);
+        leaderKnown(broker);
     }
 
-    private void leads(BrokerId broker) {
+    private void leaderKnown(BrokerId broker) {
         lastLeader = broker;
         attempts = 0;
         leaderlessSinceMs = NEVER;
-        heir = null;
+        successor = null;
     }
 
-    private void inVain(RaftNode group) {
+    private void electionLost(RaftNode node) {
         attempts++;
         if (attempts == 1) {
-            events.tell(about(EventKind.ELECTION_LOST, "too few voters answered, or another voter has a newer log")
-                    .with("epoch", group.term()));
+            events.tell(event(EventKind.ELECTION_LOST, "too few voters answered, or another voter has a newer log")
+                    .with("epoch", node.term()));
         }
     }
 
-    private void resigned(Input input, RaftNode group, long nowMs) {
+    private void resigned(Input input, RaftNode node, long nowMs) {
         leaderlessSinceMs = nowMs;
-        events.tell(about(EventKind.LEADER_RESIGNED, whyResigned(input, group))
+        events.tell(event(EventKind.LEADER_RESIGNED, whyResigned(input, node))
                 .took(nowMs - leadsSinceMs)
                 .with("epoch", term));
     }
 
-    private String whyResigned(Input input, RaftNode group) {
-        if (group.kind() == Kind.RESIGNED) {
+    private String whyResigned(Input input, RaftNode node) {
+        if (node.kind() == Kind.RESIGNED) {
             return "its log could not be written, or contradicts committed records";
-        } else if (group.diskHangs()) {
+        } else if (node.diskHangs()) {
             return "its disk does not answer";
-        } else if (heir != null) {
-            return "it is handing over to broker " + heir;
+        } else if (successor != null) {
+            return "it is handing over to broker " + successor;
         } else if (input instanceof Input.Received received
                 && received.message().term() > term) {
             return "broker " + received.message().from().broker() + " is in epoch "
@@ -147,10 +147,10 @@ final class RaftEvents {
         return "it had no connection to a majority of the voters";
     }
 
-    private String why(Input input, RaftNode group, Links links) {
+    private String whyCandidate(Input input, RaftNode node, Links links) {
         if (input instanceof Input.Received received && received.message() instanceof Message.TakeOver takeOver) {
             return "broker " + takeOver.from().broker() + " handed over the leadership";
-        } else if (group.membership().size() == 1) {
+        } else if (node.membership().size() == 1) {
             return "it is the only replica";
         }
         return lost(links);
@@ -170,15 +170,15 @@ final class RaftEvents {
     }
 
     /** Reports a change of the voters as soon as it is in the log, committed or not. Only the leader reports it. */
-    private void voters(RaftNode group) {
+    private void voters(RaftNode node) {
         Membership before = membership;
-        Membership now = group.membership();
+        Membership now = node.membership();
         if (now.equals(before)) {
             return;
         }
         membership = now;
-        if (before != null && group.kind() == Kind.LEADER) {
-            events.tell(about(EventKind.VOTERS_CHANGED, "the replicas are being moved, or a broker has a new disk")
+        if (before != null && node.kind() == Kind.LEADER) {
+            events.tell(event(EventKind.VOTERS_CHANGED, "the replicas are being moved, or a broker has a new disk")
                     .with("from", brokers(before))
                     .with("to", brokers(now)));
         }
@@ -190,38 +190,38 @@ final class RaftEvents {
 
     /** This leader is about to hand over to another broker. */
     void handsOver(BrokerId to) {
-        heir = to;
+        successor = to;
     }
 
     void noticed(Notice notice) {
         switch (notice) {
-            case DATA_MAY_BE_LOST -> events.tell(about(
+            case DATA_MAY_BE_LOST -> events.tell(event(
                     EventKind.DATA_AT_RISK,
                     "acknowledged records may be lost: after a power failure, too few voters are certain"
                             + " to have kept all records"));
-            case CONTRADICTION -> events.tell(about(
+            case CONTRADICTION -> events.tell(event(
                     EventKind.LOG_CONTRADICTED,
                     "the leader's log contradicts committed records, so the replica has stopped"));
             case TRANSFER_FAILED -> {
-                events.tell(about(
+                events.tell(event(
                         EventKind.TRANSFER_FAILED,
-                        (heir == null ? "the other replica" : "broker " + heir) + " did not take over"));
-                heir = null;
+                        (successor == null ? "the other replica" : "broker " + successor) + " did not take over"));
+                successor = null;
             }
             case DISK_HANGS, DISK_ANSWERS -> {} // if a leader steps down because of it, that event names the reason
             case SOUND_AGAIN -> events.tell(
-                    about(EventKind.REPLICA_ONLINE, "it has caught up with its leader, and its vote counts again"));
+                    event(EventKind.REPLICA_ONLINE, "it has caught up with its leader, and its vote counts again"));
         }
     }
 
     void cut(long from, long to) {
-        events.tell(about(EventKind.LOG_CUT, "the leader has different batches there")
+        events.tell(event(EventKind.LOG_CUT, "the leader has different batches there")
                 .with("from", from)
                 .with("to", to));
     }
 
     void beginsAnew(long at) {
-        events.tell(about(EventKind.LOG_REPLACED, "the leader has deleted records that this replica is missing")
+        events.tell(event(EventKind.LOG_REPLACED, "the leader has deleted records that this replica is missing")
                 .with("at", at));
     }
 
@@ -240,7 +240,7 @@ final class RaftEvents {
                 .filter(broker -> !before.contains(broker))
                 .sorted()
                 .forEach(broker -> why.add("broker " + broker + " has caught up"));
-        events.tell(about(EventKind.IN_SYNC_CHANGED, String.join(", ", why))
+        events.tell(event(EventKind.IN_SYNC_CHANGED, String.join(", ", why))
                 .with("from", sorted(before))
                 .with("to", sorted(now)));
     }
@@ -249,7 +249,7 @@ final class RaftEvents {
         return brokers.stream().sorted().toList();
     }
 
-    private Event about(EventKind what, String cause) {
+    private Event event(EventKind what, String cause) {
         return Event.of(what, clock.millis(), cause).at(id.topic(), id.partition());
     }
 }

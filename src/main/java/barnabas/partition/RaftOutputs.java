@@ -148,8 +148,8 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     }
 
     @Override
-    public void processed(Input input, StepContext moment) {
-        events.after(input, replica, moment.links(), moment.nowMs());
+    public void processed(Input input, StepContext step) {
+        events.after(input, replica, step.links(), step.nowMs());
     }
 
     @Override
@@ -316,13 +316,13 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         return status().lease() != null && status().lease().holds(link.at(now), now);
     }
 
-    void look() {
-        inSync.look(nowMs(), appender.end().endOffset(), status().leaderEpoch(), replica.followers(context()));
+    void checkInSync() {
+        inSync.check(nowMs(), appender.end().endOffset(), status().leaderEpoch(), replica.followers(context()));
     }
 
-    void lookIfDue() {
+    void checkInSyncIfDue() {
         if (inSync.isDue(nowMs())) {
-            look();
+            checkInSync();
         }
     }
 

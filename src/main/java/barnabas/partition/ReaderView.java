@@ -26,7 +26,7 @@ final class ReaderView {
     /** From here on, readers see each change. */
     void begin(LocalReplica shown, RaftLink link) {
         replica = shown;
-        shown.show(link);
+        shown.setLink(link);
     }
 
     ReplicaStatus status() {

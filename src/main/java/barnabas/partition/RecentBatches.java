@@ -43,7 +43,7 @@ final class RecentBatches {
         this.memory = memory;
     }
 
-    /** Keeps a batch that follows the one before, if there is room. */
+    /** Keeps a batch that follows the one before, if memory is left. */
     void add(BatchAppended appended) {
         Kept batch = Kept.of(appended);
         if (memory.take(batch.heldBytes())) {

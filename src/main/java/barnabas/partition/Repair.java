@@ -27,12 +27,12 @@ final class Repair {
     }
 
     /** At most this many different reasons are reported for one log. */
-    private static final int TOLD_MAX = 100;
+    private static final int REPORTED_MAX = 100;
 
     private final ActorContext<?> context;
     private final ReplicaContext shared;
     private final PartitionId id;
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
     private final Backoff pause = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
     private @Nullable String damage;
 
@@ -52,7 +52,7 @@ final class Repair {
         if (ReplicaEvent.isDamage(cause)) {
             damage = reason;
         }
-        if (told.size() < TOLD_MAX && told.add(reason)) {
+        if (reported.size() < REPORTED_MAX && reported.add(reason)) {
             context.getLog().error("partition={} part of the log cannot be read: {}", id, reason);
             shared.events()
                     .tell(Event.of(EventKind.LOG_DAMAGED, shared.clock().millis(), reason)
@@ -68,7 +68,7 @@ final class Repair {
     /** The damaged log is out of the way, and is copied from another replica. */
     void done() {
         damage = null;
-        told.clear();
+        reported.clear();
         pause.reset();
     }
 

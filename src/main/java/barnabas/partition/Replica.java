@@ -118,7 +118,7 @@ public interface Replica {
      * Whether this replica follows a live leader and is in sync with it, so that it soon has what the leader commits.
      * At the high watermark of any other follower, a client could wait for records that never arrive (rule T2).
      */
-    boolean inStep();
+    boolean isInSyncFollower();
 
     /** Whether this replica leads, but may not answer as the leader at this moment (rule T2). */
     boolean lacksLease();

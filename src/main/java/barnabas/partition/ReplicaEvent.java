@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Something that happens to one incarnation of a replica's open log, see {@link PhaseCommand.Happened}. */
+/** Something that happens to one incarnation of a replica's open log, see {@link PhaseCommand.WriterEvent}. */
 sealed interface ReplicaEvent {
     /** The log is open, and its headers have been replayed. From here on, {@code replayed} belongs to the replica. */
     record Recovered(Replayed replayed, long sequenceNr) implements ReplicaEvent {}

@@ -42,7 +42,7 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
         PartitionLog log = open.log();
         ReplicaRecord before = shared.stateLog().state(id.topicIdPartition());
         boolean mayHaveLost = before.mayHaveLost(BootId.current(), flush == Flush.OS);
-        LogIntegrity standing =
+        LogIntegrity integrity =
                 before.damaged() ? LogIntegrity.DAMAGED : mayHaveLost ? LogIntegrity.MAY_HAVE_LOST : LogIntegrity.SOUND;
         return shared.flusher()
                 .flush(log, log.endOffset())
@@ -52,13 +52,13 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
                                 state -> mayHaveLost
                                         ? state.withFlushed(flushed).acking(AckedFrom.PAGE_CACHE, BootId.current())
                                         : state.withFlushed(flushed).opened(BootId.current(), ackedFrom(flush))))
-                .thenApplyAsync(state -> ready(open, recovered, state, standing), shared.blocking());
+                .thenApplyAsync(state -> ready(open, recovered, state, integrity), shared.blocking());
     }
 
     private ReplicaEvent ready(
-            OpenLog open, ReplicaEvent.Recovered recovered, ReplicaRecord state, LogIntegrity standing) {
+            OpenLog open, ReplicaEvent.Recovered recovered, ReplicaRecord state, LogIntegrity integrity) {
         List<Long> control = List.copyOf(recovered.replayed().controlOffsets());
-        RestoredState opened = opened(open.log(), state, committed(open, state), recovered.replayed(), standing);
+        RestoredState opened = opened(open.log(), state, committed(open, state), recovered.replayed(), integrity);
         try {
             long committed = opened.commitPoint();
             long stable = recovered.replayed().producers().lastStableOffset(committed);
@@ -82,12 +82,12 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
     }
 
     private RestoredState opened(
-            PartitionLog log, ReplicaRecord state, long committed, Replayed replayed, LogIntegrity standing) {
+            PartitionLog log, ReplicaRecord state, long committed, Replayed replayed, LogIntegrity integrity) {
         try {
             LogView view = log.view();
             NavigableMap<Long, Membership> memberships = new TreeMap<>();
             for (long offset : replayed.controlOffsets()) {
-                for (Batch batch : ReceivedBatches.of(whole(view, offset)).seen()) {
+                for (Batch batch : ReceivedBatches.of(readBatch(view, offset)).seen()) {
                     if (batch.control() instanceof Control.Voters voters) {
                         memberships.put(batch.baseOffset(), voters.membership());
                     }
@@ -108,7 +108,7 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
                     Math.max(base.endOffset(), Math.min(committed, view.endOffset())),
                     created,
                     memberships,
-                    standing);
+                    integrity);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
@@ -135,7 +135,7 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
                 .toList());
     }
 
-    private static ByteBuffer whole(LogView view, long offset) throws IOException {
+    private static ByteBuffer readBatch(LogView view, long offset) throws IOException {
         return view.read(offset, 1, Long.MAX_VALUE, true) instanceof ReadResult.Batches read
                 ? read.bytes()
                 : ByteBuffer.allocate(0);

@@ -15,7 +15,7 @@ import barnabas.log.directory.KnownPeers;
 import barnabas.log.directory.PartitionFolder;
 import barnabas.log.directory.StateLog;
 import barnabas.log.file.DataDirectoryException;
-import barnabas.log.file.SpareRoom;
+import barnabas.log.file.SpareSpace;
 import barnabas.log.file.StorageException;
 import barnabas.model.PartitionId;
 import java.io.UncheckedIOException;
@@ -61,7 +61,7 @@ final class NodeStorage {
                 config.eventsBytes(),
                 InstantSource.system());
         this.segmentFiles =
-                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareRoom(directory.root(), "partitions.spare"));
+                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareSpace(directory.root(), "partitions.spare"));
         this.flushLog = FlushLog.of(directory, stateLog, new FlushLogEvents(events, InstantSource.system()));
     }
 

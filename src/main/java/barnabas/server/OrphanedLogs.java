@@ -37,7 +37,7 @@ final class OrphanedLogs implements BrokerEntity.Leftovers {
         this.blocking = blocking;
         directory.partitions().forEach(folder -> atStart.computeIfAbsent(folder.topicId(), id -> new ArrayList<>())
                 .add(folder));
-        stateLog.groups().forEach(this::moved);
+        stateLog.partitions().forEach(this::moved);
     }
 
     @Override

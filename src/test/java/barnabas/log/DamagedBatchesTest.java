@@ -59,7 +59,8 @@ class DamagedBatchesTest {
     private static List<BatchHeader> headers(ReadResult result) throws IOException {
         if (result instanceof ReadResult.InFile inFile) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            inFile.wire().transferTo(Channels.newChannel(out), 0, inFile.wire().size());
+            inFile.batches()
+                    .transferTo(Channels.newChannel(out), 0, inFile.batches().size());
             return Batches.headers(ByteBuffer.wrap(out.toByteArray()));
         }
         return Batches.headers(((ReadResult.Batches) result).bytes());

@@ -200,7 +200,8 @@ class FlushLogReplayTest extends FlushLogFixture {
             boolean restarted, boolean failed, boolean clean, boolean inDoubt, @TempDir Path root) throws IOException {
         Uuid before = Uuid.randomUuid();
         Uuid now = restarted ? Uuid.randomUuid() : before;
-        TopicIdPartition group = PartitionFolder.parse(folder(0).getFileName().toString())
+        TopicIdPartition partition = PartitionFolder.parse(
+                        folder(0).getFileName().toString())
                 .orElseThrow()
                 .key();
         writeFrames(joined(0), 2);
@@ -210,13 +211,13 @@ class FlushLogReplayTest extends FlushLogFixture {
         kill();
         flipBit(first, IN_FIRST_FRAME);
         try (StateLog stateLog = StateLogs.open(root)) {
-            stateLog.update(group, state -> state.opened(before, AckedFrom.DISK));
-            stateLog.update(group, state -> clean ? state.closed(0, 0) : state);
+            stateLog.update(partition, state -> state.opened(before, AckedFrom.DISK));
+            stateLog.update(partition, state -> clean ? state.closed(0, 0) : state);
             doubts = new RecordedDoubts(stateLog, now);
             open(0);
         }
         try (StateLog stateLog = StateLogs.open(root)) {
-            assertThat(stateLog.state(group).mayHaveLost(now, false)).isEqualTo(inDoubt); // rule M5
+            assertThat(stateLog.state(partition).mayHaveLost(now, false)).isEqualTo(inDoubt); // rule M5
         }
     }
 

@@ -34,8 +34,8 @@ class OffsetMapTest {
         OffsetMap map = new OffsetMap(100 * OffsetMap.BYTES_PER_KEY + 5);
         assertThat(map.keysMax()).isEqualTo(90);
         for (int key = 0; key < 90; key++) {
-            assertThat(map.hasRoomFor(90 - key)).isTrue();
-            assertThat(map.hasRoomFor(91 - key)).isFalse();
+            assertThat(map.hasCapacityFor(90 - key)).isTrue();
+            assertThat(map.hasCapacityFor(91 - key)).isFalse();
             map.put(key(key), key);
         }
         map.put(key(3), 95);

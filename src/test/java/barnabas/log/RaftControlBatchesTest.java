@@ -80,9 +80,9 @@ class RaftControlBatchesTest {
         long offset = start;
         while (true) {
             ReadResult.Found read = (ReadResult.Found) log.view().readToSend(offset, MAX, log.endOffset(), true);
-            ByteBuffer bytes = read.wire() instanceof WireBytes.InFile inFile
+            ByteBuffer bytes = read.batches() instanceof WireBytes.InFile inFile
                     ? inFile.read(0, inFile.size())
-                    : ((WireBytes.InMemory) read.wire()).bytes();
+                    : ((WireBytes.InMemory) read.batches()).bytes();
             if (!bytes.hasRemaining()) {
                 return found;
             }

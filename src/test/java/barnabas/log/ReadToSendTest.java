@@ -71,7 +71,9 @@ class ReadToSendTest {
     }
 
     private static ByteBuffer bytes(ReadResult result) throws IOException {
-        return result instanceof ReadResult.InFile inFile ? sent(inFile.wire()) : ((ReadResult.Batches) result).bytes();
+        return result instanceof ReadResult.InFile inFile
+                ? sent(inFile.batches())
+                : ((ReadResult.Batches) result).bytes();
     }
 
     /**
@@ -181,7 +183,7 @@ class ReadToSendTest {
         ByteBuffer first = bytes(log.view().readToSend(0, MAX, END, true));
         assertThat(read).hasValueGreaterThan(first.remaining());
         read.set(0);
-        WireBytes.InFile second = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).wire();
+        WireBytes.InFile second = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).batches();
 
         assertThat(read).hasValueLessThan(first.remaining() / 2);
         assertThat(sent(second)).isEqualTo(first.slice(0, second.size()));
@@ -189,7 +191,7 @@ class ReadToSendTest {
 
     @Test
     void readingTheBytesOfADeletedSegmentFails() throws IOException {
-        WireBytes.InFile left = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).wire();
+        WireBytes.InFile left = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).batches();
         log.advanceStart(END);
         assertThatThrownBy(() -> left.read(0, 100)).isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> left.transferTo(Channels.newChannel(new ByteArrayOutputStream()), 0, 100))
@@ -198,7 +200,7 @@ class ReadToSendTest {
 
     @Test
     void afterAResetOldBytesAreNotReadFromTheNewFiles() throws IOException {
-        WireBytes.InFile left = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).wire();
+        WireBytes.InFile left = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).batches();
         log.beginAnew(new LogOrigin(Position.START, List.of()));
         while (log.endOffset() < END) {
             log.append(Batches.one(log.endOffset(), 0, 1, 700), log.endOffset());
@@ -208,7 +210,7 @@ class ReadToSendTest {
 
     @Test
     void aTruncatedFileIsDetected() throws IOException {
-        WireBytes.InFile left = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).wire();
+        WireBytes.InFile left = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).batches();
         Path file = folder.resolve("p").resolve(Segment.fileName(0, Segment.LOG));
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(50);

@@ -29,7 +29,7 @@ public interface FakeReplica extends Replica {
     }
 
     @Override
-    default boolean inStep() {
+    default boolean isInSyncFollower() {
         return false;
     }
 

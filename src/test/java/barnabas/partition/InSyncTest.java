@@ -18,7 +18,7 @@ class InSyncTest {
     private final InSync watch = new InSync(SELF, 0, 100);
 
     private Set<BrokerId> look(long nowMs, long end, long match, boolean inTouch) {
-        return watch.look(nowMs, end, List.of(new FollowerStatus(TWO, match, inTouch)));
+        return watch.update(nowMs, end, List.of(new FollowerStatus(TWO, match, inTouch)));
     }
 
     @Test

@@ -62,7 +62,7 @@ class LocalReplicaTest {
         link.announceLeader(EPOCH);
         lease = leading(EPOCH);
         replica = new LocalReplica(ORDERS, actor, host.shared, at(2));
-        replica.show(link);
+        replica.setLink(link);
     }
 
     /** The lease of a single voter that has elected itself. */
@@ -80,11 +80,11 @@ class LocalReplicaTest {
                         new TreeMap<>(),
                         LogIntegrity.SOUND),
                 Settings.DEFAULT);
-        StepContext moment = new StepContext(
+        StepContext step = new StepContext(
                 0, 0, new MemoryLinks().of(self.broker()).join(ORDERS.topicIdPartition(), new LinkMember(actor)));
         Output.Store vote =
-                Objects.requireNonNull(group.on(new Input.Tick(), moment).store());
-        group.on(new Input.StateStored(vote.sequence()), moment);
+                Objects.requireNonNull(group.on(new Input.Tick(), step).store());
+        group.on(new Input.StateStored(vote.sequence()), step);
         return group.leaseCondition().orElseThrow();
     }
 
@@ -209,7 +209,7 @@ class LocalReplicaTest {
     /** Rule C3: a consumer takes an unknown epoch for a truncation. */
     @Test
     void aLeaderWithoutALeaseDoesNotDenyALaterEpoch() {
-        replica.show(
+        replica.setLink(
                 new MemoryLinks().of(host.shared.brokerId()).join(ORDERS.topicIdPartition(), new LinkMember(actor)));
         assertThat(replica.snapshot().leading()).isFalse();
         assertThat(replica.endOfEpoch(-1, EPOCH + 1).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);

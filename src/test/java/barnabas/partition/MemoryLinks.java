@@ -102,7 +102,7 @@ final class MemoryLinks {
         }
 
         @Override
-        public RaftLink join(TopicIdPartition group, RaftMember member) {
+        public RaftLink join(TopicIdPartition partition, RaftMember member) {
             synchronized (MemoryLinks.this) {
                 End end = new End(self, member);
                 ends.put(self, end);
@@ -112,7 +112,7 @@ final class MemoryLinks {
         }
 
         @Override
-        public Optional<AnnouncedLeader> leader(TopicIdPartition group) {
+        public Optional<AnnouncedLeader> leader(TopicIdPartition partition) {
             synchronized (MemoryLinks.this) {
                 return ends.values().stream()
                         .filter(end ->

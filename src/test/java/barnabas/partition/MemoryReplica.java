@@ -261,7 +261,7 @@ public class MemoryReplica implements FakeReplica {
     }
 
     @Override
-    public boolean inStep() {
+    public boolean isInSyncFollower() {
         return inStep;
     }
 

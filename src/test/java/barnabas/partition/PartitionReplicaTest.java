@@ -414,7 +414,7 @@ class PartitionReplicaTest {
             host.awaitEnd(damaged);
         }
         assertThat(host.folder()).doesNotExist();
-        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.topicIdPartition());
+        assertThat(host.shared.stateLog().partitions()).doesNotContain(ORDERS.topicIdPartition());
     }
 
     @Test
@@ -444,7 +444,7 @@ class PartitionReplicaTest {
         resume.countDown();
         host.awaitEnd(actor);
         assertThat(host.folder()).doesNotExist();
-        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.topicIdPartition());
+        assertThat(host.shared.stateLog().partitions()).doesNotContain(ORDERS.topicIdPartition());
         assertThat(replica.fetch(0, -1, 1000, true).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
@@ -453,7 +453,7 @@ class PartitionReplicaTest {
         ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         actor.tell(new ReplicaCommand.Delete());
         host.awaitEnd(actor);
-        assertThat(host.shared.stateLog().groups()).doesNotContain(ORDERS.topicIdPartition());
+        assertThat(host.shared.stateLog().partitions()).doesNotContain(ORDERS.topicIdPartition());
     }
 
     @Test

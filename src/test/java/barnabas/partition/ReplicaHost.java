@@ -27,7 +27,7 @@ import barnabas.log.WallClock;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.FlakyStateLog;
 import barnabas.log.directory.PartitionFolder;
-import barnabas.log.file.SpareRoom;
+import barnabas.log.file.SpareSpace;
 import barnabas.log.producer.Producers;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
@@ -102,7 +102,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 JOURNAL,
                 directory,
                 stateLog.log(),
-                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareRoom(dir, "partitions.spare")),
+                new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareSpace(dir, "partitions.spare")),
                 new Flusher(2),
                 FlushLogs.of(directory, stateLog.log()),
                 new LogCleaner(CleanerSettings.DEFAULT),

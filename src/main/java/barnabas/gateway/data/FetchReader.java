@@ -203,7 +203,9 @@ final class FetchReader {
         int maxBytes = Math.max(0, Math.min(left, fetch.maxBytes()));
         FetchResult found = replica.fetchToSend(
                 fetch.offset(), fetch.currentLeaderEpoch(), maxBytes, atLeastOne, allowance.isolation());
-        if (found.error() == Errors.NOT_LEADER_OR_FOLLOWER && !allowance.rack().isEmpty() && replica.inStep()) {
+        if (found.error() == Errors.NOT_LEADER_OR_FOLLOWER
+                && !allowance.rack().isEmpty()
+                && replica.isInSyncFollower()) {
             found = atEndOfFollower(replica.snapshot(), fetch.offset());
         }
         PartitionData data = new PartitionData()

@@ -2,7 +2,7 @@ package barnabas.log.directory;
 
 import barnabas.log.file.DiskFullException;
 import barnabas.log.file.DurableFiles;
-import barnabas.log.file.SpareRoom;
+import barnabas.log.file.SpareSpace;
 import barnabas.model.TopicIdPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,7 +43,7 @@ final class StateFile {
 
     private final Path file;
     private final UnaryOperator<FileChannel> disk;
-    private final SpareRoom spare;
+    private final SpareSpace spare;
     private @Nullable FileChannel channel;
     private long frameNumber;
     /** If a rewrite has failed, it is tried again when the file has reached this size. */
@@ -52,7 +52,7 @@ final class StateFile {
     StateFile(Path root, UnaryOperator<FileChannel> disk) {
         this.file = root.resolve(NAME);
         this.disk = disk;
-        this.spare = new SpareRoom(root, NAME + ".spare");
+        this.spare = new SpareSpace(root, NAME + ".spare");
     }
 
     /** Creates an empty file in a new data directory. Does not change an existing file. */

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * <p>No change is answered before it is flushed. What the file contains when it is opened counts only after it was
  * written and flushed again. After a failed write or flush, every change fails until the file has been written and
  * flushed again, which is tried after pauses until the file is closed (rule L7). If the file is found damaged, changes
- * fail for good. On a full disk, only those changes fail for which there is no room: the part that was written is cut
- * off again. If there is no room to rewrite the file, it continues to grow.
+ * fail for good. On a full disk, only those changes fail for which there is no space: the part that was written is cut
+ * off again. If there is no space to rewrite the file, it continues to grow.
  *
  * <p>{@link #state} and {@link #update} may be called from any thread and never block. {@link #open} and {@link #close}
  * block.
@@ -58,7 +58,7 @@ public final class StateLog implements AutoCloseable {
     private static final int TRIES = 5;
 
     private record Pending(
-            TopicIdPartition group,
+            TopicIdPartition partition,
             Function<ReplicaRecord, Optional<ReplicaRecord>> change,
             CompletableFuture<ReplicaRecord> answer) {}
 
@@ -69,7 +69,7 @@ public final class StateLog implements AutoCloseable {
     private final StateFile content;
     private final BiConsumer<Duration, Runnable> later;
     private volatile CompletableFuture<String> lost = new CompletableFuture<>();
-    private volatile Map<TopicIdPartition, ReplicaRecord> groups;
+    private volatile Map<TopicIdPartition, ReplicaRecord> partitions;
 
     private final Object queueLock = new Object();
     private ArrayDeque<Pending> queue = new ArrayDeque<>();
@@ -87,7 +87,7 @@ public final class StateLog implements AutoCloseable {
         this.content = new StateFile(root, disk);
         this.later = later;
         StateFile.Found found = content.load();
-        this.groups = new ConcurrentHashMap<>(found.states());
+        this.partitions = new ConcurrentHashMap<>(found.states());
         this.damage = found.damage();
         damage.ifPresent(reason -> failure = new StorageException("file=" + file + " is damaged: " + reason, null));
     }
@@ -135,13 +135,13 @@ public final class StateLog implements AutoCloseable {
     }
 
     /** The newest flushed state of a partition's replica. {@link ReplicaRecord#NEW} if there is none. */
-    public ReplicaRecord state(TopicIdPartition group) {
-        return groups.getOrDefault(group, ReplicaRecord.NEW);
+    public ReplicaRecord state(TopicIdPartition partition) {
+        return partitions.getOrDefault(partition, ReplicaRecord.NEW);
     }
 
     /** The partitions that have a state. */
-    public Set<TopicIdPartition> groups() {
-        return Set.copyOf(groups.keySet());
+    public Set<TopicIdPartition> partitions() {
+        return Set.copyOf(partitions.keySet());
     }
 
     /**
@@ -151,17 +151,17 @@ public final class StateLog implements AutoCloseable {
      * @return the new state, once it is flushed. Fails with the exception that {@code change} throws, and then nothing
      *     changes. Or fails with {@link StorageException}, and then it is unknown whether the change is on disk
      */
-    public CompletionStage<ReplicaRecord> update(TopicIdPartition group, UnaryOperator<ReplicaRecord> change) {
-        return submit(group, state -> Optional.of(change.apply(state)));
+    public CompletionStage<ReplicaRecord> update(TopicIdPartition partition, UnaryOperator<ReplicaRecord> change) {
+        return submit(partition, state -> Optional.of(change.apply(state)));
     }
 
     /** Forgets a partition whose replica was deleted. */
-    public CompletionStage<ReplicaRecord> remove(TopicIdPartition group) {
-        return submit(group, state -> Optional.empty());
+    public CompletionStage<ReplicaRecord> remove(TopicIdPartition partition) {
+        return submit(partition, state -> Optional.empty());
     }
 
     private CompletionStage<ReplicaRecord> submit(
-            TopicIdPartition group, Function<ReplicaRecord, Optional<ReplicaRecord>> change) {
+            TopicIdPartition partition, Function<ReplicaRecord, Optional<ReplicaRecord>> change) {
         CompletableFuture<ReplicaRecord> answer = new CompletableFuture<>();
         synchronized (queueLock) {
             if (failure != null) {
@@ -171,7 +171,7 @@ public final class StateLog implements AutoCloseable {
                 return CompletableFuture.failedFuture(new IllegalStateException(
                         "file=" + file + " pending=" + queue.size() + " has reached the limit"));
             }
-            queue.add(new Pending(group, change, answer));
+            queue.add(new Pending(partition, change, answer));
             if (flushScheduled) {
                 return answer;
             }
@@ -216,13 +216,13 @@ public final class StateLog implements AutoCloseable {
         Map<TopicIdPartition, Optional<ReplicaRecord>> changed = new LinkedHashMap<>();
         List<Answer> answers = new ArrayList<>(batch.size());
         for (Pending pending : batch) {
-            Optional<ReplicaRecord> known = changed.containsKey(pending.group())
-                    ? changed.get(pending.group())
-                    : Optional.ofNullable(groups.get(pending.group()));
+            Optional<ReplicaRecord> known = changed.containsKey(pending.partition())
+                    ? changed.get(pending.partition())
+                    : Optional.ofNullable(partitions.get(pending.partition()));
             try {
                 Optional<ReplicaRecord> next = pending.change().apply(known.orElse(ReplicaRecord.NEW));
                 if (!next.equals(known)) {
-                    changed.put(pending.group(), next);
+                    changed.put(pending.partition(), next);
                 }
                 answers.add(new Answer(pending.answer(), next.orElse(ReplicaRecord.NEW)));
             } catch (RuntimeException refused) {
@@ -231,11 +231,11 @@ public final class StateLog implements AutoCloseable {
         }
         if (!changed.isEmpty()) {
             content.append(changed);
-            changed.forEach(
-                    (group, state) -> state.ifPresentOrElse(s -> groups.put(group, s), () -> groups.remove(group)));
+            changed.forEach((partition, state) ->
+                    state.ifPresentOrElse(s -> partitions.put(partition, s), () -> partitions.remove(partition)));
         }
         answers.forEach(answer -> answer.to().complete(answer.state()));
-        content.rewriteIfMostlyGarbage(groups);
+        content.rewriteIfMostlyGarbage(partitions);
     }
 
     private void writeAgainLater(Backoff pauses, int attempt) {
@@ -252,7 +252,7 @@ public final class StateLog implements AutoCloseable {
             if (found.damage().isPresent()) {
                 throw new IOException(found.damage().get());
             }
-            groups = new ConcurrentHashMap<>(found.states());
+            partitions = new ConcurrentHashMap<>(found.states());
             synchronized (queueLock) {
                 failure = null;
             }

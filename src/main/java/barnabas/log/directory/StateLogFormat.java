@@ -58,7 +58,7 @@ final class StateLogFormat {
         return frame.putInt(0, Crc.of(frame, Integer.BYTES, frame.limit()));
     }
 
-    private static void putEntry(ByteBuffer target, TopicIdPartition group, @Nullable ReplicaRecord state) {
+    private static void putEntry(ByteBuffer target, TopicIdPartition partition, @Nullable ReplicaRecord state) {
         ReplicaRecord fields = state == null ? ReplicaRecord.NEW : state;
         Vote vote = fields.vote();
         target.put((byte) ((state == null ? REMOVED : 0)
@@ -67,8 +67,8 @@ final class StateLogFormat {
                 | (fields.damaged() ? DAMAGED : 0)
                 | (fields.contradicted() ? CONTRADICTED : 0)
                 | flag(fields.ackedFrom())));
-        putId(target, group.topicId());
-        target.putInt(group.partition()).putInt(fields.term());
+        putId(target, partition.topicId());
+        target.putInt(partition.partition()).putInt(fields.term());
         target.putInt(vote == null ? 0 : vote.broker().value());
         putId(target, vote == null ? Uuid.ZERO_UUID : vote.directoryId());
         target.putLong(fields.logStartOffset()).putLong(fields.flushedOffset()).putLong(fields.highWatermark());
@@ -125,9 +125,9 @@ final class StateLogFormat {
     }
 
     /** Reads an entry at the buffer's position into the map. */
-    private static void replayEntry(ByteBuffer file, Map<TopicIdPartition, ReplicaRecord> groups) {
+    private static void replayEntry(ByteBuffer file, Map<TopicIdPartition, ReplicaRecord> states) {
         int flags = file.get();
-        TopicIdPartition group = new TopicIdPartition(getId(file), file.getInt());
+        TopicIdPartition partition = new TopicIdPartition(getId(file), file.getInt());
         int term = file.getInt();
         int broker = file.getInt();
         Uuid directory = getId(file);
@@ -136,12 +136,12 @@ final class StateLogFormat {
         long highWatermark = file.getLong();
         Uuid boot = getId(file);
         if ((flags & REMOVED) != 0) {
-            groups.remove(group);
+            states.remove(partition);
             return;
         }
         Vote vote = (flags & VOTED) != 0 ? new Vote(new BrokerId(broker), directory) : null;
-        groups.put(
-                group,
+        states.put(
+                partition,
                 new ReplicaRecord(
                         term,
                         vote,

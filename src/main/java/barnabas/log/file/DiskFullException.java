@@ -3,7 +3,7 @@ package barnabas.log.file;
 import java.io.File;
 import java.io.IOException;
 
-/** The disk has no room for an append. Nothing of it is in the log. Appends succeed again when there is room. */
+/** The disk has no space for an append. Nothing of it is in the log. Appends succeed again when there is space. */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 

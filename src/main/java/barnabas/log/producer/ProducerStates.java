@@ -202,7 +202,7 @@ public final class ProducerStates {
         ProducerEntry next = marker == null ? before.with(header) : before.with(header, marker);
         producers.put(header.producerId(), next);
         take(bytes + next.heapBytes() - (known == null ? 0 : known.heapBytes()));
-        makeRoom();
+        evictOverLimit();
         if (next.hasTransaction() && !before.hasTransaction()) {
             transactions.began(next.transactionStart());
         }
@@ -222,7 +222,7 @@ public final class ProducerStates {
      * Forgets the producers that have been silent longest while there are too many, or while they use too much memory.
      * Those with an open transaction stay, because its marker needs them (rule X23).
      */
-    private void makeRoom() {
+    private void evictOverLimit() {
         if (producers.size() <= producersMax && bytes <= memory.max()) {
             return;
         }
@@ -245,7 +245,7 @@ public final class ProducerStates {
                 .removeIf(entry -> !entry.hasTransaction() && nowMs - entry.lastTimestamp() >= expiryMs)) {
             count();
         }
-        makeRoom(); // other logs may need more memory now
+        evictOverLimit(); // other logs may need more memory now
     }
 
     private void count() {

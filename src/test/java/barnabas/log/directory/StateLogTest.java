@@ -76,7 +76,7 @@ class StateLogTest {
                     .isEqualTo(new ReplicaRecord(
                             3, VOTE, 7, 20, 19, true, false, false, AckedFrom.DISK, BootId.current()));
             assertThat(log.state(group(1)).term()).isEqualTo(9);
-            assertThat(log.groups()).containsExactlyInAnyOrder(GROUP, group(1));
+            assertThat(log.partitions()).containsExactlyInAnyOrder(GROUP, group(1));
         }
     }
 
@@ -95,7 +95,7 @@ class StateLogTest {
             assertThat(disk.forces()).isEqualTo(before + 1);
         }
         try (StateLog log = open()) {
-            assertThat(log.groups()).hasSize(10_000);
+            assertThat(log.partitions()).hasSize(10_000);
         }
     }
 
@@ -123,7 +123,7 @@ class StateLogTest {
             runFlushes();
         }
         try (StateLog log = open()) {
-            assertThat(log.groups()).isEmpty();
+            assertThat(log.partitions()).isEmpty();
             assertThat(log.state(GROUP)).isEqualTo(ReplicaRecord.NEW);
         }
     }
@@ -349,8 +349,9 @@ class StateLogTest {
         assertThat(root.resolve("state.log.new")).doesNotExist();
         try (StateLog log = open()) {
             assertThat(log.damage()).isEmpty();
-            assertThat(log.groups()).hasSize(1_000);
-            assertThat(log.groups()).allMatch(group -> log.state(group).term() == 15);
+            assertThat(log.partitions()).hasSize(1_000);
+            assertThat(log.partitions())
+                    .allMatch(partition -> log.state(partition).term() == 15);
         }
     }
 
@@ -383,9 +384,9 @@ class StateLogTest {
         }
         try (StateLog log = open()) {
             assertThat(log.damage()).isEmpty();
-            assertThat(log.groups())
+            assertThat(log.partitions())
                     .hasSize(1_000)
-                    .allMatch(group -> log.state(group).term() == 27);
+                    .allMatch(partition -> log.state(partition).term() == 27);
         }
     }
 

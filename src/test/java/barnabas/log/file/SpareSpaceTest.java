@@ -11,20 +11,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SpareRoomTest {
+class SpareSpaceTest {
     @TempDir
     Path folder;
 
     private final AtomicInteger steps = new AtomicInteger();
     private Path file;
-    private SpareRoom spare;
+    private SpareSpace spare;
 
     @BeforeEach
     void keep() {
         file = folder.resolve("spare");
-        spare = new SpareRoom(folder, "spare");
+        spare = new SpareSpace(folder, "spare");
         spare.keep();
-        assertThat(file).hasSize(SpareRoom.BYTES);
+        assertThat(file).hasSize(SpareSpace.BYTES);
     }
 
     /** A step that fails because of a full disk until the spare file is deleted. */
@@ -41,7 +41,7 @@ class SpareRoomTest {
         assertThat(steps).hasValue(2);
         assertThat(file).doesNotExist();
         spare.keep();
-        assertThat(file).as("created again for the next time").hasSize(SpareRoom.BYTES);
+        assertThat(file).as("created again for the next time").hasSize(SpareSpace.BYTES);
     }
 
     @Test

@@ -14,11 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reserves a little disk space, so that records can still be deleted when the disk is full: the new log start must be
- * written first. The reserve is a file. It is deleted when the disk is full, and created again when there is room.
+ * written first. The reserve is a file. It is deleted when the disk is full, and created again when there is space.
  * Thread-safe.
  */
-public final class SpareRoom {
-    /** An operation that needs little room, and can be repeated from its beginning. */
+public final class SpareSpace {
+    /** An operation that needs little space, and can be repeated from its beginning. */
     @FunctionalInterface
     public interface Step {
         void run() throws IOException;
@@ -27,16 +27,16 @@ public final class SpareRoom {
     static final int BYTES = 256 * 1024;
 
     /** The file is created only if the disk has at least this much free space. */
-    private static final long ROOM_MIN = 64L * BYTES;
+    private static final long FREE_BYTES_MIN = 64L * BYTES;
 
-    private static final Logger LOG = LoggerFactory.getLogger(SpareRoom.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SpareSpace.class);
 
     private final File folder;
     private final Path file;
     private boolean kept;
 
     /** Reserves nothing until {@link #keep} is called. */
-    public SpareRoom(Path folder, String name) {
+    public SpareSpace(Path folder, String name) {
         this.folder = folder.toFile();
         this.file = folder.resolve(name);
     }
@@ -51,12 +51,12 @@ public final class SpareRoom {
                 throw failed;
             }
             kept = false;
-            LOG.warn("the disk is full: deleted file={}, whose room was reserved for deleting records", file);
+            LOG.warn("the disk is full: deleted file={}, whose space was reserved for deleting records", file);
             step.run();
         }
     }
 
-    /** Creates the file if the disk has room. Costs nothing while the file is there. */
+    /** Creates the file if the disk has space. Costs nothing while the file is there. */
     public synchronized void keep() {
         if (kept) {
             return;
@@ -64,7 +64,7 @@ public final class SpareRoom {
         try {
             if (Files.exists(file) && Files.size(file) == BYTES) {
                 kept = true;
-            } else if (folder.getUsableSpace() >= ROOM_MIN) {
+            } else if (folder.getUsableSpace() >= FREE_BYTES_MIN) {
                 write();
                 kept = true;
             }
