@@ -16,7 +16,7 @@ import akka.io.TcpMessage;
 import akka.io.TcpSO;
 import akka.remote.BoundAddressesExtension;
 import barnabas.events.Events;
-import barnabas.replication.ThrottledWarnings;
+import barnabas.logging.LogThrottle;
 import barnabas.sockets.Accepted;
 import barnabas.sockets.ConnectedSockets;
 import barnabas.sockets.Unauthenticated;
@@ -87,7 +87,7 @@ public final class ClusterPort extends AbstractActor {
                         remotingAddress.getPort().orElseThrow()),
                 Math.max(artery.getBytes("maximum-frame-size"), artery.getBytes("maximum-large-frame-size")),
                 new RemotingSenders(system),
-                new ThrottledWarnings("cluster"));
+                LogThrottle.ofPeers());
         CompletableFuture<Done> bound = new CompletableFuture<>();
         CompletableFuture<Done> unbound = new CompletableFuture<>();
         // A system actor, because brokers still exchange messages when the user's actors have stopped.

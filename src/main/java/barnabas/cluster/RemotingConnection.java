@@ -6,8 +6,8 @@ import akka.actor.PoisonPill;
 import akka.io.Tcp;
 import akka.io.TcpMessage;
 import barnabas.events.FailedLogin;
+import barnabas.logging.LogThrottle;
 import barnabas.model.BrokerId;
-import barnabas.replication.ThrottledWarnings;
 import barnabas.sockets.Accepted;
 import barnabas.sockets.Channels;
 import barnabas.sockets.ConnectedSockets;
@@ -28,6 +28,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor of one connection to {@code cluster.port}. When the peer has authenticated, it connects to Akka's remoting
@@ -42,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * <p>With TLS, the connection to Akka is encrypted too. Otherwise any process on this machine could use Akka's port.
  */
 final class RemotingConnection extends AbstractActorWithTimers {
+    private static final Logger LOG = LoggerFactory.getLogger(RemotingConnection.class);
+
     /**
      * Limit for a read. Without TLS, so many bytes of the first frame count as the whole frame, which can have
      * megabytes: a peer that has not authenticated must not hold those.
@@ -58,9 +62,11 @@ final class RemotingConnection extends AbstractActorWithTimers {
             InetSocketAddress akka,
             long frameBytesMax,
             RemotingSenders senders,
-            ThrottledWarnings warnings) {
+            LogThrottle<String> warnings) {
         void warn(InetAddress peer, String reason) {
-            warnings.closed(peer.getHostAddress(), reason, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+            if (warnings.admits(peer.getHostAddress(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+                LOG.warn("cluster peer={} closed: {}", peer.getHostAddress(), reason);
+            }
         }
     }
 

@@ -5,10 +5,10 @@ import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.events.FailedLogin;
 import barnabas.events.Printable;
+import barnabas.logging.LogThrottle;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class RateLimitedLog {
     static final int ALL_LINES_PER_SECOND = 100;
 
     /** Number of causes that {@link #warnOnce} remembers. */
-    static final int LOGGED_ONCE_MAX = 1_000;
+    static final int ONCE_MAX = 1_000;
 
     /** Longest line. Names that come from clients can be longer. */
     static final int CHARACTERS_MAX = 500;
@@ -41,15 +41,7 @@ final class RateLimitedLog {
     /** Number of lines in the current second. */
     private final Map<Cause, Integer> lines = new HashMap<>();
 
-    /** Causes that {@link #warnOnce} has logged. The oldest is removed first. */
-    private final Map<Cause, Boolean> loggedOnce = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Cause, Boolean> eldest) {
-            return size() > LOGGED_ONCE_MAX;
-        }
-    };
+    private final LogThrottle<Cause> once = new LogThrottle<>(Long.MAX_VALUE, ONCE_MAX);
 
     private long secondBegan = System.nanoTime();
     private int allLines;
@@ -77,13 +69,9 @@ final class RateLimitedLog {
      * @param detail the end of the line, which may differ each time
      */
     void warnOnce(InetSocketAddress peer, String reason, String detail) {
-        Cause cause = new Cause(peer.getAddress(), line(reason));
-        synchronized (this) {
-            if (loggedOnce.putIfAbsent(cause, true) != null) {
-                return;
-            }
+        if (once.admits(new Cause(peer.getAddress(), line(reason)), 0)) {
+            warn(peer, reason + detail);
         }
-        warn(peer, reason + detail);
     }
 
     void error(InetSocketAddress peer, String reason, @Nullable Throwable cause) {

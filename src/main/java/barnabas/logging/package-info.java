@@ -1,4 +1,4 @@
-/** The levels of this process's loggers, which operators can change while it runs. */
+/** How much this process logs: the levels of its loggers, and a limit on repeated lines. */
 @NullMarked
 package barnabas.logging;
 

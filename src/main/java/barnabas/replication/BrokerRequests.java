@@ -1,5 +1,6 @@
 package barnabas.replication;
 
+import barnabas.logging.LogThrottle;
 import barnabas.model.BrokerId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to other brokers, and lets others answer theirs. Each request is a frame of its own, and all frames
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * response. Nothing is forwarded twice. Thread-safe.
  */
 final class BrokerRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerRequests.class);
+
     /** Brokers of a lower feature level close the link when a request arrives. */
     private static final int LEVEL = 2;
 
@@ -40,7 +45,7 @@ final class BrokerRequests {
     /** The requests to this broker itself. */
     private final PendingRequests local = new PendingRequests();
 
-    private final ThrottledWarnings warnings = new ThrottledWarnings("link");
+    private final LogThrottle<String> warnings = LogThrottle.ofPeers();
 
     /**
      * @param relayFinder returns a broker that has links to this one and to another one, null if there is none
@@ -122,19 +127,14 @@ final class BrokerRequests {
         int bytes = request.body().remaining();
         if (!from.requests().tryAcquire(bytes)) {
             String reason = "too many requests of this broker wait for a response";
-            warnings.refused(from.id(), reason, nowMs);
+            warnRefused(from, reason, nowMs);
             session.sendRequestOrResponse(refusal(request.number(), reason));
             return;
         }
         respond(request.number(), request.kind(), request.body()).thenAccept(response -> {
             from.requests().release(bytes);
             if (response.kind() == Frame.Response.REFUSED) {
-                warnings.refused(
-                        from.id(),
-                        StandardCharsets.UTF_8
-                                .decode(response.body().duplicate())
-                                .toString(),
-                        nowMs);
+                warnRefused(from, StandardCharsets.UTF_8.decode(response.body().duplicate()), nowMs);
             }
             if (!session.sendRequestOrResponse(response)) {
                 from.countDropped();
@@ -189,5 +189,11 @@ final class BrokerRequests {
     /** The links have closed, so nothing limits the time of requests any more. */
     void close() {
         local.end();
+    }
+
+    private void warnRefused(Peer from, CharSequence reason, long nowMs) {
+        if (warnings.admits(from.id().toString(), nowMs)) {
+            LOG.warn("link broker-id={} request refused: {}", from.id(), reason);
+        }
     }
 }

@@ -7,6 +7,7 @@ import akka.io.TcpMessage;
 import akka.io.TcpSO;
 import barnabas.consensus.ReplicaId;
 import barnabas.events.FailedLogin;
+import barnabas.logging.LogThrottle;
 import barnabas.sockets.Accepted;
 import barnabas.sockets.ConnectedSockets;
 import barnabas.sockets.ReceiveBuffer;
@@ -64,7 +65,7 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private final LinkRouter router;
-    private final ThrottledWarnings warnings;
+    private final LogThrottle<String> warnings;
     /** The broker that is dialed, and its address; null if the other side has dialed. */
     private final @Nullable Peer dialed;
 
@@ -98,7 +99,7 @@ final class LinkConnection extends AbstractActorWithTimers {
 
     private LinkConnection(
             LinkRouter router,
-            ThrottledWarnings warnings,
+            LogThrottle<String> warnings,
             @Nullable Peer dialed,
             @Nullable InetSocketAddress address,
             @Nullable Accepted accepted,
@@ -118,11 +119,12 @@ final class LinkConnection extends AbstractActorWithTimers {
                 Optional.ofNullable(accepted).map(it -> it.unauthenticated().add(it.from(), session::abort));
     }
 
-    static LinkConnection dialing(LinkRouter router, ThrottledWarnings warnings, Peer peer, InetSocketAddress address) {
+    static LinkConnection dialing(
+            LinkRouter router, LogThrottle<String> warnings, Peer peer, InetSocketAddress address) {
         return new LinkConnection(router, warnings, peer, address, null, "broker-id=" + peer.id());
     }
 
-    static LinkConnection accepted(LinkRouter router, ThrottledWarnings warnings, Accepted accepted) {
+    static LinkConnection accepted(LinkRouter router, LogThrottle<String> warnings, Accepted accepted) {
         return new LinkConnection(
                 router, warnings, null, null, accepted, accepted.from().getHostAddress());
     }
@@ -446,7 +448,9 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private void warn(@Nullable String what) {
-        warnings.closed(peerName, String.valueOf(what), router.nowMs());
+        if (warnings.admits(peerName, router.nowMs())) {
+            LOG.warn("link peer={} closed: {}", peerName, what);
+        }
     }
 
     private void stop() {

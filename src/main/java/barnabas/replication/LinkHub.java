@@ -9,6 +9,7 @@ import akka.io.Inet;
 import akka.io.Tcp;
 import akka.io.TcpMessage;
 import akka.io.TcpSO;
+import barnabas.logging.LogThrottle;
 import barnabas.sockets.Accepted;
 import barnabas.sockets.ConnectedSockets;
 import barnabas.sockets.Unauthenticated;
@@ -53,7 +54,7 @@ final class LinkHub extends AbstractActorWithTimers {
     private final LinkRouter router;
     private final CompletableFuture<InetSocketAddress> bound;
     private final CompletableFuture<Void> closed;
-    private final ThrottledWarnings warnings = new ThrottledWarnings("link");
+    private final LogThrottle<String> warnings = LogThrottle.ofPeers();
     private final ConnectedSockets sockets = new ConnectedSockets();
     private final Unauthenticated unauthenticated = new Unauthenticated("replication", Unauthenticated.FEW);
     private final Set<ActorRef> connections = new HashSet<>();

@@ -1,5 +1,6 @@
 package barnabas.replication;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -10,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /** Collects the warnings about other brokers that the links log while it is open. */
 final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ThrottledWarnings.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(LinkConnection.class);
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     LogLines() {
@@ -25,7 +26,9 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 
     @Override
     protected void append(ILoggingEvent event) {
-        lines.add(event.getFormattedMessage());
+        if (event.getLevel() == Level.WARN) {
+            lines.add(event.getFormattedMessage());
+        }
     }
 
     @Override
