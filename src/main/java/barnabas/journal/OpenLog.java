@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,9 +96,7 @@ public final class OpenLog {
      * options. It runs on the journal's blocking pool, and writes that arrive meanwhile wait for it.
      */
     public <T> CompletionStage<T> exclusively(Work<T> work) {
-        CompletableFuture<T> done = new CompletableFuture<>();
-        journal.tell(new Exclusive<>(this, work, done), ActorRef.noSender());
-        return done;
+        return ask(done -> new Exclusive<>(this, work, done));
     }
 
     /**
@@ -107,9 +106,7 @@ public final class OpenLog {
      * @param voters the voters at this offset
      */
     public CompletionStage<@Nullable Void> advanceStart(long offset, List<Vote> voters, ProducerLimits producers) {
-        CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-        journal.tell(new AdvanceStart(this, offset, voters, producers, done), ActorRef.noSender());
-        return done;
+        return ask(done -> new AdvanceStart(this, offset, voters, producers, done));
     }
 
     /**
@@ -117,9 +114,7 @@ public final class OpenLog {
      * actor has recovered the log.
      */
     public CompletionStage<@Nullable Void> truncate(long endOffset) {
-        CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-        journal.tell(new Truncate(this, endOffset, done), ActorRef.noSender());
-        return done;
+        return ask(done -> new Truncate(this, endOffset, done));
     }
 
     /**
@@ -127,25 +122,19 @@ public final class OpenLog {
      * same as for {@link #truncate}.
      */
     public CompletionStage<@Nullable Void> beginAnew(LogOrigin origin, ProducerStates.Snapshot producers) {
-        CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-        journal.tell(new BeginAnew(this, origin, producers, done), ActorRef.noSender());
-        return done;
+        return ask(done -> new BeginAnew(this, origin, producers, done));
     }
 
     /**
      * Stores a checkpoint beside the segments, in place of the previous one. Its position must be committed (rule L9).
      */
     public CompletionStage<@Nullable Void> checkpoint(Checkpoint taken) {
-        CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-        journal.tell(new TakeCheckpoint(this, taken, done), ActorRef.noSender());
-        return done;
+        return ask(done -> new TakeCheckpoint(this, taken, done));
     }
 
     /** Closes the log, because the replica is gone. Late writes are refused. */
     public CompletionStage<@Nullable Void> release() {
-        CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-        journal.tell(new Release(this, done), ActorRef.noSender());
-        return done;
+        return ask(done -> new Release(this, done));
     }
 
     /**
@@ -189,7 +178,9 @@ public final class OpenLog {
         sequenceNr += events;
     }
 
-    long sequenceNr() {
-        return sequenceNr;
+    private <T extends @Nullable Object> CompletionStage<T> ask(Function<CompletableFuture<T>, Request> request) {
+        CompletableFuture<T> done = new CompletableFuture<>();
+        journal.tell(request.apply(done), ActorRef.noSender());
+        return done;
     }
 }

@@ -76,10 +76,6 @@ final class CleanedWriter {
         }
     }
 
-    int size() {
-        return size;
-    }
-
     /**
      * Completes the segment. Everything is on disk when this returns.
      *

@@ -101,9 +101,7 @@ final class Segment {
     synchronized AbortedIndex abortedToChange() {
         AbortedIndex known = aborted;
         if (known == null) {
-            known = new AbortedIndex(
-                    new CachedFile(files, directory, baseOffset, ABORTED_INDEX + indexEnding, false),
-                    new CachedFile(files, directory, baseOffset, ABORTED_INDEX + indexEnding, true));
+            known = new AbortedIndex(indexFile(ABORTED_INDEX, false), indexFile(ABORTED_INDEX, true));
             aborted = known;
         }
         return known;
@@ -134,13 +132,12 @@ final class Segment {
         return new SegmentIndex(
                 baseOffset,
                 new SparseIndex(
-                        new CachedFile(files, directory, baseOffset, OFFSET_INDEX + indexEnding, false),
-                        new CachedFile(files, directory, baseOffset, OFFSET_INDEX + indexEnding, true),
-                        SparseIndex.OFFSET_KEY_BYTES),
-                new SparseIndex(
-                        new CachedFile(files, directory, baseOffset, TIME_INDEX + indexEnding, false),
-                        new CachedFile(files, directory, baseOffset, TIME_INDEX + indexEnding, true),
-                        SparseIndex.TIME_KEY_BYTES));
+                        indexFile(OFFSET_INDEX, false), indexFile(OFFSET_INDEX, true), SparseIndex.OFFSET_KEY_BYTES),
+                new SparseIndex(indexFile(TIME_INDEX, false), indexFile(TIME_INDEX, true), SparseIndex.TIME_KEY_BYTES));
+    }
+
+    private CachedFile indexFile(String suffix, boolean writable) {
+        return new CachedFile(files, directory, baseOffset, suffix + indexEnding, writable);
     }
 
     /** The index of the active segment, which must have been created or recovered before. */

@@ -3,6 +3,7 @@ package barnabas.partition;
 import barnabas.records.BatchHeader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -170,30 +171,31 @@ final class ClientRequests {
         }
         safe.expired(nowMs).forEach(late -> late.refuse(Errors.REQUEST_TIMED_OUT, "not stored in time"));
         written.expired(nowMs).forEach(late -> late.refuse(Errors.REQUEST_TIMED_OUT, "not written in time"));
-        waiting.removeIf(request -> {
+        refuseLate(
+                waiting,
+                nowMs,
+                serves ? Errors.REQUEST_TIMED_OUT : Errors.NOT_LEADER_OR_FOLLOWER,
+                serves
+                        ? "the disk has not taken earlier batches in time"
+                        : "the leader had no connection to a majority of the voters, or was handing over");
+        for (List<Waiting> requests : held.values()) {
+            refuseLate(
+                    requests,
+                    nowMs,
+                    serves ? Errors.COORDINATOR_NOT_AVAILABLE : Errors.NOT_LEADER_OR_FOLLOWER,
+                    "the coordinator of the transaction has not answered in time");
+        }
+        held.values().removeIf(List::isEmpty);
+    }
+
+    private static void refuseLate(Collection<Waiting> requests, long nowMs, Errors error, String message) {
+        requests.removeIf(request -> {
             boolean late = request.deadlineMs() <= nowMs;
             if (late) {
-                refuse(
-                        request.request(),
-                        serves ? Errors.REQUEST_TIMED_OUT : Errors.NOT_LEADER_OR_FOLLOWER,
-                        serves
-                                ? "the disk has not taken earlier batches in time"
-                                : "the leader had no connection to a majority of the voters, or was handing over");
+                refuse(request.request(), error, message);
             }
             return late;
         });
-        held.values()
-                .forEach(requests -> requests.removeIf(request -> {
-                    boolean late = request.deadlineMs() <= nowMs;
-                    if (late) {
-                        refuse(
-                                request.request(),
-                                serves ? Errors.COORDINATOR_NOT_AVAILABLE : Errors.NOT_LEADER_OR_FOLLOWER,
-                                "the coordinator of the transaction has not answered in time");
-                    }
-                    return late;
-                }));
-        held.values().removeIf(List::isEmpty);
     }
 
     /** Refuses the requests that were not proposed. */

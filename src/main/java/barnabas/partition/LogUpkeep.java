@@ -28,10 +28,7 @@ final class LogUpkeep {
         this.mailbox = mailbox;
         this.work = work;
         this.startedAt = logStart;
-        this.recordedHighWatermark = storage.shared()
-                .stateLog()
-                .state(storage.id().topicIdPartition())
-                .highWatermark();
+        this.recordedHighWatermark = storage.state().highWatermark();
     }
 
     /** The newest change of {@code state.log}, which can contain a new log start. */

@@ -9,19 +9,20 @@ import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.StashBuffer;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.japi.function.Function;
 import barnabas.config.TopicSettings;
 import barnabas.log.DamagedIndexException;
 import barnabas.model.Backoff;
 import barnabas.model.PartitionId;
-import barnabas.partition.PhaseCommand.Closed;
-import barnabas.partition.PhaseCommand.WriterEvent;
 import barnabas.partition.PhaseCommand.CheckRepair;
+import barnabas.partition.PhaseCommand.Closed;
 import barnabas.partition.PhaseCommand.Marked;
 import barnabas.partition.PhaseCommand.Released;
 import barnabas.partition.PhaseCommand.SetAside;
 import barnabas.partition.PhaseCommand.TimeOut;
 import barnabas.partition.PhaseCommand.TryAgain;
 import barnabas.partition.PhaseCommand.Unreadable;
+import barnabas.partition.PhaseCommand.WriterEvent;
 import barnabas.partition.ReplicaCommand.ApplyRetention;
 import barnabas.partition.ReplicaCommand.Compact;
 import barnabas.partition.ReplicaCommand.Delete;
@@ -193,11 +194,19 @@ public final class PartitionReplica {
     /**
      * Refuses requests while something is being done to the files. A Stop, Delete or Leave waits until that is done.
      */
-    private BehaviorBuilder<ReplicaCommand> busy() {
-        return refusingForNow()
-                .onMessage(Stop.class, this::stashForLater)
+    private BehaviorBuilder<ReplicaCommand> busy(BehaviorBuilder<ReplicaCommand> refusing) {
+        return refusing.onMessage(Stop.class, this::stashForLater)
                 .onMessage(Delete.class, this::stashForLater)
                 .onMessage(Leave.class, this::stashForLater);
+    }
+
+    /** A phase that ends with one kind of message. It ignores late messages of earlier phases. */
+    private static <M extends ReplicaCommand> Behavior<ReplicaCommand> until(
+            BehaviorBuilder<ReplicaCommand> meanwhile, Class<M> awaited, Function<M, Behavior<ReplicaCommand>> next) {
+        return meanwhile
+                .onMessage(awaited, next)
+                .onAnyMessage(late -> Behaviors.same())
+                .build();
     }
 
     private Behavior<ReplicaCommand> stashForLater(ReplicaCommand early) {
@@ -211,9 +220,7 @@ public final class PartitionReplica {
 
     private Behavior<ReplicaCommand> release(Duration pause) {
         context.pipeToSelf(storage.release(), (released, cause) -> new Released());
-        return busy().onMessage(Released.class, released -> pause.isZero() ? reopen() : await(pause))
-                .onAnyMessage(late -> Behaviors.same())
-                .build();
+        return until(busy(refusingForNow()), Released.class, released -> pause.isZero() ? reopen() : await(pause));
     }
 
     private Behavior<ReplicaCommand> await(Duration pause) {
@@ -255,13 +262,7 @@ public final class PartitionReplica {
     private Behavior<ReplicaCommand> mark() {
         marks++;
         context.pipeToSelf(storage.contradicted(), (recorded, failure) -> new Marked(failure));
-        return undecided()
-                .onMessage(Marked.class, this::onMarked)
-                .onMessage(Stop.class, this::stashForLater)
-                .onMessage(Delete.class, this::stashForLater)
-                .onMessage(Leave.class, this::stashForLater)
-                .onAnyMessage(late -> Behaviors.same())
-                .build();
+        return until(busy(undecided()), Marked.class, this::onMarked);
     }
 
     private Behavior<ReplicaCommand> onMarked(Marked marked) {
@@ -287,9 +288,7 @@ public final class PartitionReplica {
     private Behavior<ReplicaCommand> setAside() {
         presence.discard();
         context.pipeToSelf(storage.setAside(), (done, failure) -> new SetAside(failure));
-        return busy().onMessage(SetAside.class, this::onSetAside)
-                .onAnyMessage(late -> Behaviors.same())
-                .build();
+        return until(busy(refusingForNow()), SetAside.class, this::onSetAside);
     }
 
     private Behavior<ReplicaCommand> onSetAside(SetAside done) {
@@ -307,9 +306,7 @@ public final class PartitionReplica {
     private Behavior<ReplicaCommand> open() {
         TopicSettings openedWith = settings;
         writer.start(settings);
-        return busy().onMessage(WriterEvent.class, now -> whileOpening(openedWith, now.event()))
-                .onAnyMessage(late -> Behaviors.same())
-                .build();
+        return until(busy(refusingForNow()), WriterEvent.class, now -> whileOpening(openedWith, now.event()));
     }
 
     private Behavior<ReplicaCommand> whileOpening(TopicSettings openedWith, ReplicaEvent event) {
@@ -320,8 +317,7 @@ public final class PartitionReplica {
         }
         if (event instanceof Recovered recovered) {
             writer.pipe(
-                    new ReplicaOpening(shared, id).ready(storage.opened(), recovered, openedWith.flush()),
-                    ready -> ready);
+                    new ReplicaOpening(storage).ready(storage.opened(), recovered, openedWith.flush()), ready -> ready);
         }
         return event instanceof Ready ready
                 ? serve(new RaftDriver(context, timers, shared, id, writer, writer.ref(), ready, openedWith))
@@ -531,10 +527,7 @@ public final class PartitionReplica {
     }
 
     private Behavior<ReplicaCommand> closing(Errors error, String message) {
-        return refusing(error, message)
-                .onMessage(Closed.class, this::onClosed)
-                .onAnyMessage(late -> Behaviors.same())
-                .build();
+        return until(refusing(error, message), Closed.class, this::onClosed);
     }
 
     private Behavior<ReplicaCommand> onClosed(Closed closed) {
@@ -557,12 +550,10 @@ public final class PartitionReplica {
         presence.endDriver(why.error, why.message);
         presence.closeToReaders();
         context.stop(writer.ref()); // it stays the current writer, so that its end is not ignored
-        return refusing(why.error, why.message)
-                .onMessage(
-                        WriterEvent.class,
-                        now -> now.event() instanceof WriterStopped ? removeFiles(why) : Behaviors.same())
-                .onAnyMessage(late -> Behaviors.same())
-                .build();
+        return until(
+                refusing(why.error, why.message),
+                WriterEvent.class,
+                now -> now.event() instanceof WriterStopped ? removeFiles(why) : Behaviors.same());
     }
 
     private Behavior<ReplicaCommand> removeFiles(Removal why) {

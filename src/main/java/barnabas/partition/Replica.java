@@ -40,20 +40,7 @@ public interface Replica {
             long logEndOffset,
             long earliestOffset,
             long latestOffset,
-            long lastStableOffset) {
-        /** For a log without open transactions, and without such control batches at its start and end. */
-        public Snapshot(int leaderEpoch, boolean leading, long highWatermark, long logStartOffset, long logEndOffset) {
-            this(
-                    leaderEpoch,
-                    leading,
-                    highWatermark,
-                    logStartOffset,
-                    logEndOffset,
-                    logStartOffset,
-                    highWatermark,
-                    highWatermark);
-        }
-    }
+            long lastStableOffset) {}
 
     TopicPartition topicPartition();
 

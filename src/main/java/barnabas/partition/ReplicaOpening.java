@@ -17,7 +17,6 @@ import barnabas.log.ReadResult;
 import barnabas.log.directory.BootId;
 import barnabas.log.directory.ReplicaRecord;
 import barnabas.log.directory.ReplicaRecord.AckedFrom;
-import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,26 +32,26 @@ import org.jspecify.annotations.Nullable;
  * Collects what consensus needs to know of a replica whose log was just opened, from the log and from
  * {@code state.log}.
  */
-record ReplicaOpening(ReplicaContext shared, PartitionId id) {
+record ReplicaOpening(ReplicaStorage storage) {
     /**
      * Rule L5: flushes the end of the log BEFORE its position counts. Rule M5: BEFORE the first append, records that
      * the log is no longer clean. If records may have been lost, that stays recorded until the replica is sound again.
      */
     CompletionStage<ReplicaEvent> ready(OpenLog open, ReplicaEvent.Recovered recovered, Flush flush) {
         PartitionLog log = open.log();
-        ReplicaRecord before = shared.stateLog().state(id.topicIdPartition());
+        ReplicaRecord before = storage.state();
         boolean mayHaveLost = before.mayHaveLost(BootId.current(), flush == Flush.OS);
         LogIntegrity integrity =
                 before.damaged() ? LogIntegrity.DAMAGED : mayHaveLost ? LogIntegrity.MAY_HAVE_LOST : LogIntegrity.SOUND;
-        return shared.flusher()
+        return storage.shared()
+                .flusher()
                 .flush(log, log.endOffset())
-                .thenCompose(flushed -> shared.stateLog()
-                        .update(
-                                id.topicIdPartition(),
-                                state -> mayHaveLost
-                                        ? state.withFlushed(flushed).acking(AckedFrom.PAGE_CACHE, BootId.current())
-                                        : state.withFlushed(flushed).opened(BootId.current(), ackedFrom(flush))))
-                .thenApplyAsync(state -> ready(open, recovered, state, integrity), shared.blocking());
+                .thenCompose(flushed -> storage.update(state -> mayHaveLost
+                        ? state.withFlushed(flushed).acking(AckedFrom.PAGE_CACHE, BootId.current())
+                        : state.withFlushed(flushed).opened(BootId.current(), ackedFrom(flush))))
+                .thenApplyAsync(
+                        state -> ready(open, recovered, state, integrity),
+                        storage.shared().blocking());
     }
 
     private ReplicaEvent ready(
@@ -96,11 +95,13 @@ record ReplicaOpening(ReplicaContext shared, PartitionId id) {
             replayed.keep(memberships.keySet());
             LogOrigin origin = log.origin();
             Position base = origin.position();
-            Membership created = origin.voters().isEmpty() ? shared.founders().apply(id) : membership(origin.voters());
+            Membership created = origin.voters().isEmpty()
+                    ? storage.shared().founders().apply(storage.id())
+                    : membership(origin.voters());
             Membership latest =
                     memberships.isEmpty() ? created : memberships.lastEntry().getValue();
             return new RestoredState(
-                    shared.self(),
+                    storage.shared().self(),
                     new HardState(state.term(), vote(state), state.logStartOffset()),
                     base,
                     view.endOffset(),

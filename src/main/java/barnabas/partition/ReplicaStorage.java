@@ -26,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -37,7 +38,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Creates the actor that opens and writes the log. */
     Behavior<LogWriter.Write> writer(TopicSettings settings, ActorRef<ReplicaCommand> replica) {
-        ReplicaRecord state = shared.stateLog().state(id.topicIdPartition());
+        ReplicaRecord state = state();
         openLogs()
                 .prepare(
                         persistenceId(),
@@ -91,9 +92,17 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     // state.log: a change is flushed when its stage completes
 
+    ReplicaRecord state() {
+        return shared.stateLog().state(id.topicIdPartition());
+    }
+
+    CompletionStage<ReplicaRecord> update(UnaryOperator<ReplicaRecord> change) {
+        return shared.stateLog().update(id.topicIdPartition(), change);
+    }
+
     /** Stores epoch, vote and log start (rule T6). */
     CompletionStage<ReplicaRecord> store(HardState wanted) {
-        return shared.stateLog().update(id.topicIdPartition(), state -> {
+        return update(state -> {
             ReplicaRecord next = state.withTerm(wanted.term()).withLogStart(wanted.logStart());
             ReplicaId vote = wanted.vote();
             return vote == null
@@ -104,8 +113,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** The replica has all records again that it had lost, or might have lost (rules L8, M5). */
     void soundAgain() {
-        shared.stateLog()
-                .update(id.topicIdPartition(), state -> state.sound(BootId.current()))
+        update(state -> state.sound(BootId.current()))
                 .whenComplete(logFailure(
                         Level.WARN,
                         "has a complete log again and could not record it, "
@@ -114,39 +122,32 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Records whether acknowledgements rely on the disk or on the page cache (rule M5). */
     CompletionStage<ReplicaRecord> acking(TopicSettings.Flush flush) {
-        return shared.stateLog()
-                .update(
-                        id.topicIdPartition(),
-                        state -> state.acking(ReplicaOpening.ackedFrom(flush), BootId.current()));
+        return update(state -> state.acking(ReplicaOpening.ackedFrom(flush), BootId.current()));
     }
 
     /** Records the high watermark, for a restart after a crash (rule A3). */
     void committed(long highWatermark) {
-        shared.stateLog()
-                .update(id.topicIdPartition(), state -> state.committed(highWatermark))
+        update(state -> state.committed(highWatermark))
                 .whenComplete(
                         logFailure(Level.WARN, "could not record its high watermark, so a crash would set it back"));
     }
 
     /** Records that a leader has contradicted committed records, so that a restart does not forget it (rule A1). */
     CompletionStage<ReplicaRecord> contradicted() {
-        return shared.stateLog()
-                .update(id.topicIdPartition(), ReplicaRecord::asContradicted)
+        return update(ReplicaRecord::asContradicted)
                 .whenComplete(logFailure(Level.ERROR, "could not record that the leader's log contradicts it"));
     }
 
     /** Whether an operator has to decide which records are right (rule A1). */
     boolean isContradicted() {
-        return shared.stateLog().state(id.topicIdPartition()).contradicted();
+        return state().contradicted();
     }
 
     // the log while it is open
 
     /** Truncates the log (rule L6). The lower flushed end is recorded first, so that this is not taken for damage. */
     CompletionStage<@Nullable Void> cut(OpenLog open, long endOffset) {
-        return shared.stateLog()
-                .update(id.topicIdPartition(), state -> state.truncated(endOffset))
-                .thenCompose(recorded -> open.truncate(endOffset));
+        return update(state -> state.truncated(endOffset)).thenCompose(recorded -> open.truncate(endOffset));
     }
 
     /**
@@ -156,10 +157,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
      */
     CompletionStage<@Nullable Void> reset(OpenLog open, Output.NewLog newLog, ProducerStates.Snapshot producers) {
         LogOrigin origin = new LogOrigin(newLog.start(), voters(newLog.membership()));
-        return shared.stateLog()
-                .update(
-                        id.topicIdPartition(),
-                        state -> state.truncated(newLog.start().endOffset()))
+        return update(state -> state.truncated(newLog.start().endOffset()))
                 .thenCompose(recorded -> open.beginAnew(origin, producers));
     }
 
@@ -167,10 +165,8 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     void checkpoint(OpenLog open, Checkpoint due) {
         shared.flusher()
                 .flush(open.log(), due.position().endOffset())
-                .thenCompose(flushed -> shared.stateLog()
-                        .update(
-                                id.topicIdPartition(),
-                                state -> state.withFlushed(due.position().endOffset())))
+                .thenCompose(flushed ->
+                        update(state -> state.withFlushed(due.position().endOffset())))
                 .thenCompose(recorded -> open.checkpoint(due))
                 .whenComplete(logFailure(Level.WARN, "could not write a checkpoint"));
     }
@@ -227,8 +223,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
         shared.flusher()
                 .flush(open.log(), endOffset)
                 .thenCompose(flushed -> keepCheckpoint(open, end))
-                .thenCompose(kept -> shared.stateLog()
-                        .update(id.topicIdPartition(), state -> state.closed(endOffset, highWatermark)))
+                .thenCompose(kept -> update(state -> state.closed(endOffset, highWatermark)))
                 .whenComplete((state, failed) -> open.release().whenComplete((released, gone) -> {
                     if (failed == null) {
                         closed.complete(state);
@@ -257,15 +252,9 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Moves the files of a damaged log aside. The replica no longer votes until it has copied the log (rule L8). */
     CompletionStage<?> setAside() {
-        boolean repairing = shared.stateLog().state(id.topicIdPartition()).damaged();
-        return shared.stateLog()
-                .update(id.topicIdPartition(), ReplicaRecord::asDamaged)
-                .thenCompose(recorded -> shared.directory()
-                        .setAside(
-                                PartitionFolder.of(id),
-                                repairing,
-                                shared.clock().millis(),
-                                shared.blocking()));
+        boolean repairing = state().damaged();
+        return update(ReplicaRecord::asDamaged).thenCompose(recorded -> shared.directory()
+                .setAside(PartitionFolder.of(id), repairing, shared.clock().millis(), shared.blocking()));
     }
 
     /**
@@ -275,7 +264,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     CompletionStage<?> leave() {
         shared.producers().memory().end(id);
         return release()
-                .thenCompose(released -> shared.stateLog().update(id.topicIdPartition(), ReplicaRecord::asDamaged))
+                .thenCompose(released -> update(ReplicaRecord::asDamaged))
                 .thenCompose(recorded -> deleteFolder());
     }
 

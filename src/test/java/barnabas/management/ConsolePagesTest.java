@@ -19,7 +19,6 @@ import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
-import barnabas.partition.Replica.Snapshot;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,7 +91,7 @@ class ConsolePagesTest extends ManagementTestBase {
         node.leaders.offline(2);
         List.copyOf(node.replicas.all()).forEach(node.replicas::closed);
         node.replicas.opened(new FixedReplica(
-                new TopicPartition("orders", 0), ORDERS, new Snapshot(4, true, 40, 10, 1_234_567), 8192));
+                new TopicPartition("orders", 0), ORDERS, FixedReplica.state(4, true, 40, 10, 1_234_567), 8192));
     }
 
     private static void publish(List<? extends MetadataRecord> topics) {

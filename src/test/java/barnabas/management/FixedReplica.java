@@ -68,4 +68,9 @@ record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapsh
     public CompletionStage<Errors> handOver() {
         return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
     }
+
+    /** The state of a log without open transactions, and without control batches at its start and end. */
+    static Snapshot state(int leaderEpoch, boolean leading, long highWatermark, long start, long end) {
+        return new Snapshot(leaderEpoch, leading, highWatermark, start, end, start, highWatermark, highWatermark);
+    }
 }

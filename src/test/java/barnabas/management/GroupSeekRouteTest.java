@@ -16,7 +16,6 @@ import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
-import barnabas.partition.Replica.Snapshot;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -68,9 +67,9 @@ class GroupSeekRouteTest {
         two.metadata.publish(image);
         List.of(GROUPS, FULL, CUT).forEach(partition -> one.leaders.leads(partition, 2, 1, 2));
         two.replicas.opened(new FixedReplica(
-                new TopicPartition("orders", 0), FULL.topicId(), new Snapshot(1, true, 100, 0, 100), 1));
-        two.replicas.opened(
-                new FixedReplica(new TopicPartition("orders", 1), CUT.topicId(), new Snapshot(1, true, 70, 50, 70), 1));
+                new TopicPartition("orders", 0), FULL.topicId(), FixedReplica.state(1, true, 100, 0, 100), 1));
+        two.replicas.opened(new FixedReplica(
+                new TopicPartition("orders", 1), CUT.topicId(), FixedReplica.state(1, true, 70, 50, 70), 1));
         one.responds(TWO, GroupsResponder.NAME, overTheNetwork());
         coordinate();
         server = one.start(0);

@@ -22,7 +22,6 @@ import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
-import barnabas.partition.Replica.Snapshot;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -187,7 +186,7 @@ class ManagementServerTest {
                         List.of(new PartitionImage(0, List.of(ONE, TWO)), new PartitionImage(1, List.of(TWO, ONE))),
                         Map.of("retention.ms", "1000")));
         TopicPartition first = new TopicPartition("orders", 0);
-        node.replicas.opened(new FixedReplica(first, ORDERS, new Snapshot(4, true, 40, 10, 42), 8192));
+        node.replicas.opened(new FixedReplica(first, ORDERS, FixedReplica.state(4, true, 40, 10, 42), 8192));
         node.leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 4, 1, 2);
         node.leaders.offline(2);
 
@@ -211,7 +210,7 @@ class ManagementServerTest {
     void aReplicaOfADeletedTopicWithTheSameNameIsNotShown() {
         publish(new TopicCreated(ORDERS, "orders", partitions(1), Map.of()));
         node.replicas.opened(new FixedReplica(
-                new TopicPartition("orders", 0), new Uuid(6, 6), new Snapshot(4, true, 40, 10, 42), 8192));
+                new TopicPartition("orders", 0), new Uuid(6, 6), FixedReplica.state(4, true, 40, 10, 42), 8192));
 
         assertThat(node.json(server, "/api/topics/orders")
                         .at("/partitions/0/sizeBytes")

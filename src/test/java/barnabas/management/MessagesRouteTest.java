@@ -9,7 +9,6 @@ import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.FetchResult;
 import barnabas.partition.Replica;
-import barnabas.partition.Replica.Snapshot;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
@@ -61,7 +60,7 @@ class MessagesRouteTest {
                 .put(election)
                 .flip();
         Replica state = new FixedReplica(
-                new TopicPartition(NOTES.topic(), 0), NOTES.topicId(), new Snapshot(1, true, 8, 5, 8), 1);
+                new TopicPartition(NOTES.topic(), 0), NOTES.topicId(), FixedReplica.state(1, true, 8, 5, 8), 1);
         return (Replica) Proxy.newProxyInstance(
                 Replica.class.getClassLoader(),
                 new Class<?>[] {Replica.class},

@@ -11,7 +11,6 @@ import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.MemoryReplica;
-import barnabas.partition.Replica.Snapshot;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
@@ -54,10 +53,10 @@ class MetricsRouteTest extends ManagementTestBase {
         node.leaders.forget();
         node.leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 4, 1);
         node.leaders.offline(2);
+        node.replicas.opened(new FixedReplica(
+                new TopicPartition("orders", 0), ORDERS, FixedReplica.state(4, true, 40, 10, 42), 8192));
         node.replicas.opened(
-                new FixedReplica(new TopicPartition("orders", 0), ORDERS, new Snapshot(4, true, 40, 10, 42), 8192));
-        node.replicas.opened(
-                new FixedReplica(new TopicPartition("orders", 1), ORDERS, new Snapshot(3, false, 7, 0, 9), 100));
+                new FixedReplica(new TopicPartition("orders", 1), ORDERS, FixedReplica.state(3, false, 7, 0, 9), 100));
     }
 
     private static String scrape() {
@@ -210,7 +209,7 @@ class MetricsRouteTest extends ManagementTestBase {
                 node.replicas.opened(new FixedReplica(
                         new TopicPartition(topic, partition),
                         id,
-                        new Snapshot(4, true, 40_000_000, 10, 42_000_000),
+                        FixedReplica.state(4, true, 40_000_000, 10, 42_000_000),
                         8192));
             }
         }

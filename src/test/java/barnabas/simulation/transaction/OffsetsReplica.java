@@ -27,8 +27,9 @@ class OffsetsReplica extends MemoryReplica {
 
     @Override
     public synchronized Snapshot snapshot() {
-        return new Snapshot(
-                epoch, partition.log.leaderEpoch() == epoch, partition.highWatermark(), 0, partition.endOffset());
+        long committed = partition.highWatermark();
+        boolean leading = partition.log.leaderEpoch() == epoch;
+        return new Snapshot(epoch, leading, committed, 0, partition.endOffset(), 0, committed, committed);
     }
 
     /** The log is small, so the result has all of it. */
