@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /**
  * Appends batches to the active segment of a {@link PartitionLog}, and rolls the log when that segment is full or old.
- * It takes no lock, so that a flush does not hold up an append. Used by the thread that changes the log.
+ * It does not take the flush lock, so that a flush does not hold up an append. Used by the thread that changes the log.
  */
 final class SegmentAppender {
     private final LogSegments log;
