@@ -23,18 +23,6 @@ public record Acl(
         String host,
         AclOperation operation,
         AclPermissionType permission) {
-    public static Acl of(AclBinding binding) {
-        ResourcePattern resource = binding.pattern();
-        AccessControlEntry entry = binding.entry();
-        return new Acl(
-                resource.resourceType(),
-                resource.patternType(),
-                resource.name(),
-                entry.principal(),
-                entry.host(),
-                entry.operation(),
-                entry.permissionType());
-    }
 
     /** The form that filters compare. */
     public AclBinding binding() {

@@ -35,10 +35,6 @@ final class ResponseEncoder {
     }
 
     /** A response with {@code error} for each topic and partition of the request. */
-    static List<WireBytes> error(RequestParser.Call call, Errors error) {
-        return error(call, error.exception());
-    }
-
     static List<WireBytes> error(RequestParser.Call call, ApiException error) {
         return frame(call, ErrorResponses.of(call.api(), call.version(), call.body(), error));
     }

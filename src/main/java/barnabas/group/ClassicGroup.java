@@ -100,10 +100,6 @@ final class ClassicGroup {
         return protocol;
     }
 
-    @Nullable String leader() {
-        return leader;
-    }
-
     long stateSinceMs() {
         return stateSinceMs;
     }

@@ -442,10 +442,6 @@ public final class Groups {
 
     // Views
 
-    public int size() {
-        return groups.size();
-    }
-
     /** All groups, for ListGroups and the management port. */
     public List<GroupView> views() {
         Collection<Group> all = groups.values();

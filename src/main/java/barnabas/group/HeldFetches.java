@@ -29,10 +29,6 @@ final class HeldFetches {
         return all;
     }
 
-    boolean isEmpty() {
-        return held.isEmpty();
-    }
-
     /** When the first one is due. {@link Long#MAX_VALUE} if there is none. */
     long dueMs() {
         Held first = held.peek();

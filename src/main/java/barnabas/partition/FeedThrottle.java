@@ -29,19 +29,6 @@ public final class FeedThrottle {
         long follower(PartitionId partition, BrokerId to);
     }
 
-    /** No limits. */
-    public static final Rates NO_RATES = new Rates() {
-        @Override
-        public long leader(PartitionId partition) {
-            return UNLIMITED;
-        }
-
-        @Override
-        public long follower(PartitionId partition, BrokerId to) {
-            return UNLIMITED;
-        }
-    };
-
     /** Unused capacity can be saved up for one second. */
     private static final long SAVED_MS = 1000;
 

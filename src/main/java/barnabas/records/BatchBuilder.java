@@ -62,10 +62,6 @@ public final class BatchBuilder {
         return builder.isFull();
     }
 
-    public int recordCount() {
-        return builder.numRecords();
-    }
-
     /** Estimated size of the batch if it ended now, compressed. */
     public int sizeInBytes() {
         return builder.estimatedSizeInBytes();

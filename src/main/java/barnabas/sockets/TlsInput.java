@@ -54,13 +54,8 @@ final class TlsInput {
         return encrypted.length + decrypted.remaining();
     }
 
-    /** Returns the number of bytes that were decrypted, or -1 if the other side has closed the connection. */
-    int read(ByteBuffer into, Reaction reaction) throws IOException {
-        return read(into.remaining(), bytes -> into, reaction);
-    }
-
     /**
-     * The same.
+     * Returns the number of bytes that were decrypted, or -1 if the other side has closed the connection.
      *
      * @param allocator provides the buffer, for so many bytes at most
      */

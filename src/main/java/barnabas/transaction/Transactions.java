@@ -58,11 +58,6 @@ public final class Transactions {
         }
     }
 
-    /** Begins to serve requests on a broker that does not number its connections. */
-    public Step serve(int coordinatorEpoch, long nowMs) {
-        return serve(coordinatorEpoch, nowMs, Caller.NO_CONNECTION);
-    }
-
     /**
      * Begins to serve requests. Everything below the high watermark of this leader's epoch was replayed. The markers of
      * all transactions that were ending are sent again (rule X19).

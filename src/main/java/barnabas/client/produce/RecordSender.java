@@ -63,17 +63,6 @@ public final class RecordSender {
     private @Nullable Cancellable tick;
     private @Nullable Cancellable linger;
 
-    /** @param broken called if nothing can ever be sent */
-    public RecordSender(
-            Loop loop,
-            Brokers brokers,
-            ProduceOptions options,
-            Duration stallAfter,
-            Supplier<Backoff> backoffs,
-            Consumer<Failure> broken) {
-        this(loop, brokers, options, stallAfter, backoffs, broken, null);
-    }
-
     /**
      * @param broken called if nothing can ever be sent
      * @param gate of the transactions that the records belong to; null to write without transactions

@@ -35,10 +35,6 @@ public final class TransactionCycle {
         started = true;
     }
 
-    public boolean isStarted() {
-        return started;
-    }
-
     /** The commit in progress has ended, successfully or not. */
     public void commitEnded() {
         committing = false;
@@ -76,11 +72,6 @@ public final class TransactionCycle {
     /** Whether the transaction that gathers elements has none. */
     public boolean isEmpty() {
         return elements == 0;
-    }
-
-    /** Whether there is nothing to commit, and no commit in progress. */
-    public boolean isIdle() {
-        return elements == 0 && !committing;
     }
 
     /** Must be called after each change. */

@@ -46,10 +46,6 @@ final class Pages {
         this.rendering = rendering;
     }
 
-    boolean writable() {
-        return writable;
-    }
-
     /** Renders the template with this model. */
     CompletionStage<HttpResponse> page(String template, Map<String, ? extends @Nullable Object> model) {
         return page(200, template, model);
@@ -101,9 +97,5 @@ final class Pages {
 
     Optional<HttpResponse> asset(String version, String name) {
         return templates.asset(version, name);
-    }
-
-    Executor rendering() {
-        return rendering;
     }
 }
