@@ -1,8 +1,8 @@
 package barnabas.cli;
 
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas completion}: prints a script that completes the command's words in a shell. */
 @Command(
         name = "completion",
-        mixinStandardHelpOptions = true,
         description = "Print the script with which bash or zsh completes commands and options.",
         footer = {
             "",
@@ -19,7 +18,7 @@ import picocli.CommandLine.Parameters;
             "  source <(barnabas completion bash)    (in ~/.bashrc)",
             "  source <(barnabas completion zsh)     (in ~/.zshrc, after compinit)"
         })
-final class CompletionCommand implements Callable<Integer> {
+final class CompletionCommand extends Subcommand {
     /** The supported shells. Their names are what the user types. */
     enum Shell {
         BASH,
@@ -39,13 +38,11 @@ final class CompletionCommand implements Callable<Integer> {
         }
     }
 
-    private final Terminal terminal;
-
     @Parameters(paramLabel = "bash|zsh", description = "The shell")
     private Shell shell = Shell.BASH;
 
     CompletionCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

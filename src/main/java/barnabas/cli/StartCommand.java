@@ -1,12 +1,12 @@
 package barnabas.cli;
 
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.server.Launcher;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 /** {@code barnabas start}: runs a broker in this process until the process gets a signal to stop. */
 @Command(
         name = StartCommand.NAME,
-        mixinStandardHelpOptions = true,
         description = {
             "Start a broker.",
             "Prints `Barnabas started` when it is ready, and stops cleanly on SIGTERM and Ctrl-C. The"
@@ -23,7 +22,7 @@ import picocli.CommandLine.Option;
                     + " it to start, and 1 when a later start may succeed."
         },
         footer = {"", "Examples:", "  barnabas start --dev", "  barnabas start --config conf/node.conf"})
-final class StartCommand implements Callable<Integer> {
+final class StartCommand extends Subcommand {
     static final String NAME = "start";
 
     /**
@@ -46,13 +45,11 @@ final class StartCommand implements Callable<Integer> {
         private boolean dev;
     }
 
-    private final Terminal terminal;
-
     @ArgGroup(multiplicity = "1")
     private Settings settings = new Settings();
 
     StartCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     /**

@@ -2,14 +2,13 @@ package barnabas.cli.access;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.CommandFamily;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -61,7 +60,6 @@ public final class AclCommand extends CommandFamily {
     /** {@code barnabas acl create}. */
     @Command(
             name = "create",
-            mixinStandardHelpOptions = true,
             description = "Allow a user to do something, or deny it.",
             footer = {
                 "",
@@ -69,17 +67,12 @@ public final class AclCommand extends CommandFamily {
                 "  barnabas acl create --user anna --producer --topic orders",
                 "  barnabas acl create --user bert --consumer --topic orders- --prefix --group billing"
             })
-    static final class CreateCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class CreateCommand extends KafkaCommand {
         @Mixin
         private final AclOptions options = new AclOptions();
 
         CreateCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -97,20 +90,14 @@ public final class AclCommand extends CommandFamily {
     /** {@code barnabas acl list}. */
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description = "List all ACLs.",
             footer = {"", "Example:", "  barnabas acl list --format json"})
-    static final class ListCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class ListCommand extends KafkaCommand {
         @Mixin
         private final FormatOption format = new FormatOption();
 
         ListCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -127,21 +114,15 @@ public final class AclCommand extends CommandFamily {
     /** {@code barnabas acl delete}. */
     @Command(
             name = "delete",
-            mixinStandardHelpOptions = true,
             description =
                     "Delete ACLs. The options are those with which they were created. If ACLs have the names exactly as they are typed, such as a topic 'a,b', only these are deleted.",
             footer = {"", "Example:", "  barnabas acl delete --user anna --producer --topic orders"})
-    static final class DeleteCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class DeleteCommand extends KafkaCommand {
         @Mixin
         private final AclOptions options = new AclOptions();
 
         DeleteCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override

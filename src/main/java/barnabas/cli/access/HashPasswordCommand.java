@@ -1,9 +1,9 @@
 package barnabas.cli.access;
 
 import barnabas.access.Credentials;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.management.PasswordHash;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -11,13 +11,10 @@ import picocli.CommandLine.Option;
 /** {@code barnabas hash-password}: prints the hash of a password for {@code barnabas.management.password}. */
 @Command(
         name = "hash-password",
-        mixinStandardHelpOptions = true,
         description =
                 "Read a password from the first line of the standard input, and print its hash for the configuration.",
         footer = {"", "Example:", "  barnabas hash-password < secret.txt"})
-public final class HashPasswordCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
+public final class HashPasswordCommand extends Subcommand {
     @Option(
             names = "--scram",
             description =
@@ -26,7 +23,7 @@ public final class HashPasswordCommand implements Callable<Integer> {
     private boolean scram;
 
     public HashPasswordCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

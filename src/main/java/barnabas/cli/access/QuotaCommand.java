@@ -2,8 +2,8 @@ package barnabas.cli.access;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.CommandFamily;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import java.util.ArrayList;
@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -78,7 +77,6 @@ public final class QuotaCommand extends CommandFamily {
     /** {@code barnabas quota set}. */
     @Command(
             name = "set",
-            mixinStandardHelpOptions = true,
             description = "Limit a user, a client id, a client id of a user, or an address. * limits each one that has"
                     + " no quota of its own.",
             footer = {
@@ -88,12 +86,7 @@ public final class QuotaCommand extends CommandFamily {
                 "  barnabas quota set --user '*' --client-id '*' --requests 50",
                 "  barnabas quota set --ip 192.0.2.7 --connections 10"
             })
-    static final class SetCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class SetCommand extends KafkaCommand {
         @Mixin
         private final QuotaOptions options = new QuotaOptions();
 
@@ -101,7 +94,7 @@ public final class QuotaCommand extends CommandFamily {
         private final QuotaOptions.Limits limits = new QuotaOptions.Limits();
 
         SetCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -121,20 +114,14 @@ public final class QuotaCommand extends CommandFamily {
     /** {@code barnabas quota list}. */
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description = "List all quotas.",
             footer = {"", "Example:", "  barnabas quota list --format json"})
-    static final class ListCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class ListCommand extends KafkaCommand {
         @Mixin
         private final FormatOption format = new FormatOption();
 
         ListCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -150,20 +137,14 @@ public final class QuotaCommand extends CommandFamily {
     /** {@code barnabas quota delete}. */
     @Command(
             name = "delete",
-            mixinStandardHelpOptions = true,
             description = "Delete all quotas of a user, a client id, a client id of a user, or an address.",
             footer = {"", "Example:", "  barnabas quota delete --user anna"})
-    static final class DeleteCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class DeleteCommand extends KafkaCommand {
         @Mixin
         private final QuotaOptions options = new QuotaOptions();
 
         DeleteCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override

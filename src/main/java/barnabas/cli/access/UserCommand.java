@@ -2,13 +2,12 @@ package barnabas.cli.access;
 
 import barnabas.access.Credentials;
 import barnabas.cli.common.CommandFamily;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -49,22 +48,16 @@ public final class UserCommand extends CommandFamily {
     /** {@code barnabas user create}. */
     @Command(
             name = "create",
-            mixinStandardHelpOptions = true,
             description =
                     "Create a user with the password in the first line of the standard input, for all mechanisms. If the user exists, its"
                             + " password changes, and its connections end.",
             footer = {"", "Example:", "  barnabas user create anna < password.txt"})
-    static final class CreateCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class CreateCommand extends KafkaCommand {
         @Parameters(paramLabel = "NAME", description = "The user's name")
         private String name = "";
 
         CreateCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -92,10 +85,9 @@ public final class UserCommand extends CommandFamily {
     /** {@code barnabas user list}. */
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description = "List the users.",
             footer = {"", "Example:", "  barnabas user list --format json"})
-    static final class ListCommand implements Callable<Integer> {
+    static final class ListCommand extends KafkaCommand {
         /** A user in JSON. */
         record Entry(String name, List<String> mechanisms) {
             static Entry of(UserScramCredentialsDescription user) {
@@ -108,16 +100,11 @@ public final class UserCommand extends CommandFamily {
             }
         }
 
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
         @Mixin
         private final FormatOption format = new FormatOption();
 
         ListCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -142,20 +129,14 @@ public final class UserCommand extends CommandFamily {
     /** {@code barnabas user delete}. */
     @Command(
             name = "delete",
-            mixinStandardHelpOptions = true,
             description = "Delete a user. Its connections end. Its ACLs remain.",
             footer = {"", "Example:", "  barnabas user delete anna"})
-    static final class DeleteCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
-        @Mixin
-        private final ConnectionOptions connection = new ConnectionOptions();
-
+    static final class DeleteCommand extends KafkaCommand {
         @Parameters(paramLabel = "NAME", description = "The user's name")
         private String name = "";
 
         DeleteCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override

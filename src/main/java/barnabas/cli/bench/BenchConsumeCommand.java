@@ -1,8 +1,8 @@
 package barnabas.cli.bench;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Terminal;
@@ -12,7 +12,6 @@ import barnabas.client.Subscriptions;
 import barnabas.model.StartPosition;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,15 +19,9 @@ import picocli.CommandLine.Mixin;
 /** {@code barnabas bench consume}: measures how fast the records of a topic are read. */
 @Command(
         name = "consume",
-        mixinStandardHelpOptions = true,
         description = "Read the records that a topic has now, and measure how fast that is.",
         footer = {"", "Example:", "  barnabas bench consume trial --records 1000000"})
-final class BenchConsumeCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
+final class BenchConsumeCommand extends KafkaCommand {
     @Mixin
     private final BenchOptions options = new BenchOptions();
 
@@ -36,7 +29,7 @@ final class BenchConsumeCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     BenchConsumeCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package barnabas.cli.bench;
 
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Terminal;
@@ -9,7 +9,6 @@ import barnabas.client.Producer;
 import barnabas.client.ProducerMessage;
 import barnabas.client.ProducerMessage.Envelope;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +17,6 @@ import picocli.CommandLine.Option;
 /** {@code barnabas bench produce}: measures how fast records are acknowledged. */
 @Command(
         name = "produce",
-        mixinStandardHelpOptions = true,
         description = {
             "Send records and measure how fast they are acknowledged.",
             "Latency counts from when a record is due at the chosen rate until it is acknowledged."
@@ -29,12 +27,7 @@ import picocli.CommandLine.Option;
             "  barnabas bench produce trial --records 1000000 --size 100",
             "  barnabas bench produce trial --rate 1000 --seconds 60 -X acks=1"
         })
-final class BenchProduceCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
+final class BenchProduceCommand extends KafkaCommand {
     @Mixin
     private final BenchOptions options = new BenchOptions();
 
@@ -52,7 +45,7 @@ final class BenchProduceCommand implements Callable<Integer> {
     private long rate;
 
     BenchProduceCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

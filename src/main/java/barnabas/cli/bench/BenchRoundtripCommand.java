@@ -2,8 +2,8 @@ package barnabas.cli.bench;
 
 import barnabas.cli.common.ClientConfigs;
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Terminal;
@@ -14,7 +14,6 @@ import barnabas.client.Subscriptions;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -27,22 +26,16 @@ import picocli.CommandLine.Option;
 /** {@code barnabas bench roundtrip}: measures how long records take from the producer to a consumer. */
 @Command(
         name = "roundtrip",
-        mixinStandardHelpOptions = true,
         description = {
             "Send records, read them back at once, and measure how long that takes.",
             "Latency counts from when a record is due at the chosen rate until it is read."
         },
         footer = {"", "Example:", "  barnabas bench roundtrip trial --rate 1000 --seconds 60"})
-final class BenchRoundtripCommand implements Callable<Integer> {
+final class BenchRoundtripCommand extends KafkaCommand {
     /** Each value begins with two numbers: the id of this run, and the time at which the record was due. */
     private static final int MARK_BYTES = 2 * Long.BYTES;
 
     private static final int ANSWER_MAX_MS = ClientConfigs.TIMEOUT_MS;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
     private final BenchOptions options = new BenchOptions();
@@ -61,7 +54,7 @@ final class BenchRoundtripCommand implements Callable<Integer> {
     private long rate;
 
     BenchRoundtripCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

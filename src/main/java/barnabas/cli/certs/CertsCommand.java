@@ -1,13 +1,13 @@
 package barnabas.cli.certs;
 
 import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.config.TlsRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas certs}: creates the certificates of a cluster. */
 @Command(
         name = "certs",
-        mixinStandardHelpOptions = true,
         description =
                 "Create a CA, a certificate for each broker, and one for the administrator. Print the lines for the"
                         + " brokers' configurations.",
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  barnabas certs --brokers log-1.example.org,log-2.example.org,log-3.example.org",
             "  barnabas certs user alice"
         })
-public final class CertsCommand implements Callable<Integer> {
+public final class CertsCommand extends Subcommand {
     private static final String ADMINISTRATOR = "admin";
 
     /** The folder with the CA. */
@@ -51,8 +50,6 @@ public final class CertsCommand implements Callable<Integer> {
         }
     }
 
-    private final Terminal terminal;
-
     @Mixin
     private final Folder folder = new Folder();
 
@@ -64,7 +61,7 @@ public final class CertsCommand implements Callable<Integer> {
     private List<String> brokers = List.of();
 
     private CertsCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     public static CommandLine create(Terminal terminal) {
@@ -124,12 +121,9 @@ public final class CertsCommand implements Callable<Integer> {
     /** {@code barnabas certs broker}. */
     @Command(
             name = "broker",
-            mixinStandardHelpOptions = true,
             description = "Create the certificate of one more broker.",
             footer = {"", "Example:", "  barnabas certs broker 4 log-4.example.org 192.0.2.4"})
-    static final class BrokerCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
+    static final class BrokerCommand extends Subcommand {
         @Mixin
         private final Folder folder = new Folder();
 
@@ -140,7 +134,7 @@ public final class CertsCommand implements Callable<Integer> {
         private List<String> hosts = new ArrayList<>();
 
         BrokerCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -153,12 +147,9 @@ public final class CertsCommand implements Callable<Integer> {
     /** {@code barnabas certs user}. */
     @Command(
             name = "user",
-            mixinStandardHelpOptions = true,
             description = "Create the certificate of a client.",
             footer = {"", "Example:", "  barnabas certs user alice"})
-    static final class UserCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
+    static final class UserCommand extends Subcommand {
         @Mixin
         private final Folder folder = new Folder();
 
@@ -166,7 +157,7 @@ public final class CertsCommand implements Callable<Integer> {
         private String name = "";
 
         UserCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override

@@ -1,12 +1,12 @@
 package barnabas.cli.certs;
 
 import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas certs renew}: renews certificates, and replaces the CA in steps during which all brokers serve. */
 @Command(
         name = "renew",
-        mixinStandardHelpOptions = true,
         description = {
             "Renew the certificates of brokers and users for another year. Their keys stay the same, unless you"
                     + " give --new-keys.",
@@ -31,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "  barnabas certs renew broker-2 alice",
             "  barnabas certs renew --new-keys"
         })
-final class CertsRenewCommand implements Callable<Integer> {
+final class CertsRenewCommand extends Subcommand {
     /** The first and the last step of a change of the CA. */
     private static final class OfCa {
         @Option(names = "--add-ca", description = "Create another CA. Both are trusted, and the new one signs")
@@ -40,8 +39,6 @@ final class CertsRenewCommand implements Callable<Integer> {
         @Option(names = "--remove-old-ca", description = "Trust only the new CA")
         private boolean removeOld;
     }
-
-    private final Terminal terminal;
 
     @Mixin
     private final CertsCommand.Folder folder = new CertsCommand.Folder();
@@ -56,7 +53,7 @@ final class CertsRenewCommand implements Callable<Integer> {
     private List<String> names = List.of();
 
     CertsRenewCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package barnabas.cli.cluster;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Progress;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.Topics;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -23,7 +22,6 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,7 +31,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "drain",
-        mixinStandardHelpOptions = true,
         description = {
             "Move all leaderships and replicas of a broker to others, so that it can be stopped for good.",
             "You can interrupt this command. Moves that have begun continue, and the next run does the rest."
@@ -47,13 +44,11 @@ import picocli.CommandLine.Parameters;
             "  barnabas cluster drain 4",
             "  barnabas cluster drain 4 --leaders-only"
         })
-final class ClusterDrainCommand implements Callable<Integer> {
+final class ClusterDrainCommand extends KafkaCommand {
     /** Number of replicas that move at the same time. The limit leaves bandwidth for clients. */
     private static final int MOVES_AT_ONCE = 50;
 
     private static final long LOOK_EVERY_MS = 500;
-
-    private final Terminal terminal;
 
     @Parameters(paramLabel = "N", description = "The number of the broker")
     private int broker;
@@ -61,11 +56,8 @@ final class ClusterDrainCommand implements Callable<Integer> {
     @Option(names = "--leaders-only", description = "Move only the leaderships, not the replicas")
     private boolean leadersOnly;
 
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     ClusterDrainCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,14 +1,13 @@
 package barnabas.cli.cluster;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
 import barnabas.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
@@ -21,32 +20,25 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code barnabas cluster finalize}: the last step of an upgrade. */
 @Command(
         name = "finalize",
-        mixinStandardHelpOptions = true,
         description = {
             "Finish an upgrade: let the brokers use the features of their new version.",
             "Until then, each broker can return to the previous version. Afterwards, that version refuses the data, and"
                     + " cannot join the cluster."
         },
         footer = {"", "Examples:", "  barnabas cluster finalize --dry-run", "  barnabas cluster finalize"})
-final class ClusterFinalizeCommand implements Callable<Integer> {
+final class ClusterFinalizeCommand extends KafkaCommand {
     private record Levels(int broker, int inForce, int supported) {}
-
-    private final Terminal terminal;
 
     @Option(names = "--dry-run", description = "Check whether all brokers are ready, and change nothing")
     private boolean dryRun;
 
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     ClusterFinalizeCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -2,6 +2,7 @@ package barnabas.cli.cluster;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.config.ConfigException;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "recover",
-        mixinStandardHelpOptions = true,
         description = {
             "Recover partitions that have lost their majority for good, and replicas whose committed records differ"
                     + " from the leader's.",
@@ -48,11 +47,9 @@ import picocli.CommandLine.Spec;
             "  barnabas cluster recover --config conf/node.conf --lost 2,3",
             "  barnabas cluster recover --config conf/node.conf --lost 2,3 --unsafe"
         })
-final class ClusterRecoverCommand implements Callable<Integer> {
+final class ClusterRecoverCommand extends Subcommand {
     /** A partition in JSON; {@code end} is the end offset of this broker's log. */
     record Shown(String partition, String verdict, List<Integer> voters, int epoch, long end, String why) {}
-
-    private final Terminal terminal;
 
     @Spec
     private CommandSpec command = CommandSpec.create();
@@ -87,7 +84,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
     private boolean debug;
 
     ClusterRecoverCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package barnabas.cli.cluster;
 
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.Topics;
@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -27,10 +26,9 @@ import picocli.CommandLine.Mixin;
 /** {@code barnabas cluster status}: shows the brokers, and how many partitions have problems. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
         description = "Show the brokers with their leaderships and replicas, and count the partitions with problems.",
         footer = {"", "Examples:", "  barnabas cluster status", "  barnabas cluster status --format json"})
-final class ClusterStatusCommand implements Callable<Integer> {
+final class ClusterStatusCommand extends KafkaCommand {
     /**
      * The state of the cluster in JSON, as the contacted broker knows it.
      *
@@ -68,16 +66,11 @@ final class ClusterStatusCommand implements Callable<Integer> {
             long inSync,
             long offline) {}
 
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     @Mixin
     private final FormatOption format = new FormatOption();
 
     ClusterStatusCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

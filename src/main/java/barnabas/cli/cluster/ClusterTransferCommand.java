@@ -4,10 +4,10 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.PartitionName;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,12 +19,9 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "transfer",
-        mixinStandardHelpOptions = true,
         description = "Make another broker the leader of a partition. Producers wait only for a moment.",
         footer = {"", "Examples:", "  barnabas cluster transfer orders-3 --to 2"})
-final class ClusterTransferCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
+final class ClusterTransferCommand extends Subcommand {
     @Parameters(paramLabel = "TOPIC-PARTITION", description = "The partition, such as orders-3")
     private String partition = "";
 
@@ -35,7 +32,7 @@ final class ClusterTransferCommand implements Callable<Integer> {
     private final ManagementOptions management = new ManagementOptions();
 
     ClusterTransferCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -5,10 +5,10 @@ import barnabas.cli.common.CommandFamily;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,13 +47,8 @@ final class ClusterVotersCommand extends CommandFamily {
     }
 
     /** {@code barnabas cluster voters list}. */
-    @Command(
-            name = "list",
-            mixinStandardHelpOptions = true,
-            description = "Show the voters, and the state of each broker's copy of the metadata.")
-    static final class ListCommand implements Callable<Integer> {
-        private final Terminal terminal;
-
+    @Command(name = "list", description = "Show the voters, and the state of each broker's copy of the metadata.")
+    static final class ListCommand extends Subcommand {
         @Mixin
         private final ManagementOptions management = new ManagementOptions();
 
@@ -61,7 +56,7 @@ final class ClusterVotersCommand extends CommandFamily {
         private final FormatOption format = new FormatOption();
 
         ListCommand(Terminal terminal) {
-            this.terminal = terminal;
+            super(terminal);
         }
 
         @Override
@@ -87,10 +82,7 @@ final class ClusterVotersCommand extends CommandFamily {
     }
 
     /** {@code barnabas cluster voters remove}. */
-    @Command(
-            name = "remove",
-            mixinStandardHelpOptions = true,
-            description = "Remove a voter. It keeps a copy of the metadata, as every broker does.")
+    @Command(name = "remove", description = "Remove a voter. It keeps a copy of the metadata, as every broker does.")
     static final class RemoveCommand extends Change {
         RemoveCommand(Terminal terminal) {
             super(terminal, "remove", "does not vote any more");
@@ -98,8 +90,7 @@ final class ClusterVotersCommand extends CommandFamily {
     }
 
     /** Adds or removes one voter. */
-    private abstract static class Change implements Callable<Integer> {
-        private final Terminal terminal;
+    private abstract static class Change extends Subcommand {
         private final String verb;
         private final String done;
 
@@ -110,7 +101,7 @@ final class ClusterVotersCommand extends CommandFamily {
         private final ManagementOptions management = new ManagementOptions();
 
         Change(Terminal terminal, String verb, String done) {
-            this.terminal = terminal;
+            super(terminal);
             this.verb = verb;
             this.done = done;
         }

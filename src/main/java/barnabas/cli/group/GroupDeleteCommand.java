@@ -1,33 +1,25 @@
 package barnabas.cli.group;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code barnabas group delete}. */
 @Command(
         name = "delete",
-        mixinStandardHelpOptions = true,
         description = "Delete groups without members and all their offsets, without confirmation.",
         footer = {"", "Example:", "  barnabas group delete billing --dry-run"})
-final class GroupDeleteCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
+final class GroupDeleteCommand extends KafkaCommand {
     @Parameters(arity = "1..*", paramLabel = "GROUP", description = "The names of the groups")
     private List<String> groups = List.of();
 
@@ -35,7 +27,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
     private boolean dryRun;
 
     GroupDeleteCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,13 +1,12 @@
 package barnabas.cli.group;
 
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.events.Printable;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -21,10 +20,9 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas group describe}. */
 @Command(
         name = "describe",
-        mixinStandardHelpOptions = true,
         description = "Show a group's state, its coordinator, its members and their partitions.",
         footer = {"", "Example:", "  barnabas group describe billing"})
-final class GroupDescribeCommand implements Callable<Integer> {
+final class GroupDescribeCommand extends KafkaCommand {
     /** A member in JSON. */
     record Member(String id, @Nullable String instanceId, String clientId, String host, List<String> partitions) {
         static Member of(MemberDescription member) {
@@ -57,11 +55,6 @@ final class GroupDescribeCommand implements Callable<Integer> {
         }
     }
 
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     @Parameters(paramLabel = "GROUP", description = "The name of the group")
     private String group = "";
 
@@ -69,7 +62,7 @@ final class GroupDescribeCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     GroupDescribeCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package barnabas.cli.group;
 
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -26,23 +25,17 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas group lag}: shows the lag in records, and in seconds since the first of them was written. */
 @Command(
         name = "lag",
-        mixinStandardHelpOptions = true,
         description = {
             "Show a group's lag in records and in seconds.",
             "Seconds are the age of the first record that the group has not committed."
         },
         footer = {"", "Example:", "  barnabas group lag billing"})
-final class GroupLagCommand implements Callable<Integer> {
+final class GroupLagCommand extends KafkaCommand {
     /**
      * One partition in JSON. {@code committed} is -1 if the group has no commit, and all records count then.
      * {@code seconds} is null if the record did not arrive in time.
      */
     record Entry(String topic, int partition, long committed, long end, long records, @Nullable Double seconds) {}
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Parameters(paramLabel = "GROUP", description = "The name of the group")
     private String group = "";
@@ -51,7 +44,7 @@ final class GroupLagCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     GroupLagCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,12 +1,11 @@
 package barnabas.cli.group;
 
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import picocli.CommandLine.Command;
@@ -15,10 +14,9 @@ import picocli.CommandLine.Mixin;
 /** {@code barnabas group list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "List the consumer groups.",
         footer = {"", "Example:", "  barnabas group list --format json"})
-final class GroupListCommand implements Callable<Integer> {
+final class GroupListCommand extends KafkaCommand {
     /** A group in JSON. */
     record Entry(String name, String type, String state) {
         static Entry of(GroupListing group) {
@@ -29,16 +27,11 @@ final class GroupListCommand implements Callable<Integer> {
         }
     }
 
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     @Mixin
     private final FormatOption format = new FormatOption();
 
     GroupListCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

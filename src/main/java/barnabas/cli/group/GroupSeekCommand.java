@@ -1,8 +1,8 @@
 package barnabas.cli.group;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.model.StartPosition;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -30,7 +29,6 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas group seek}: sets the offsets of a consumer group. */
 @Command(
         name = "seek",
-        mixinStandardHelpOptions = true,
         description = {
             "Set a group's offsets. Stop its members first.",
             "An offset or a time outside a partition's range becomes its start or its end."
@@ -42,14 +40,9 @@ import picocli.CommandLine.Parameters;
             "  barnabas group seek billing --to @2026-01-31T12:00:00Z --topic orders",
             "  barnabas group seek billing --to-group reporting"
         })
-final class GroupSeekCommand implements Callable<Integer> {
+final class GroupSeekCommand extends KafkaCommand {
     /** One partition in JSON; {@code from} is null if the group had no offset. */
     record Entry(String topic, int partition, @Nullable Long from, long to) {}
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Parameters(paramLabel = "GROUP", description = "The name of the group")
     private String group = "";
@@ -76,7 +69,7 @@ final class GroupSeekCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     GroupSeekCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -2,9 +2,9 @@ package barnabas.cli.monitor;
 
 import barnabas.cli.common.BootstrapAddress;
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.Topics;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Mixin;
 /** {@code barnabas doctor}: checks each step that a client takes to reach the cluster, and names those that fail. */
 @Command(
         name = "doctor",
-        mixinStandardHelpOptions = true,
         description = {
             "Check from this machine: the bootstrap address, the metadata, each broker's advertised address, the"
                     + " clocks, free disk space, open ports, expiring certificates, doubtful times in the"
@@ -40,7 +38,7 @@ import picocli.CommandLine.Mixin;
             "The exit code is 1 if there is a problem."
         },
         footer = {"", "Examples:", "  barnabas doctor", "  barnabas doctor --bootstrap log-1.example.org:9092"})
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends KafkaCommand {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
 
     /**
@@ -49,11 +47,6 @@ public final class DoctorCommand implements Callable<Integer> {
      */
     private static final int CLOCKS_ASKED = 3;
 
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     @Mixin
     private final ManagementAddress management = new ManagementAddress();
 
@@ -61,7 +54,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     public DoctorCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -5,6 +5,7 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.EventLines;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.ManagementOptions;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.events.EventJson;
 import barnabas.events.KeptEvent;
@@ -13,7 +14,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 /** {@code barnabas events}: shows past events of the cluster, or new ones as they happen. */
 @Command(
         name = "events",
-        mixinStandardHelpOptions = true,
         description = {
             "Show what has happened: elections, leaders, brokers, rebalances, settings, throttles and refusals, each with its"
                     + " cause.",
@@ -35,9 +34,7 @@ import picocli.CommandLine.Option;
             "  barnabas events --topic orders --kind leader-elected,leader-resigned",
             "  barnabas events --follow"
         })
-public final class EventsCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
+public final class EventsCommand extends Subcommand {
     @Mixin
     private final ManagementOptions management = new ManagementOptions();
 
@@ -73,7 +70,7 @@ public final class EventsCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     public EventsCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

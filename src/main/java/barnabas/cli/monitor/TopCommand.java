@@ -3,10 +3,10 @@ package barnabas.cli.monitor;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 /** {@code barnabas top}: shows the load of the brokers, updated every second. */
 @Command(
         name = "top",
-        mixinStandardHelpOptions = true,
         description = {
             "Show the load of the brokers: CPU (100%% is one processor), heap, bytes per second from and to clients,"
                     + " leaderships and under-replicated partitions; also the topics with the most traffic and"
@@ -24,11 +23,9 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Examples:", "  barnabas top", "  barnabas top --once --management https://log-1.example.org:8558"
         })
-public final class TopCommand implements Callable<Integer> {
+public final class TopCommand extends Subcommand {
     private static final long EVERY_MS = 1000;
     private static final String LOAD = "/api/load";
-
-    private final Terminal terminal;
 
     @Mixin
     private final ManagementOptions management = new ManagementOptions();
@@ -37,7 +34,7 @@ public final class TopCommand implements Callable<Integer> {
     private boolean once;
 
     public TopCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

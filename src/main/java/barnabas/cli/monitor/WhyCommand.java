@@ -5,6 +5,7 @@ import barnabas.cli.common.EventLines;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.PartitionName;
+import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.events.KeptEvent;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,7 +17,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,18 +25,15 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas why}: shows the history of a partition or a group, from the events of all brokers. */
 @Command(
         name = "why",
-        mixinStandardHelpOptions = true,
         description = {
             "Show the history of a partition: its current leader, and the events of all brokers with their causes.",
             "If consumers with read_committed wait for a transaction, it is named.",
             "Brokers that started or stopped meanwhile are included. --group shows the history of a consumer group."
         },
         footer = {"", "Examples:", "  barnabas why orders-3", "  barnabas why --group billing"})
-public final class WhyCommand implements Callable<Integer> {
+public final class WhyCommand extends Subcommand {
     private static final String OF_BROKERS =
             "broker-started,broker-stopping,broker-joined,broker-doubted,broker-back,broker-left";
-
-    private final Terminal terminal;
 
     @Mixin
     private final ManagementOptions management = new ManagementOptions();
@@ -55,7 +52,7 @@ public final class WhyCommand implements Callable<Integer> {
     private int limit;
 
     public WhyCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

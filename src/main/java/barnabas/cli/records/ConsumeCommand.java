@@ -1,8 +1,8 @@
 package barnabas.cli.records;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.Format;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Terminal;
@@ -16,14 +16,12 @@ import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -31,7 +29,6 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code barnabas consume}: prints the value of each record byte for byte, followed by a newline. */
 @Command(
         name = "consume",
-        mixinStandardHelpOptions = true,
         description = {
             "Write the value of each record as a line to the standard output.",
             "Values are written byte for byte, each followed by a newline. Records of a partition keep their order. The"
@@ -45,14 +42,9 @@ import picocli.CommandLine.TypeConversionException;
             "  barnabas consume orders --group billing",
             "  barnabas consume orders --from @2026-01-31T12:00:00Z --max 10 --format json"
         })
-public final class ConsumeCommand implements Callable<Integer> {
+public final class ConsumeCommand extends KafkaCommand {
     private static final int BUFFER_BYTES = 64 * 1024;
     private static final StartPosition BEGINNING = new StartPosition.Beginning();
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic")
     private String topic = "";
@@ -90,7 +82,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     private Format format = Format.TEXT;
 
     public ConsumeCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

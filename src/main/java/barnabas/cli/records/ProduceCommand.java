@@ -1,7 +1,7 @@
 package barnabas.cli.records;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Lines;
 import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -30,7 +28,6 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code barnabas produce}: sends each line of the standard input as a record, byte for byte. */
 @Command(
         name = "produce",
-        mixinStandardHelpOptions = true,
         description = {
             "Send each line of the standard input as a record.",
             "Lines are sent byte for byte, without the newline. Empty lines count, and so does a last line without"
@@ -42,7 +39,7 @@ import picocli.CommandLine.TypeConversionException;
             "  barnabas produce orders < orders.txt",
             "  printf 'anna:2 pears\\nbert:1 plum\\n' | barnabas produce orders --key-separator : --verbose"
         })
-public final class ProduceCommand implements Callable<Integer> {
+public final class ProduceCommand extends KafkaCommand {
     /** Options for the partition of each line. They exclude each other. */
     static final class Placement {
         @Option(
@@ -56,11 +53,6 @@ public final class ProduceCommand implements Callable<Integer> {
         @Option(names = "--partition", paramLabel = "P", description = "Send every line to this partition")
         private @Nullable Integer partition;
     }
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic")
     private String topic = "";
@@ -79,7 +71,7 @@ public final class ProduceCommand implements Callable<Integer> {
     private boolean verbose;
 
     public ProduceCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

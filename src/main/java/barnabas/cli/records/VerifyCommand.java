@@ -1,8 +1,8 @@
 package barnabas.cli.records;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Lines;
 import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,14 +24,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code barnabas verify}: sends the lines of a file and checks that the same lines come back. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
         description = {
             "Send the lines of a file to a topic, read them back and compare.",
             "They are sent to its partitions in turn. Each must come back once, in order within its partition,"
@@ -40,18 +37,13 @@ import picocli.CommandLine.Parameters;
                     + " other program may write to it meanwhile."
         },
         footer = {"", "Example:", "  barnabas verify /var/log/dpkg.log trial --partitions 3"})
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends KafkaCommand {
     /** Kafka's default for the largest batch. A topic for longer lines needs a higher limit. */
     private static final int DEFAULT_BATCH_BYTES = 1024 * 1024;
     /** A generous estimate for the fields of a record and the header of its batch. */
     private static final int RECORD_OVERHEAD_BYTES = 4096;
 
     private static final int OVER_MAX_SECONDS = 24 * 60 * 60;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Parameters(paramLabel = "FILE", description = "The file whose lines are sent")
     private Path file = Path.of("");
@@ -74,7 +66,7 @@ public final class VerifyCommand implements Callable<Integer> {
     private int overSeconds;
 
     public VerifyCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,27 +1,24 @@
 package barnabas.cli.topic;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code barnabas topic create}. */
 @Command(
         name = "create",
-        mixinStandardHelpOptions = true,
         description = "Create topics.",
         footer = {
             "",
@@ -29,14 +26,9 @@ import picocli.CommandLine.Parameters;
             "  barnabas topic create orders",
             "  barnabas topic create orders --partitions 12 --replication-factor 3 --config retention.ms=86400000"
         })
-final class TopicCreateCommand implements Callable<Integer> {
+final class TopicCreateCommand extends KafkaCommand {
     /** With two replicas, a majority needs both. */
     private static final short TWO = 2;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The names of the topics")
     private List<String> topics = List.of();
@@ -60,7 +52,7 @@ final class TopicCreateCommand implements Callable<Integer> {
     private final Map<String, String> configs = new LinkedHashMap<>();
 
     TopicCreateCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

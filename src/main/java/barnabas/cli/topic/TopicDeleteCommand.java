@@ -1,31 +1,23 @@
 package barnabas.cli.topic;
 
-import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code barnabas topic delete}. */
 @Command(
         name = "delete",
-        mixinStandardHelpOptions = true,
         description = "Delete topics and all their records, without confirmation.",
         footer = {"", "Example:", "  barnabas topic delete orders"})
-final class TopicDeleteCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
+final class TopicDeleteCommand extends KafkaCommand {
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The names of the topics")
     private List<String> topics = List.of();
 
     TopicDeleteCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

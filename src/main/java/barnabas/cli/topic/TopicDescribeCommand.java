@@ -1,9 +1,9 @@
 package barnabas.cli.topic;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.Topics;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,11 +37,10 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas topic describe}. */
 @Command(
         name = "describe",
-        mixinStandardHelpOptions = true,
         description = "Show the partitions of topics, their leaders and offsets, and the settings given to the topics.",
         footer = {"", "Examples:", "  barnabas topic describe orders", "  barnabas topic describe orders --format json"
         })
-final class TopicDescribeCommand implements Callable<Integer> {
+final class TopicDescribeCommand extends KafkaCommand {
     /** One topic in JSON; {@code configs} contains only the settings of the topic itself. */
     record Topic(String name, String id, boolean internal, Map<String, String> configs, List<Partition> partitions) {}
 
@@ -60,11 +58,6 @@ final class TopicDescribeCommand implements Callable<Integer> {
             @Nullable Long endOffset,
             @Nullable Long lastStableOffset) {}
 
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The names of the topics")
     private List<String> topics = List.of();
 
@@ -72,7 +65,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     TopicDescribeCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

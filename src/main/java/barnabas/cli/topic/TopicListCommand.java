@@ -1,13 +1,12 @@
 package barnabas.cli.topic;
 
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.Topics;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import picocli.CommandLine.Command;
@@ -17,10 +16,9 @@ import picocli.CommandLine.Option;
 /** {@code barnabas topic list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "List the topics.",
         footer = {"", "Examples:", "  barnabas topic list", "  barnabas topic list --internal --format json"})
-final class TopicListCommand implements Callable<Integer> {
+final class TopicListCommand extends KafkaCommand {
     /** One topic in JSON. */
     record Entry(String name, int partitions, int replicationFactor, boolean internal) {
         static Entry of(TopicDescription topic) {
@@ -32,11 +30,6 @@ final class TopicListCommand implements Callable<Integer> {
         }
     }
 
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
     @Option(names = "--internal", description = "List the brokers' own topics too")
     private boolean internal;
 
@@ -44,7 +37,7 @@ final class TopicListCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     TopicListCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,36 +1,28 @@
 package barnabas.cli.transaction;
 
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionState;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code barnabas transaction abort}: does what a new producer with the same transactional id would do. */
 @Command(
         name = "abort",
-        mixinStandardHelpOptions = true,
         description = {
             "Abort an open transaction, without confirmation. This also fences its producer, which must be restarted.",
             "Consumers with isolation.level=read_committed then read on."
         },
         footer = {"", "Example:", "  barnabas transaction abort copy-1"})
-final class TransactionAbortCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
+final class TransactionAbortCommand extends KafkaCommand {
     @Parameters(paramLabel = "ID", description = "The transactional id")
     private String id = "";
 
     TransactionAbortCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

@@ -1,10 +1,9 @@
 package barnabas.cli.transaction;
 
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.EventLines;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,15 +12,9 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas transaction describe}. */
 @Command(
         name = "describe",
-        mixinStandardHelpOptions = true,
         description = "Show the producer of a transactional id, and the partitions in which its transaction is open.",
         footer = {"", "Example:", "  barnabas transaction describe copy-1"})
-final class TransactionDescribeCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
-
+final class TransactionDescribeCommand extends KafkaCommand {
     @Parameters(paramLabel = "ID", description = "The transactional id")
     private String id = "";
 
@@ -29,7 +22,7 @@ final class TransactionDescribeCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     TransactionDescribeCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override

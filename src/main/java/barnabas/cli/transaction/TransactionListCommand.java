@@ -2,16 +2,15 @@ package barnabas.cli.transaction;
 
 import barnabas.cli.common.Ago;
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.EventLines;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
@@ -23,11 +22,10 @@ import picocli.CommandLine.Option;
 /** {@code barnabas transaction list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "List the transactional ids, and how long their transactions have been open.",
         footer = {"", "Examples:", "  barnabas transaction list --open", "  barnabas transaction list --older-than 10m"
         })
-final class TransactionListCommand implements Callable<Integer> {
+final class TransactionListCommand extends KafkaCommand {
     /** A transactional id in JSON. {@code startedMs} and {@code timeoutMs} are null if no transaction is open. */
     record Entry(
             String id,
@@ -36,11 +34,6 @@ final class TransactionListCommand implements Callable<Integer> {
             @Nullable Long startedMs,
             int partitions,
             @Nullable Long timeoutMs) {}
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Option(names = "--open", description = "Only transactions that have not ended")
     private boolean open;
@@ -55,7 +48,7 @@ final class TransactionListCommand implements Callable<Integer> {
     private final FormatOption format = new FormatOption();
 
     TransactionListCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
