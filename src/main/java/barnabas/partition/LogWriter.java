@@ -20,7 +20,6 @@ import barnabas.journal.PartitionEvent.Restored;
 import barnabas.log.producer.ProducerStates;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -58,7 +57,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
             String journalPluginId,
             Supplier<ProducerStates> noProducers,
             ActorRef<ReplicaCommand> replica) {
-        super(persistenceId, Optional.of(NO_RESTART));
+        super(persistenceId, NO_RESTART);
         this.context = context;
         this.journalPluginId = journalPluginId;
         this.noProducers = noProducers;
