@@ -62,7 +62,7 @@ final class BlockedPartitions {
     }
 
     /** @param now all partitions that {@link #isBehind} is true for */
-    List<Blocked> look(Map<PartitionId, Replica.Snapshot> now, long nowMs) {
+    List<Blocked> update(Map<PartitionId, Replica.Snapshot> now, long nowMs) {
         Map<PartitionId, Blocked> next = new HashMap<>();
         now.forEach((partition, replica) -> {
             Blocked before = behind.get(partition);

@@ -24,8 +24,8 @@ record BrokerAssignment(MetadataImage image, BrokerId self, long incarnation) {
 
     /** Whether the image assigns a replica of this data partition to the broker. */
     boolean has(PartitionId partition) {
-        PartitionImage places = find(partition);
-        return places != null && places.replicas().contains(self);
+        PartitionImage replicaSet = find(partition);
+        return replicaSet != null && replicaSet.replicas().contains(self);
     }
 
     /**
@@ -33,8 +33,8 @@ record BrokerAssignment(MetadataImage image, BrokerId self, long incarnation) {
      * replica was moved away (rule M4).
      */
     boolean isGone(PartitionId partition) {
-        PartitionImage places = find(partition);
-        return isUpToDate() && places != null && !places.replicas().contains(self);
+        PartitionImage replicaSet = find(partition);
+        return isUpToDate() && replicaSet != null && !replicaSet.replicas().contains(self);
     }
 
     private @Nullable PartitionImage find(PartitionId partition) {

@@ -71,13 +71,13 @@ public final class BrokerEntity {
          * A replica has moved from this broker to another one. Its epoch and vote in {@code state.log} must be kept
          * until the topic is deleted.
          */
-        void moved(TopicIdPartition group);
+        void moved(TopicIdPartition partitionKey);
 
         /**
-         * Deletes what is left of a topic. Partitions in {@code living} are left out, because their replicas delete
+         * Deletes what is left of a topic. Partitions in {@code running} are left out, because their replicas delete
          * their own data.
          */
-        void remove(Uuid topicId, Set<Integer> living);
+        void remove(Uuid topicId, Set<Integer> running);
     }
 
     /** If a replica has not reported after this time, the broker requests its start again. */
@@ -93,13 +93,13 @@ public final class BrokerEntity {
     private final Function<TopicImage, TopicSettings> settings;
     private final Leftovers leftovers;
     private final Supplier<Duration> compactionCheck;
-    private final Map<PartitionId, ActorRef<ReplicaCommand>> living = new HashMap<>();
+    private final Map<PartitionId, ActorRef<ReplicaCommand>> running = new HashMap<>();
     /** Replicas that were requested and have not reported yet. */
     private final Set<PartitionId> missing = new HashSet<>();
     /** Replicas that were requested and have not reported yet, and whose topic has been deleted meanwhile. */
-    private final Set<PartitionId> doomed = new HashSet<>();
+    private final Set<PartitionId> deletedWhileStarting = new HashSet<>();
 
-    private BrokerAssignment places;
+    private BrokerAssignment assignment;
 
     private BrokerEntity(
             ActorContext<Command> context,
@@ -116,7 +116,7 @@ public final class BrokerEntity {
         this.context = context;
         this.timers = timers;
         this.self = self;
-        this.places = new BrokerAssignment(MetadataImage.EMPTY, self, incarnation);
+        this.assignment = new BrokerAssignment(MetadataImage.EMPTY, self, incarnation);
         this.startPartition = startPartition;
         this.directory = directory;
         this.metadataLog = metadataLog;
@@ -163,9 +163,9 @@ public final class BrokerEntity {
                     settings,
                     leftovers,
                     compactionCheck);
-            directory.listener(context.getSelf());
+            directory.setListener(context.getSelf());
             broker.checkCompactionLater();
-            broker.want(metadataLog);
+            broker.requestStart(metadataLog);
             broker.onImageChanged(metadata.image());
             return broker.serving();
         }));
@@ -178,7 +178,7 @@ public final class BrokerEntity {
                 .onMessage(ImageChanged.class, changed -> onImageChanged(changed.image()))
                 .onMessage(TopicDeleted.class, this::onTopicDeleted)
                 .onMessage(StartMissing.class, start -> onStartMissing())
-                .onMessage(CheckRetention.class, check -> toAll(new ReplicaCommand.ApplyRetention()))
+                .onMessage(CheckRetention.class, check -> tellAll(new ReplicaCommand.ApplyRetention()))
                 .onMessage(CheckCompaction.class, check -> onCheckCompaction())
                 .onMessage(Stop.class, stop -> onStop())
                 .build();
@@ -186,14 +186,14 @@ public final class BrokerEntity {
 
     private Behavior<Command> onCheckCompaction() {
         checkCompactionLater();
-        return toAll(new ReplicaCommand.Compact());
+        return tellAll(new ReplicaCommand.Compact());
     }
 
     private void checkCompactionLater() {
         timers.startSingleTimer(new CheckCompaction(), compactionCheck.get());
     }
 
-    private void want(PartitionId partition) {
+    private void requestStart(PartitionId partition) {
         missing.add(partition);
         startPartition.accept(partition.entityId(self));
         if (!timers.isTimerActive(StartMissing.class)) {
@@ -213,16 +213,16 @@ public final class BrokerEntity {
         PartitionId partition = starting.partition();
         missing.remove(partition);
         watch(starting);
-        if (doomed.remove(partition)) {
+        if (deletedWhileStarting.remove(partition)) {
             starting.replica().tell(new ReplicaCommand.Delete());
             return Behaviors.same();
         }
-        if (places.isGone(partition)) {
-            leave(partition, starting.replica());
+        if (assignment.isGone(partition)) {
+            stopUnassigned(partition, starting.replica());
             return Behaviors.same();
         }
         retarget(partition, starting.replica());
-        TopicImage topic = places.image().topic(partition.topicId());
+        TopicImage topic = assignment.image().topic(partition.topicId());
         if (topic != null) {
             // The replica may have been created with the settings of an older image. After a crash, it restarts with
             // its first settings.
@@ -232,30 +232,30 @@ public final class BrokerEntity {
     }
 
     private void watch(ReplicaStarting starting) {
-        ActorRef<ReplicaCommand> former = living.put(starting.partition(), starting.replica());
+        ActorRef<ReplicaCommand> former = running.put(starting.partition(), starting.replica());
         if (!starting.replica().equals(former)) {
             context.watchWith(starting.replica(), new ReplicaEnded(starting.partition(), starting.replica()));
         }
     }
 
     private Behavior<Command> onReplicaEnded(ReplicaEnded ended) {
-        directory.ended(ended.partition(), ended.replica());
-        if (living.remove(ended.partition(), ended.replica()) && isAssigned(ended.partition())) {
+        directory.remove(ended.partition(), ended.replica());
+        if (running.remove(ended.partition(), ended.replica()) && isAssigned(ended.partition())) {
             context.getLog().warn("partition={} stopped unexpectedly, restarting it", ended.partition());
-            want(ended.partition());
+            requestStart(ended.partition());
         }
         return Behaviors.same();
     }
 
     private boolean isAssigned(PartitionId partition) {
-        return partition.equals(metadataLog) || places.has(partition);
+        return partition.equals(metadataLog) || assignment.has(partition);
     }
 
     private void retarget(PartitionId partition, ActorRef<ReplicaCommand> replica) {
         ReplicaCommand.Retarget target = partition.equals(metadataLog)
-                ? ReplicaTargets.ofMetadata(places.image(), metadataFounders.get())
-                : ReplicaTargets.of(places.image(), partition);
-        if (places.isUpToDate() && !target.voters().isEmpty()) {
+                ? ReplicaTargets.ofMetadata(assignment.image(), metadataFounders.get())
+                : ReplicaTargets.of(assignment.image(), partition);
+        if (assignment.isUpToDate() && !target.voters().isEmpty()) {
             replica.tell(target);
         }
     }
@@ -265,18 +265,18 @@ public final class BrokerEntity {
      * A broker that is new, or that has another data directory, can be part of any target.
      */
     private void retargetAll(BrokerAssignment older) {
-        boolean caughtUp = places.isUpToDate() && !older.isUpToDate();
-        if (caughtUp || !disks(places.image()).equals(disks(older.image()))) {
-            living.forEach(this::retarget);
+        boolean caughtUp = assignment.isUpToDate() && !older.isUpToDate();
+        if (caughtUp || !directoryIds(assignment.image()).equals(directoryIds(older.image()))) {
+            running.forEach(this::retarget);
         }
         if (caughtUp) {
-            living.forEach(this::leave);
+            running.forEach(this::stopUnassigned);
             leftovers.partitions().forEach(this::openToLeave);
         }
     }
 
-    private void leave(PartitionId partition, ActorRef<ReplicaCommand> replica) {
-        if (places.isGone(partition)) {
+    private void stopUnassigned(PartitionId partition, ActorRef<ReplicaCommand> replica) {
+        if (assignment.isGone(partition)) {
             context.getLog().info("partition={} was moved to other brokers, deleting the local replica", partition);
             replica.tell(new ReplicaCommand.Leave());
             leftovers.moved(partition.topicIdPartition());
@@ -287,17 +287,17 @@ public final class BrokerEntity {
      * Deletes a partition that was moved away while this broker was offline. Its replica is started first, because only
      * a running replica deletes its files.
      */
-    private void openToLeave(TopicIdPartition group) {
-        TopicImage topic = places.image().topic(group.topicId());
+    private void openToLeave(TopicIdPartition partitionKey) {
+        TopicImage topic = assignment.image().topic(partitionKey.topicId());
         if (topic != null) {
-            PartitionId partition = new PartitionId(topic.name(), group.partition(), topic.id());
-            if (places.isGone(partition) && !living.containsKey(partition)) {
-                want(partition);
+            PartitionId partition = new PartitionId(topic.name(), partitionKey.partition(), topic.id());
+            if (assignment.isGone(partition) && !running.containsKey(partition)) {
+                requestStart(partition);
             }
         }
     }
 
-    private static Map<BrokerId, Uuid> disks(MetadataImage of) {
+    private static Map<BrokerId, Uuid> directoryIds(MetadataImage of) {
         Map<BrokerId, Uuid> disks = new HashMap<>();
         of.brokers().values().forEach(broker -> disks.put(broker.id(), broker.directory()));
         return disks;
@@ -305,14 +305,14 @@ public final class BrokerEntity {
 
     /** Images share the topics that have not changed, so comparing most topics costs nothing. */
     private Behavior<Command> onImageChanged(MetadataImage newer) {
-        BrokerAssignment before = places;
-        places = new BrokerAssignment(newer, self, before.incarnation());
+        BrokerAssignment before = assignment;
+        assignment = new BrokerAssignment(newer, self, before.incarnation());
         MetadataImage older = before.image();
         if (!newer.brokers().equals(older.brokers())) {
             retargetAll(before);
         }
-        if (!newer.metadataVoters().equals(older.metadataVoters()) && living.containsKey(metadataLog)) {
-            retarget(metadataLog, living.get(metadataLog));
+        if (!newer.metadataVoters().equals(older.metadataVoters()) && running.containsKey(metadataLog)) {
+            retarget(metadataLog, running.get(metadataLog));
         }
         boolean newDefaults = !newer.clusterConfigs().equals(older.clusterConfigs())
                 || !newer.brokerConfigs(self).equals(older.brokerConfigs(self));
@@ -334,14 +334,14 @@ public final class BrokerEntity {
     private void placeReplicas(TopicImage topic, @Nullable TopicImage former) {
         for (PartitionImage partition : topic.partitions()) {
             PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-            ActorRef<ReplicaCommand> replica = living.get(id);
+            ActorRef<ReplicaCommand> replica = running.get(id);
             if (replica == null && partition.replicas().contains(self)) {
-                want(id);
+                requestStart(id);
             } else if (replica != null
                     && former != null
                     && !partition.equals(former.partition(partition.partition()))) {
                 retarget(id, replica);
-                leave(id, replica);
+                stopUnassigned(id, replica);
             }
         }
     }
@@ -350,7 +350,7 @@ public final class BrokerEntity {
         ReplicaCommand.Reconfigure changed = new ReplicaCommand.Reconfigure(settings.apply(topic));
         for (PartitionImage partition : topic.partitions()) {
             ActorRef<ReplicaCommand> replica =
-                    living.get(new PartitionId(topic.name(), partition.partition(), topic.id()));
+                    running.get(new PartitionId(topic.name(), partition.partition(), topic.id()));
             if (replica != null) {
                 replica.tell(changed);
             }
@@ -360,7 +360,7 @@ public final class BrokerEntity {
     /** Comes AFTER an image without the topic. Otherwise the replicas that end here would be started again. */
     private Behavior<Command> onTopicDeleted(TopicDeleted deleted) {
         Set<Integer> removingThemselves = new HashSet<>();
-        living.forEach((partition, replica) -> {
+        running.forEach((partition, replica) -> {
             if (partition.topicId().equals(deleted.topicId())) {
                 removingThemselves.add(partition.partition());
                 replica.tell(new ReplicaCommand.Delete());
@@ -370,22 +370,22 @@ public final class BrokerEntity {
             if (partition.topicId().equals(deleted.topicId())) {
                 removingThemselves.add(partition.partition());
                 missing.remove(partition);
-                doomed.add(partition);
+                deletedWhileStarting.add(partition);
             }
         }
         leftovers.remove(deleted.topicId(), removingThemselves);
         return Behaviors.same();
     }
 
-    private Behavior<Command> toAll(ReplicaCommand command) {
-        living.values().forEach(replica -> replica.tell(command));
+    private Behavior<Command> tellAll(ReplicaCommand command) {
+        running.values().forEach(replica -> replica.tell(command));
         return Behaviors.same();
     }
 
     // Phase stopping. The metadata log's replica stops last, because the other replicas depend on the metadata.
 
     private Behavior<Command> onStop() {
-        living.forEach((partition, replica) -> {
+        running.forEach((partition, replica) -> {
             if (!partition.equals(metadataLog)) {
                 replica.tell(new ReplicaCommand.Stop());
             }
@@ -394,11 +394,11 @@ public final class BrokerEntity {
     }
 
     private Behavior<Command> stopping() {
-        if (living.isEmpty()) {
+        if (running.isEmpty()) {
             return Behaviors.stopped();
         }
-        ActorRef<ReplicaCommand> metadata = living.get(metadataLog);
-        if (living.size() == 1 && metadata != null) {
+        ActorRef<ReplicaCommand> metadata = running.get(metadataLog);
+        if (running.size() == 1 && metadata != null) {
             metadata.tell(new ReplicaCommand.Stop());
         }
         return Behaviors.receive(Command.class)
@@ -409,8 +409,8 @@ public final class BrokerEntity {
     }
 
     private Behavior<Command> onReplicaStopped(ReplicaEnded ended) {
-        directory.ended(ended.partition(), ended.replica());
-        living.remove(ended.partition(), ended.replica());
+        directory.remove(ended.partition(), ended.replica());
+        running.remove(ended.partition(), ended.replica());
         return stopping();
     }
 

@@ -43,13 +43,13 @@ public final class ClockResponder {
      * What this actor needs.
      *
      * @param others the brokers that can answer; empty until this broker has joined its cluster
-     * @param doors finds this actor on another broker; null if that broker is gone
+     * @param responders finds this actor on another broker; null if that broker is gone
      */
     public record Parts(
             BrokerId self,
             ClockWatch watch,
             Supplier<Optional<Set<BrokerId>>> others,
-            Function<BrokerId, @Nullable ActorRef<Command>> doors) {}
+            Function<BrokerId, @Nullable ActorRef<Command>> responders) {}
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
@@ -62,21 +62,21 @@ public final class ClockResponder {
     }
 
     public static Behavior<Command> create(Parts parts) {
-        Behavior<Command> door = Behaviors.setup(
+        Behavior<Command> responder = Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new ClockResponder(context, timers, parts).comparing()));
-        return Behaviors.supervise(door).onFailure(SupervisorStrategy.restart());
+        return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
     }
 
     private Behavior<Command> comparing() {
-        look();
+        compareClocks();
         return Behaviors.receive(Command.class)
-                .onMessage(Look.class, look -> look())
+                .onMessage(Look.class, check -> compareClocks())
                 .onMessage(Ask.class, this::onAsk)
                 .onMessage(Told.class, this::onTold)
                 .build();
     }
 
-    private Behavior<Command> look() {
+    private Behavior<Command> compareClocks() {
         Optional<Set<BrokerId>> others = parts.others().get();
         others.ifPresent(this::ask);
         timers.startSingleTimer(new Look(), others.isPresent() ? EVERY : UNTIL_LET_IN);
@@ -85,12 +85,12 @@ public final class ClockResponder {
 
     private void ask(Set<BrokerId> others) {
         if (others.isEmpty()) {
-            parts.watch().isAlone();
+            parts.watch().markAlone();
         }
         for (BrokerId broker : others) {
-            ActorRef<Command> door = parts.doors().apply(broker);
-            if (door != null) {
-                door.tell(
+            ActorRef<Command> responder = parts.responders().apply(broker);
+            if (responder != null) {
+                responder.tell(
                         new Ask(parts.watch().steadyMillis(), context.getSelf().narrow()));
             }
         }
@@ -104,7 +104,7 @@ public final class ClockResponder {
     }
 
     private Behavior<Command> onTold(Told told) {
-        parts.watch().told(new BrokerId(told.broker()), told.timeMs(), told.askedMs());
+        parts.watch().onReportedTime(new BrokerId(told.broker()), told.timeMs(), told.askedMs());
         return Behaviors.same();
     }
 }

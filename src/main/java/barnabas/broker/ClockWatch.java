@@ -33,7 +33,7 @@ public final class ClockWatch implements WallClock {
     static final Duration SETTLED_AFTER = Duration.ofHours(1);
 
     /** Older reports do not count, because their brokers may be offline. */
-    static final Duration TOLD_MAX = Duration.ofMinutes(1);
+    static final Duration REPORT_AGE_MAX = Duration.ofMinutes(1);
 
     /** How long a broker that has just started waits for the first report. */
     static final Duration FIRST_ANSWER_MAX = Duration.ofSeconds(10);
@@ -42,12 +42,12 @@ public final class ClockWatch implements WallClock {
      * The clock that a broker has reported, compared with this broker's monotonic clock. All values are in
      * milliseconds. {@code aheadMs} is wrong by {@code withinMs} at most.
      */
-    private record Told(long aheadMs, long withinMs, long atMs) {}
+    private record ReportedTime(long aheadMs, long withinMs, long atMs) {}
 
     private final InstantSource wall;
     private final LongSupplier steadyMs;
     private final Events events;
-    private final Map<BrokerId, Told> others = new TreeMap<>();
+    private final Map<BrokerId, ReportedTime> others = new TreeMap<>();
     private long firstAnswerByMs;
     /** How far this wall clock was ahead of the monotonic clock when it was last trusted. */
     private OptionalLong trustedAheadMs = OptionalLong.empty();
@@ -71,7 +71,7 @@ public final class ClockWatch implements WallClock {
         this.firstAnswerByMs = steadyMs.getAsLong() + FIRST_ANSWER_MAX.toMillis();
     }
 
-    /** The monotonic clock by which {@link #told} expects the time of the request. */
+    /** The monotonic clock by which {@link #onReportedTime} expects the time of the request. */
     long steadyMillis() {
         return steadyMs.getAsLong();
     }
@@ -84,7 +84,7 @@ public final class ClockWatch implements WallClock {
     @Override
     public synchronized OptionalLong trustedMillis() {
         long nowMs = wall.millis();
-        return look(nowMs) ? OptionalLong.of(nowMs) : OptionalLong.empty();
+        return check(nowMs) ? OptionalLong.of(nowMs) : OptionalLong.empty();
     }
 
     /**
@@ -92,12 +92,12 @@ public final class ClockWatch implements WallClock {
      * first report.
      */
     public synchronized Optional<String> doubt() {
-        look(wall.millis());
+        check(wall.millis());
         return Optional.ofNullable(doubt);
     }
 
     /** Call this if no other broker can report its time. */
-    synchronized void isAlone() {
+    synchronized void markAlone() {
         firstAnswerByMs = steadyMs.getAsLong();
     }
 
@@ -106,55 +106,58 @@ public final class ClockWatch implements WallClock {
      *
      * @param askedMs when this broker asked for it, by the monotonic clock
      */
-    synchronized void told(BrokerId broker, long wallMs, long askedMs) {
+    synchronized void onReportedTime(BrokerId broker, long wallMs, long askedMs) {
         long nowMs = steadyMs.getAsLong();
         long halfMs = (nowMs - askedMs) / 2;
-        others.put(broker, new Told(wallMs - askedMs - halfMs, halfMs, nowMs));
+        others.put(broker, new ReportedTime(wallMs - askedMs - halfMs, halfMs, nowMs));
     }
 
-    private boolean look(long wallMs) {
+    private boolean check(long wallMs) {
         long nowMs = steadyMs.getAsLong();
         long now = wallMs - nowMs;
         if (Math.abs(now - aheadMs) > TOLERANCE.toMillis()) {
             aheadSinceMs = nowMs;
         }
         aheadMs = now;
-        others.values().removeIf(told -> nowMs - told.atMs() > TOLD_MAX.toMillis());
+        others.values().removeIf(reported -> nowMs - reported.atMs() > REPORT_AGE_MAX.toMillis());
         if (others.isEmpty() && trustedAheadMs.isEmpty() && nowMs < firstAnswerByMs) {
             return false;
         }
-        String why = disagreement();
-        if (why == null) {
-            why = leap(nowMs);
+        String reason = describeDisagreement();
+        if (reason == null) {
+            reason = describeJump(nowMs);
         }
-        if (why == null) {
+        if (reason == null) {
             trustedAheadMs = OptionalLong.of(now);
         }
-        tell(why, nowMs);
-        return why == null;
+        updateDoubt(reason, nowMs);
+        return reason == null;
     }
 
-    private @Nullable String disagreement() {
-        Map<BrokerId, Told> apart = new TreeMap<>(others);
-        apart.values().removeIf(told -> Math.abs(aheadMs - told.aheadMs()) <= TOLERANCE.toMillis() + told.withinMs());
-        int agree = others.size() - apart.size() + 1;
+    private @Nullable String describeDisagreement() {
+        Map<BrokerId, ReportedTime> differing = new TreeMap<>(others);
+        differing
+                .values()
+                .removeIf(reported ->
+                        Math.abs(aheadMs - reported.aheadMs()) <= TOLERANCE.toMillis() + reported.withinMs());
+        int agree = others.size() - differing.size() + 1;
         if (2 * agree > others.size() + 1) {
             return null;
         }
         return "this broker's clock is "
-                + apart.entrySet().stream()
+                + differing.entrySet().stream()
                         .map(other ->
                                 difference(aheadMs - other.getValue().aheadMs()) + " that of broker " + other.getKey())
                         .collect(Collectors.joining(", "))
                 + ", and no majority agrees with it";
     }
 
-    private @Nullable String leap(long nowMs) {
-        long leaptMs = aheadMs - trustedAheadMs.orElse(aheadMs);
+    private @Nullable String describeJump(long nowMs) {
+        long jumpMs = aheadMs - trustedAheadMs.orElse(aheadMs);
         boolean settled = nowMs - aheadSinceMs >= SETTLED_AFTER.toMillis();
-        return Math.abs(leaptMs) <= TOLERANCE.toMillis() || settled
+        return Math.abs(jumpMs) <= TOLERANCE.toMillis() || settled
                 ? null
-                : "this broker's clock has jumped, and is " + difference(leaptMs)
+                : "this broker's clock has jumped, and is " + difference(jumpMs)
                         + " the time by its monotonic clock; it is trusted again when it has kept its new time for"
                         + " an hour";
     }
@@ -168,16 +171,16 @@ public final class ClockWatch implements WallClock {
         return length + (aheadMs < 0 ? " behind" : " ahead of");
     }
 
-    private void tell(@Nullable String why, long nowMs) {
+    private void updateDoubt(@Nullable String reason, long nowMs) {
         // Not the time of a clock that may be ten years ahead: the event would stay the newest for ten years.
         long timeMs = nowMs + trustedAheadMs.orElse(aheadMs);
-        if (why != null && doubt == null) {
+        if (reason != null && doubt == null) {
             doubtedSinceMs = nowMs;
-            events.tell(Event.of(EventKind.CLOCK_DOUBTED, timeMs, why));
-        } else if (why == null && doubt != null) {
+            events.tell(Event.of(EventKind.CLOCK_DOUBTED, timeMs, reason));
+        } else if (reason == null && doubt != null) {
             events.tell(Event.of(EventKind.CLOCK_TRUSTED, timeMs, "this broker's clock is trusted again")
                     .took(nowMs - doubtedSinceMs));
         }
-        doubt = why;
+        doubt = reason;
     }
 }

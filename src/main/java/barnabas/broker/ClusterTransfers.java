@@ -30,7 +30,7 @@ public final class ClusterTransfers implements Transfers {
     private static final Duration SEEN_MAX = Duration.ofSeconds(2);
 
     /** How often this broker checks whether it knows the new leaders. */
-    private static final Duration LOOK_EVERY = Duration.ofMillis(10);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
     private final ClusterView cluster;
     private final Leaders leaders;
@@ -63,18 +63,18 @@ public final class ClusterTransfers implements Transfers {
                         .toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
         return CompletableFuture.allOf(asked)
-                .thenCompose(done -> seen(moves, outcomes))
+                .thenCompose(done -> awaitNewLeaders(moves, outcomes))
                 .thenApply(done -> List.of(outcomes));
     }
 
-    /** Sends one request after the other. {@code which} contains indexes into {@code moves}. */
+    /** Sends one request after the other. {@code indexes} contains indexes into {@code moves}. */
     private CompletionStage<?> ask(
-            BrokerId leader, List<Move> moves, List<Integer> which, Errors[] outcomes, long deadline) {
-        if (which.isEmpty()) {
+            BrokerId leader, List<Move> moves, List<Integer> indexes, Errors[] outcomes, long deadline) {
+        if (indexes.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        List<Integer> piece = which.subList(0, Math.min(MOVES_AT_ONCE, which.size()));
-        List<Integer> rest = which.subList(piece.size(), which.size());
+        List<Integer> piece = indexes.subList(0, Math.min(MOVES_AT_ONCE, indexes.size()));
+        List<Integer> rest = indexes.subList(piece.size(), indexes.size());
         return ask(leader, piece.stream().map(moves::get).toList(), deadline).thenCompose(answer -> {
             IntStream.range(0, piece.size()).forEach(i -> outcomes[piece.get(i)] = answer.get(i));
             return ask(leader, moves, rest, outcomes, deadline);
@@ -98,23 +98,23 @@ public final class ClusterTransfers implements Transfers {
     }
 
     /** Completes when this broker knows the new leaders too, or after {@link #SEEN_MAX}. */
-    private CompletionStage<Void> seen(List<Move> moves, Errors[] outcomes) {
+    private CompletionStage<Void> awaitNewLeaders(List<Move> moves, Errors[] outcomes) {
         CompletableFuture<Void> seen = new CompletableFuture<>();
-        look(moves, outcomes, System.nanoTime() + SEEN_MAX.toNanos(), seen);
+        poll(moves, outcomes, System.nanoTime() + SEEN_MAX.toNanos(), seen);
         return seen;
     }
 
-    private void look(List<Move> moves, Errors[] outcomes, long deadline, CompletableFuture<Void> seen) {
+    private void poll(List<Move> moves, Errors[] outcomes, long deadline, CompletableFuture<Void> seen) {
         boolean all =
-                IntStream.range(0, outcomes.length).allMatch(i -> outcomes[i] != Errors.NONE || leads(moves.get(i)));
+                IntStream.range(0, outcomes.length).allMatch(i -> outcomes[i] != Errors.NONE || isDone(moves.get(i)));
         if (all || deadline - System.nanoTime() <= 0) {
             seen.complete(null);
         } else {
-            cluster.scheduler().scheduleOnce(LOOK_EVERY, () -> look(moves, outcomes, deadline, seen), executor);
+            cluster.scheduler().scheduleOnce(CHECK_INTERVAL, () -> poll(moves, outcomes, deadline, seen), executor);
         }
     }
 
-    private boolean leads(Move move) {
+    private boolean isDone(Move move) {
         Leaders.Leader leader = leaders.leader(move.partition());
         return leader != null && leader.broker().equals(move.to());
     }

@@ -32,11 +32,11 @@ final class CompletedMoves {
         }
 
         /** Whether the voters are exactly the target replicas. */
-        boolean isOver(Set<BrokerId> voters) {
+        boolean isComplete(Set<BrokerId> voters) {
             return new HashSet<>(places.target()).equals(voters);
         }
 
-        ReplicasMoved over(Set<BrokerId> voters) {
+        ReplicasMoved toReport(Set<BrokerId> voters) {
             return new ReplicasMoved(partition.topicId(), partition.partition(), places.epoch(), List.copyOf(voters));
         }
     }

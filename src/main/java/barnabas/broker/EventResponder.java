@@ -89,14 +89,14 @@ public final class EventResponder {
      * @param blocking threads that may read files
      */
     public static Behavior<Command> create(Function<EventFilter, EventLog.Found> log, Executor blocking) {
-        Behavior<Command> door = Behaviors.receive(Command.class)
+        Behavior<Command> responder = Behaviors.receive(Command.class)
                 .onMessage(Ask.class, ask -> {
                     CompletableFuture.runAsync(() -> ask.replyTo().tell(answer(log, ask)), blocking)
                             .exceptionally(EventResponder::failed);
                     return Behaviors.same();
                 })
                 .build();
-        return Behaviors.supervise(door).onFailure(SupervisorStrategy.restart());
+        return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
     }
 
     /** Without an answer, the asking broker reports this one as silent. */
@@ -111,12 +111,12 @@ public final class EventResponder {
         }
         EventLog.Found found = log.apply(ask.filter());
         List<String> lines = found.events().stream().map(EventJson::encode).toList();
-        List<String> fit = fit(lines, ask.after() >= 0);
+        List<String> fit = linesThatFit(lines, ask.after() >= 0);
         return new Answer(fit, found.end(), fit.size() < lines.size());
     }
 
     /** Takes as many lines as fit: the first ones if the client continues from there, otherwise the last ones. */
-    private static List<String> fit(List<String> lines, boolean fromTheFirst) {
+    private static List<String> linesThatFit(List<String> lines, boolean fromTheFirst) {
         int count = 0;
         int chars = 0;
         while (count < lines.size()) {

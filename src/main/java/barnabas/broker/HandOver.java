@@ -44,17 +44,17 @@ public final class HandOver {
     private static final Duration TURN_MAX = Duration.ofMillis(50);
 
     private final ProduceGate gate;
-    private final Function<Replica, @Nullable BrokerId> heirs;
+    private final Function<Replica, @Nullable BrokerId> successors;
     private final Duration waveMax;
     private final Duration turnMax;
-    private final AtomicLong gone = new AtomicLong();
+    private final AtomicLong handedOver = new AtomicLong();
 
     /**
-     * @param heirs chooses the new leader of a partition; null selects the follower that is furthest ahead, which also
-     *     takes over if the chosen one cannot
+     * @param successors chooses the new leader of a partition; null selects the follower that is furthest ahead, which
+     *     also takes over if the chosen one cannot
      */
-    public HandOver(ProduceGate gate, Function<Replica, @Nullable BrokerId> heirs) {
-        this(gate, heirs, WAVE_MAX, TURN_MAX);
+    public HandOver(ProduceGate gate, Function<Replica, @Nullable BrokerId> successors) {
+        this(gate, successors, WAVE_MAX, TURN_MAX);
     }
 
     /**
@@ -63,9 +63,9 @@ public final class HandOver {
      * @param waveMax after this time producers continue, even if some partitions of the wave have no new leader yet
      * @param turnMax after this time the next partition follows, even if the one before has no new leader yet
      */
-    HandOver(ProduceGate gate, Function<Replica, @Nullable BrokerId> heirs, Duration waveMax, Duration turnMax) {
+    HandOver(ProduceGate gate, Function<Replica, @Nullable BrokerId> successors, Duration waveMax, Duration turnMax) {
         this.gate = gate;
-        this.heirs = heirs;
+        this.successors = successors;
         this.waveMax = waveMax;
         this.turnMax = turnMax;
     }
@@ -76,7 +76,7 @@ public final class HandOver {
      *
      * @param nowMs the current time by the clock of {@link Replica#producedMs}
      */
-    public CompletionStage<Long> all(Collection<Replica> replicas, long nowMs, Duration most) {
+    public CompletionStage<Long> handOverAll(Collection<Replica> replicas, long nowMs, Duration most) {
         Queue<Replica> writtenTo = new ArrayDeque<>();
         Queue<Replica> rest = new ConcurrentLinkedQueue<>();
         for (Replica replica : replicas) {
@@ -87,7 +87,7 @@ public final class HandOver {
         return inWaves(writtenTo)
                 .thenCompose(done -> inTurns(rest))
                 .completeOnTimeout(null, most.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApply(done -> gone.get());
+                .thenApply(done -> handedOver.get());
     }
 
     private CompletableFuture<Void> inWaves(Queue<Replica> left) {
@@ -118,11 +118,11 @@ public final class HandOver {
     private CompletableFuture<Void> inTurns(Queue<Replica> left) {
         int atOnce = Math.max(AT_ONCE_MIN, (left.size() + TURNS_MAX - 1) / TURNS_MAX);
         return CompletableFuture.allOf(
-                IntStream.range(0, atOnce).mapToObj(i -> turn(left)).toArray(CompletableFuture[]::new));
+                IntStream.range(0, atOnce).mapToObj(i -> handOverNext(left)).toArray(CompletableFuture[]::new));
     }
 
     /** Hands over one partition, then the next. Completes when all of them have an outcome. */
-    private CompletableFuture<Void> turn(Queue<Replica> left) {
+    private CompletableFuture<Void> handOverNext(Queue<Replica> left) {
         Replica replica = left.poll();
         if (replica == null) {
             return CompletableFuture.completedFuture(null);
@@ -130,20 +130,20 @@ public final class HandOver {
         CompletableFuture<Void> outcome = handOver(replica);
         CompletableFuture<Void> others = outcome.copy()
                 .completeOnTimeout(null, turnMax.toMillis(), TimeUnit.MILLISECONDS)
-                .thenCompose(turnOver -> turn(left));
+                .thenCompose(turnOver -> handOverNext(left));
         return CompletableFuture.allOf(outcome, others);
     }
 
     private CompletableFuture<Void> handOver(Replica replica) {
-        BrokerId heir = heirs.apply(replica);
-        CompletionStage<Errors> outcome = heir == null
+        BrokerId successor = successors.apply(replica);
+        CompletionStage<Errors> outcome = successor == null
                 ? replica.handOver()
-                : replica.transfer(heir)
+                : replica.transfer(successor)
                         .thenCompose(error -> error == Errors.PREFERRED_LEADER_NOT_AVAILABLE
                                 ? replica.handOver()
                                 : CompletableFuture.completedFuture(error));
         return outcome.toCompletableFuture()
                 .exceptionally(failure -> Errors.UNKNOWN_SERVER_ERROR)
-                .thenAccept(error -> gone.addAndGet(error == Errors.NONE ? 1 : 0));
+                .thenAccept(error -> handedOver.addAndGet(error == Errors.NONE ? 1 : 0));
     }
 }

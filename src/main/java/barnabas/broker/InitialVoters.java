@@ -33,12 +33,12 @@ public final class InitialVoters {
 
     /** The first voters, whether or not {@code self} is one of them. Empty if the partition is not in the image. */
     public static List<ReplicaId> at(MetadataImage image, PartitionId partition, ReplicaId self) {
-        PartitionImage places = image.partition(partition.topicId(), partition.partition());
-        if (places == null) {
+        PartitionImage replicaSet = image.partition(partition.topicId(), partition.partition());
+        if (replicaSet == null) {
             return List.of();
         }
         List<ReplicaId> voters = new ArrayList<>();
-        for (PartitionImage.Founder founder : places.founders()) {
+        for (PartitionImage.Founder founder : replicaSet.founders()) {
             voters.add(replica(image, founder.broker(), founder.directory(), self));
         }
         return voters;

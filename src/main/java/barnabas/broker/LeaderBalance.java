@@ -25,12 +25,12 @@ public final class LeaderBalance {
     public sealed interface Command {}
 
     private enum Wake implements Command {
-        LOOK
+        CHECK
     }
 
     private record Moved(List<Errors> outcomes) implements Command {}
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ActorContext<Command> context;
@@ -65,14 +65,14 @@ public final class LeaderBalance {
     }
 
     private Behavior<Command> watching(TimerScheduler<Command> timers) {
-        timers.startSingleTimer(Wake.LOOK, LOOK_EVERY);
+        timers.startSingleTimer(Wake.CHECK, CHECK_INTERVAL);
         return Behaviors.receive(Command.class)
-                .onMessage(Wake.class, look -> look(timers))
+                .onMessage(Wake.class, check -> check(timers))
                 .onMessage(Moved.class, moved -> onMoved(moved, timers))
                 .build();
     }
 
-    private Behavior<Command> look(TimerScheduler<Command> timers) {
+    private Behavior<Command> check(TimerScheduler<Command> timers) {
         long nowMs = Duration.ofNanos(System.nanoTime()).toMillis();
         List<Move> due = preferred.decide(metadata.image(), leaders, nowMs);
         if (due.isEmpty()) {

@@ -16,20 +16,20 @@ public final class LeaderElection {
      * ELECTION_NOT_NEEDED means that it is the leader already, and PREFERRED_LEADER_NOT_AVAILABLE that it is not in
      * sync.
      */
-    public static Errors preferred(PartitionImage partition, PartitionStatus standing) {
+    public static Errors preferred(PartitionImage partition, PartitionStatus status) {
         BrokerId preferred = partition.replicas().get(0);
-        Leaders.Leader leader = standing.leader();
+        Leaders.Leader leader = status.leader();
         if (leader == null) {
             return Errors.PREFERRED_LEADER_NOT_AVAILABLE;
         }
         if (leader.broker().equals(preferred)) {
             return Errors.ELECTION_NOT_NEEDED;
         }
-        return standing.inSync().contains(preferred) ? Errors.NONE : Errors.PREFERRED_LEADER_NOT_AVAILABLE;
+        return status.inSync().contains(preferred) ? Errors.NONE : Errors.PREFERRED_LEADER_NOT_AVAILABLE;
     }
 
     /** Refuses every unclean election (rule C4). A replica that is not in sync would lose acknowledged records. */
-    public static Errors unclean(PartitionStatus standing) {
-        return standing.leader() == null ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.ELECTION_NOT_NEEDED;
+    public static Errors unclean(PartitionStatus status) {
+        return status.leader() == null ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.ELECTION_NOT_NEEDED;
     }
 }

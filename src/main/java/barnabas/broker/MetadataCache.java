@@ -48,7 +48,7 @@ public final class MetadataCache {
     }
 
     /**
-     * Whether a topic was created in the last seconds, and {@link #hasHadLeaders} was not called for it.
+     * Whether a topic was created in the last seconds, and {@link #markLeadersElected} was not called for it.
      *
      * @param sinceNanos a topic that this broker knew before then does not count. A start replays the creation of all
      */
@@ -58,7 +58,7 @@ public final class MetadataCache {
     }
 
     /** All partitions of a new topic have leaders. */
-    public void hasHadLeaders(Uuid topic) {
+    public void markLeadersElected(Uuid topic) {
         createdNanos.remove(topic);
     }
 }

@@ -45,7 +45,7 @@ public final class PartitionStatuses {
                         > controller.inSync().size();
     }
 
-    private List<BrokerId> last(PartitionId id, PartitionImage partition) {
+    private List<BrokerId> lastInSync(PartitionId id, PartitionImage partition) {
         Set<BrokerId> inSync = leaders.lastInSync(id);
         return partition.replicas().stream().filter(inSync::contains).toList();
     }
@@ -61,7 +61,7 @@ public final class PartitionStatuses {
                 leader,
                 now,
                 leader == null
-                        ? last(new PartitionId(topic.name(), partition.partition(), topic.id()), partition)
+                        ? lastInSync(new PartitionId(topic.name(), partition.partition(), topic.id()), partition)
                         : now,
                 partition.replicas().stream()
                         .filter(replica -> !isShown(replica))

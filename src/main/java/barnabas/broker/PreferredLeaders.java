@@ -36,14 +36,14 @@ final class PreferredLeaders {
      * @param missed whether the replica lost the first election, or was out of sync for {@link #AWAY_MIN_MS}
      * @param sinceMs when the replica got in sync, or out of sync
      */
-    private record Seen(int epoch, boolean missed, boolean inStep, long sinceMs) {
+    private record Seen(int epoch, boolean missed, boolean inSync, long sinceMs) {
         Seen next(boolean inStepNow, long nowMs) {
-            boolean missedNow = missed || (!inStepNow && !inStep && nowMs - sinceMs >= AWAY_MIN_MS);
-            return new Seen(epoch, missedNow, inStepNow, inStepNow == inStep ? sinceMs : nowMs);
+            boolean missedNow = missed || (!inStepNow && !inSync && nowMs - sinceMs >= AWAY_MIN_MS);
+            return new Seen(epoch, missedNow, inStepNow, inStepNow == inSync ? sinceMs : nowMs);
         }
 
         boolean due(long nowMs) {
-            return missed && inStep && nowMs - sinceMs >= STEADY_MS;
+            return missed && inSync && nowMs - sinceMs >= STEADY_MS;
         }
     }
 
@@ -65,7 +65,7 @@ final class PreferredLeaders {
         if (image.brokers().size() < 2) {
             return List.of(); // no other broker could be a preferred leader, so the partitions need no check
         }
-        PartitionStatuses standings = new PartitionStatuses(leaders, image);
+        PartitionStatuses statuses = new PartitionStatuses(leaders, image);
         Map<PartitionId, Seen> now = new HashMap<>();
         List<Move> moves = new ArrayList<>();
         for (TopicImage topic : image.topics().values()) {
@@ -74,13 +74,13 @@ final class PreferredLeaders {
                 if (preferred.equals(self)) {
                     continue;
                 }
-                PartitionStatus standing = standings.of(topic, partition);
-                Leaders.Leader leader = standing.leader();
+                PartitionStatus status = statuses.of(topic, partition);
+                Leaders.Leader leader = status.leader();
                 if (leader == null || !leader.broker().equals(self)) {
                     continue;
                 }
                 PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-                Seen next = next(id, leader.epoch(), standing.inSync().contains(preferred), nowMs);
+                Seen next = next(id, leader.epoch(), status.inSync().contains(preferred), nowMs);
                 if (next.due(nowMs) && moves.size() < MOVES_MAX) {
                     moves.add(new Move(id, preferred));
                     next = new Seen(next.epoch(), true, true, nowMs);
@@ -92,10 +92,10 @@ final class PreferredLeaders {
         return moves;
     }
 
-    private Seen next(PartitionId id, int epoch, boolean inStep, long nowMs) {
+    private Seen next(PartitionId id, int epoch, boolean inSync, long nowMs) {
         Seen before = seen.get(id);
         return before == null || before.epoch() != epoch
-                ? new Seen(epoch, epoch == firstLeaderEpochs.applyAsInt(id), inStep, nowMs)
-                : before.next(inStep, nowMs);
+                ? new Seen(epoch, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs)
+                : before.next(inSync, nowMs);
     }
 }

@@ -44,7 +44,7 @@ public final class ReplicaDirectory implements ReplicaRegistry {
     }
 
     /** Registers the broker entity. It hears of each replica that starts, and of those that have started before. */
-    void listener(ActorRef<BrokerEntity.Command> entity) {
+    void setListener(ActorRef<BrokerEntity.Command> entity) {
         broker = entity;
         started.forEach((partition, replica) -> entity.tell(new BrokerEntity.ReplicaStarting(partition, replica)));
     }
@@ -70,7 +70,7 @@ public final class ReplicaDirectory implements ReplicaRegistry {
     }
 
     /** Removes an actor that has ended. A later incarnation stays. */
-    void ended(PartitionId partition, ActorRef<ReplicaCommand> replica) {
+    void remove(PartitionId partition, ActorRef<ReplicaCommand> replica) {
         started.remove(partition, replica);
     }
 }

@@ -38,14 +38,14 @@ public final class ReplicaMoves {
     public sealed interface Command {}
 
     private enum Wake implements Command {
-        LOOK
+        CHECK
     }
 
-    private record Arrived(List<ReplicasMoved> moved) implements Command {}
+    private record Completed(List<ReplicasMoved> moved) implements Command {}
 
-    private record Told(List<Outcome> outcomes) implements Command {}
+    private record Reported(List<Outcome> outcomes) implements Command {}
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ActorContext<Command> context;
@@ -54,7 +54,7 @@ public final class ReplicaMoves {
     private final ReplicaDirectory replicas;
     private final ControllerApi controller;
     /** An image without any reassignment under way. It need not be searched again. */
-    private @Nullable MetadataImage resting;
+    private @Nullable MetadataImage imageWithoutMoves;
     /** The partition that was checked last. */
     private @Nullable TopicPartition last;
 
@@ -80,21 +80,21 @@ public final class ReplicaMoves {
     }
 
     private Behavior<Command> watching() {
-        timers.startSingleTimer(Wake.LOOK, LOOK_EVERY);
+        timers.startSingleTimer(Wake.CHECK, CHECK_INTERVAL);
         return Behaviors.receive(Command.class)
-                .onMessage(Wake.class, look -> look())
-                .onMessage(Arrived.class, arrived -> onArrived(arrived.moved()))
-                .onMessage(Told.class, told -> onTold(told.outcomes()))
+                .onMessage(Wake.class, check -> check())
+                .onMessage(Completed.class, arrived -> onCompleted(arrived.moved()))
+                .onMessage(Reported.class, told -> onReported(told.outcomes()))
                 .build();
     }
 
-    private Behavior<Command> look() {
+    private Behavior<Command> check() {
         MetadataImage image = metadata.image();
-        if (image == resting) {
+        if (image == imageWithoutMoves) {
             return watching();
         }
         if (!CompletedMoves.isAnyUnderWay(image)) {
-            resting = image;
+            imageWithoutMoves = image;
             return watching();
         }
         List<Move> moves = CompletedMoves.underWay(image, this::leads, last);
@@ -102,7 +102,7 @@ public final class ReplicaMoves {
             return watching();
         }
         last = moves.get(moves.size() - 1).name();
-        context.pipeToSelf(arrived(moves), (moved, failure) -> new Arrived(moved == null ? List.of() : moved));
+        context.pipeToSelf(findCompleted(moves), (moved, failure) -> new Completed(moved == null ? List.of() : moved));
         return Behaviors.same();
     }
 
@@ -111,7 +111,7 @@ public final class ReplicaMoves {
         return replica != null && replica.snapshot().leading();
     }
 
-    private CompletionStage<List<ReplicasMoved>> arrived(List<Move> moves) {
+    private CompletionStage<List<ReplicasMoved>> findCompleted(List<Move> moves) {
         List<CompletableFuture<Set<BrokerId>>> voters =
                 moves.stream().map(move -> voters(move.partition())).toList();
         return CompletableFuture.allOf(voters.toArray(CompletableFuture[]::new))
@@ -119,8 +119,8 @@ public final class ReplicaMoves {
                 .thenApply(all -> {
                     List<ReplicasMoved> moved = new ArrayList<>();
                     for (int i = 0; i < moves.size(); i++) {
-                        if (moves.get(i).isOver(voters.get(i).join())) {
-                            moved.add(moves.get(i).over(voters.get(i).join()));
+                        if (moves.get(i).isComplete(voters.get(i).join())) {
+                            moved.add(moves.get(i).toReport(voters.get(i).join()));
                         }
                     }
                     return moved;
@@ -134,17 +134,17 @@ public final class ReplicaMoves {
                 : replica.committedVoters().toCompletableFuture();
     }
 
-    private Behavior<Command> onArrived(List<ReplicasMoved> moved) {
+    private Behavior<Command> onCompleted(List<ReplicasMoved> moved) {
         if (moved.isEmpty()) {
             return watching();
         }
         context.pipeToSelf(
                 controller.endReassignments(moved, TIMEOUT),
-                (outcomes, failure) -> new Told(outcomes == null ? List.of() : outcomes));
+                (outcomes, failure) -> new Reported(outcomes == null ? List.of() : outcomes));
         return Behaviors.same();
     }
 
-    private Behavior<Command> onTold(List<Outcome> outcomes) {
+    private Behavior<Command> onReported(List<Outcome> outcomes) {
         long done = outcomes.stream().filter(Outcome::succeeded).count();
         long late = outcomes.stream()
                 .filter(outcome -> outcome.error() == Errors.INVALID_REQUEST)

@@ -28,12 +28,12 @@ public final class ReplicaTargets {
      * registered, the target is empty, which changes nothing.
      */
     static Retarget of(MetadataImage image, PartitionId partition) {
-        PartitionImage places = image.partition(partition.topicId(), partition.partition());
-        if (places == null) {
+        PartitionImage replicaSet = image.partition(partition.topicId(), partition.partition());
+        if (replicaSet == null) {
             return new Retarget(List.of(), Set.of());
         }
         List<ReplicaId> voters = new ArrayList<>();
-        for (BrokerId broker : places.target()) {
+        for (BrokerId broker : replicaSet.target()) {
             BrokerImage registered = image.brokers().get(broker);
             if (registered == null || registered.directory().equals(Uuid.ZERO_UUID)) {
                 return new Retarget(List.of(), Set.of());

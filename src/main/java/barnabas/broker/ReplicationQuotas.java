@@ -25,7 +25,7 @@ public final class ReplicationQuotas implements FeedThrottle.Rates {
     @Override
     public long leader(PartitionId partition) {
         MetadataImage image = metadata.image();
-        return holdsFor(image, partition, self, TopicConfigs.LEADER_THROTTLED)
+        return appliesTo(image, partition, self, TopicConfigs.LEADER_THROTTLED)
                 ? image.configLayers(self, Map.of()).value(LimitRows.LEADER_THROTTLED_RATE)
                 : FeedThrottle.UNLIMITED;
     }
@@ -33,23 +33,23 @@ public final class ReplicationQuotas implements FeedThrottle.Rates {
     @Override
     public long follower(PartitionId partition, BrokerId to) {
         MetadataImage image = metadata.image();
-        return holdsFor(image, partition, to, TopicConfigs.FOLLOWER_THROTTLED)
+        return appliesTo(image, partition, to, TopicConfigs.FOLLOWER_THROTTLED)
                 ? image.configLayers(to, Map.of()).value(LimitRows.FOLLOWER_THROTTLED_RATE)
                 : FeedThrottle.UNLIMITED;
     }
 
-    private static boolean holdsFor(MetadataImage image, PartitionId partition, BrokerId broker, String key) {
+    private static boolean appliesTo(MetadataImage image, PartitionId partition, BrokerId broker, String key) {
         TopicImage topic = image.topic(partition.topicId());
         String replicas = topic == null ? null : topic.configs().get(key);
         return replicas != null
-                && (replicas.trim().equals("*") || names(replicas, partition.partition() + ":" + broker));
+                && (replicas.trim().equals("*") || listContains(replicas, partition.partition() + ":" + broker));
     }
 
     /**
      * Searches the list without splitting it. This runs for every batch that is sent to a moving replica, and the list
      * may name thousands of replicas.
      */
-    private static boolean names(String replicas, String wanted) {
+    private static boolean listContains(String replicas, String wanted) {
         int at = replicas.indexOf(wanted);
         while (at >= 0 && !(isEnd(replicas, at - 1) && isEnd(replicas, at + wanted.length()))) {
             at = replicas.indexOf(wanted, at + 1);

@@ -35,7 +35,8 @@ public record RetryingCoordination(TransactionCoordination coordinators, Executo
 
     private CompletionStage<JoinResult> join(JoinRequest request, long beganNanos) {
         return coordinators.join(request).thenCompose(result -> {
-            boolean again = isAway(result.error()) && nanos.getAsLong() - beganNanos < RETRY_MAX_NANOS;
+            boolean again =
+                    isCoordinatorUnavailable(result.error()) && nanos.getAsLong() - beganNanos < RETRY_MAX_NANOS;
             return again
                     ? CompletableFuture.supplyAsync(() -> join(request, beganNanos), afterPause)
                             .thenCompose(Function.identity())
@@ -43,7 +44,7 @@ public record RetryingCoordination(TransactionCoordination coordinators, Executo
         });
     }
 
-    private static boolean isAway(Errors error) {
+    private static boolean isCoordinatorUnavailable(Errors error) {
         return switch (error) {
             case COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, NOT_COORDINATOR -> true;
             default -> false;

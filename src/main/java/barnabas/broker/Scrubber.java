@@ -70,15 +70,15 @@ public final class Scrubber implements AutoCloseable {
 
     private void run() {
         Duration interval = settings.interval();
-        boolean goesOn = pause(interval.compareTo(FIRST_AFTER_MAX) < 0 ? interval : FIRST_AFTER_MAX);
-        while (goesOn) {
+        boolean continues = pause(interval.compareTo(FIRST_AFTER_MAX) < 0 ? interval : FIRST_AFTER_MAX);
+        while (continues) {
             long began = System.nanoTime();
-            pass();
-            goesOn = pause(interval.minusNanos(System.nanoTime() - began));
+            scrubAll();
+            continues = pause(interval.minusNanos(System.nanoTime() - began));
         }
     }
 
-    private void pass() {
+    private void scrubAll() {
         List<Replica> all = new ArrayList<>(replicas.get());
         // The order is random, so that all logs are checked in the end even if the broker restarts during each pass.
         Collections.shuffle(all);

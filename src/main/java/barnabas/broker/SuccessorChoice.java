@@ -55,22 +55,22 @@ public final class SuccessorChoice {
         List<BrokerId> fit = lead.computeIfAbsent(topic.id(), id -> othersThatLead(topic)).stream()
                 .filter(own.inSync()::contains)
                 .toList();
-        return fit.isEmpty() ? newcomer(topic, own) : fit.get(partition % fit.size());
+        return fit.isEmpty() ? chooseNonLeader(topic, own) : fit.get(partition % fit.size());
     }
 
     /** Chooses the same broker for all partitions of the topic that have the same in-sync brokers. */
-    private @Nullable BrokerId newcomer(TopicImage topic, Leader own) {
+    private @Nullable BrokerId chooseNonLeader(TopicImage topic, Leader own) {
         List<BrokerId> inSync = own.inSync().stream()
                 .filter(broker -> !broker.equals(self))
                 .sorted()
                 .toList();
-        long longest = inSync.stream().mapToLong(this::runsMs).max().orElse(0);
+        long longest = inSync.stream().mapToLong(this::uptimeMs).max().orElse(0);
         List<BrokerId> fit =
-                inSync.stream().filter(broker -> runsMs(broker) == longest).toList();
+                inSync.stream().filter(broker -> uptimeMs(broker) == longest).toList();
         return fit.isEmpty() ? null : fit.get(Math.floorMod(topic.id().hashCode(), fit.size()));
     }
 
-    private long runsMs(BrokerId broker) {
+    private long uptimeMs(BrokerId broker) {
         BrokerImage known = image.brokers().get(broker);
         return known == null ? 0 : Math.min(WARM_MS, nowMs - known.incarnation());
     }

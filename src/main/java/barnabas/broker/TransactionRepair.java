@@ -68,7 +68,7 @@ public final class TransactionRepair {
     public sealed interface Command {}
 
     private enum Wake implements Command {
-        LOOK
+        CHECK
     }
 
     private record Checked(Blocked blocked, List<Active> hanging) implements Command {}
@@ -100,14 +100,14 @@ public final class TransactionRepair {
     }
 
     private Behavior<Command> waiting() {
-        timers.startSingleTimer(Wake.LOOK, settings.interval());
+        timers.startSingleTimer(Wake.CHECK, settings.interval());
         return Behaviors.receive(Command.class)
-                .onMessage(Wake.class, look -> look())
+                .onMessage(Wake.class, check -> findBlocked())
                 .onMessage(Checked.class, this::onChecked)
                 .build();
     }
 
-    private Behavior<Command> look() {
+    private Behavior<Command> findBlocked() {
         Map<PartitionId, Replica.Snapshot> behind = new HashMap<>();
         for (Replica replica : parts.replicas().all()) {
             Replica.Snapshot snapshot = replica.snapshot();
@@ -115,7 +115,7 @@ public final class TransactionRepair {
                 behind.put(id(replica), snapshot);
             }
         }
-        unchecked.addAll(partitions.look(behind, nowMs()));
+        unchecked.addAll(partitions.update(behind, nowMs()));
         return checkNext();
     }
 
@@ -162,7 +162,7 @@ public final class TransactionRepair {
         Blocked blocked = checked.blocked();
         for (Active hanging : checked.hanging()) {
             if (partitions.isNew(blocked.partition(), hanging)) {
-                tell(EventKind.TRANSACTION_HANGING, "no coordinator knows it", blocked, hanging);
+                report(EventKind.TRANSACTION_HANGING, "no coordinator knows it", blocked, hanging);
             }
             if (settings.aborts()) {
                 abort(blocked, hanging);
@@ -176,13 +176,13 @@ public final class TransactionRepair {
                 .apply(blocked.partition().topicPartition(), blocked.abort(hanging))
                 .thenAccept(error -> {
                     if (error == Errors.NONE) {
-                        tell(EventKind.TRANSACTION_REPAIRED, "it was hanging, and is aborted now", blocked, hanging);
+                        report(EventKind.TRANSACTION_REPAIRED, "it was hanging, and is aborted now", blocked, hanging);
                     }
                 });
     }
 
     /** Thread-safe. */
-    private void tell(EventKind kind, String cause, Blocked blocked, Active hanging) {
+    private void report(EventKind kind, String cause, Blocked blocked, Active hanging) {
         PartitionId partition = blocked.partition();
         parts.events()
                 .tell(Event.of(kind, parts.clock().millis(), cause)

@@ -104,7 +104,7 @@ public final class TransactionRequests implements TransactionCoordination {
         links.registerHandler(FIND, body -> local.finds()
                 .apply(TransactionRequestCodec.openRequest(body))
                 .thenApply(TransactionRequestCodec::encode));
-        links.addLeaderListener(this::announced);
+        links.addLeaderListener(this::onLeaderAnnounced);
     }
 
     @Override
@@ -242,12 +242,12 @@ public final class TransactionRequests implements TransactionCoordination {
         // The next leader may have announced itself before this.
         Leaders.@Nullable Leader now = leaders.leader(id);
         if (now != null && now.epoch() > triedEpoch) {
-            announced(id.topicIdPartition());
+            onLeaderAnnounced(id.topicIdPartition());
         }
     }
 
-    private void announced(TopicIdPartition group) {
-        TopicPartition partition = unreached.isEmpty() ? null : unreached.remove(group);
+    private void onLeaderAnnounced(TopicIdPartition partitionKey) {
+        TopicPartition partition = unreached.isEmpty() ? null : unreached.remove(partitionKey);
         if (partition != null) {
             local.leaderFound().accept(partition);
         }

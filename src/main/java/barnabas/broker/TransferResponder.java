@@ -33,13 +33,13 @@ public final class TransferResponder {
     private TransferResponder() {}
 
     public static Behavior<Command> create(ReplicaDirectory replicas) {
-        Behavior<Command> door = Behaviors.receive(Command.class)
+        Behavior<Command> responder = Behaviors.receive(Command.class)
                 .onMessage(Transfer.class, transfer -> {
                     onTransfer(replicas, transfer);
                     return Behaviors.same();
                 })
                 .build();
-        return Behaviors.supervise(door).onFailure(SupervisorStrategy.restart());
+        return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
     }
 
     private static void onTransfer(ReplicaDirectory replicas, Transfer transfer) {

@@ -53,10 +53,10 @@ record ClientAccess(KnownUsers users, Authorizer authorizer, Usage usage) {
     }
 
     private static void report(
-            Events events, Client client, String request, Permissions.Wanted wanted, String why, boolean refused) {
+            Events events, Client client, String request, Permissions.Wanted wanted, String reason, boolean refused) {
         String what = client.principal() + (refused ? " was refused " : " would be refused ") + wanted.operation()
                 + " on " + wanted.type() + " '" + wanted.name() + "'";
-        Event event = Event.of(EventKind.ACCESS_DENIED, System.currentTimeMillis(), what + ": " + why)
+        Event event = Event.of(EventKind.ACCESS_DENIED, System.currentTimeMillis(), what + ": " + reason)
                 .with("request", request)
                 .with("address", client.address().getHostAddress());
         events.tell(event);
@@ -64,6 +64,6 @@ record ClientAccess(KnownUsers users, Authorizer authorizer, Usage usage) {
         AUDIT.info(
                 "{}",
                 Printable.of(what + " request=" + request + " address="
-                        + client.address().getHostAddress() + ": " + why));
+                        + client.address().getHostAddress() + ": " + reason));
     }
 }

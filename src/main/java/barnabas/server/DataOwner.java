@@ -11,7 +11,7 @@ final class DataOwner {
     private DataOwner() {}
 
     /** The user whose broker has written the directory. Empty if that is the user of this process, or unknown. */
-    static Optional<String> other(Path dataDir) {
+    static Optional<String> otherOwner(Path dataDir) {
         try {
             // The directory itself can be a volume of root's that a group may write to.
             UserPrincipal owner = Files.getOwner(dataDir.resolve("partitions"));

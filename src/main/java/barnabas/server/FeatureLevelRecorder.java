@@ -26,7 +26,7 @@ final class FeatureLevelRecorder {
     }
 
     /** Must be called with the level of each new metadata image. Returns at once. */
-    void follow(int level) {
+    void onLevel(int level) {
         inForce.set(level);
         if (level > directory.meta().formatVersion() && writing.compareAndSet(false, true)) {
             blocking.execute(this::record);
@@ -48,7 +48,7 @@ final class FeatureLevelRecorder {
             writing.set(false);
         }
         if (recorded) {
-            follow(inForce.get()); // the level may have risen again meanwhile
+            onLevel(inForce.get()); // the level may have risen again meanwhile
         }
     }
 }

@@ -49,14 +49,14 @@ record ImageFollowers(
                         .filter(MetadataRecord.TopicCreated.class::isInstance)
                         .map(record -> ((MetadataRecord.TopicCreated) record).id())
                         .toList());
-        featureLevel.follow(image.featureLevel());
-        runTimeSettings.follow(image);
+        featureLevel.onLevel(image.featureLevel());
+        runTimeSettings.apply(image);
         applied.accept(reached);
         List<Uuid> deleted = Stream.concat(
                         records.stream()
                                 .filter(MetadataRecord.TopicDeleted.class::isInstance)
                                 .map(record -> ((MetadataRecord.TopicDeleted) record).topicId()),
-                        offline.shownBy(image).stream())
+                        offline.deletionsProvenBy(image).stream())
                 .distinct()
                 .toList();
         tellBroker(image, deleted);

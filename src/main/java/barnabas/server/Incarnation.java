@@ -56,7 +56,7 @@ final class Incarnation {
             onSignal.cancel();
             storage.close();
         });
-        out.thenAccept(why -> system.terminate());
+        out.thenAccept(reason -> system.terminate());
     }
 
     /** Opens the data and starts the actors. Throws a {@link ConfigException} if one of them fails. */
@@ -67,7 +67,7 @@ final class Incarnation {
         try {
             ActorSystem<NodeGuardian.Command> system = ActorSystem.create(
                     NodeGuardian.create(config, storage, started, out::complete), AkkaSettings.SYSTEM, setup(config));
-            keepFresh(system, config);
+            scheduleRefreshes(system, config);
             return new Incarnation(system, storage, started, out);
         } catch (RuntimeException refused) {
             storage.close();
@@ -75,7 +75,7 @@ final class Incarnation {
         }
     }
 
-    private static void keepFresh(ActorSystem<?> system, NodeConfig config) {
+    private static void scheduleRefreshes(ActorSystem<?> system, NodeConfig config) {
         List<Runnable> checks = new ArrayList<>();
         config.allCertificates().forEach(certificates -> checks.add(certificates::refresh));
         BearerTokens tokens = config.security().tokens();
@@ -115,7 +115,7 @@ final class Incarnation {
      * Why the broker must start again (rule F3): it was removed from its cluster, or found none. Empty if it ended for
      * another reason.
      */
-    Optional<String> outBecause() {
+    Optional<String> restartReason() {
         if (out.isDone()) {
             return Optional.of(out.join());
         }

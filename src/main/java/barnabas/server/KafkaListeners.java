@@ -77,47 +77,50 @@ final class KafkaListeners {
 
     /** Binds the listeners, beginning with {@code barnabas.kafka}. Fails if an address is not available. */
     CompletionStage<List<Gateway>> start(
-            AdminContext room, GroupCoordinators coordinators, TransactionContext transactions) {
+            AdminContext context, GroupCoordinators coordinators, TransactionContext transactions) {
         return Gateway.start(
                         system.classicSystem(),
                         gateway(),
                         meters,
                         events,
                         () -> new Features(
-                                room.metadata().image().featureLevel(),
+                                context.metadata().image().featureLevel(),
                                 config.transactions().version(),
                                 config.transactions().twoPhaseCommit()),
-                        handlers(room, coordinators, transactions),
+                        handlers(context, coordinators, transactions),
                         PermissionTable.create(
-                                () -> room.metadata().image(), config.topics().autoCreate()))
-                .thenCompose(main ->
-                        further(main, new ArrayList<>(config.listeners().entrySet()), new ArrayList<>(List.of(main))));
+                                () -> context.metadata().image(),
+                                config.topics().autoCreate()))
+                .thenCompose(main -> bindRemaining(
+                        main, new ArrayList<>(config.listeners().entrySet()), new ArrayList<>(List.of(main))));
     }
 
     /** Binds the remaining listeners, one after the other. */
-    private CompletionStage<List<Gateway>> further(
+    private CompletionStage<List<Gateway>> bindRemaining(
             Gateway main, List<Map.Entry<String, NodeConfig.Listener>> left, List<Gateway> bound) {
         if (left.isEmpty()) {
             return CompletableFuture.completedFuture(bound);
         }
         Map.Entry<String, NodeConfig.Listener> next = left.remove(0);
-        Endpoint place = next.getValue().bind();
+        Endpoint endpoint = next.getValue().bind();
         return main.bindAdditional(
                         next.getKey(),
-                        place.host(),
-                        place.port(),
-                        entrance(next.getValue().protection()))
+                        endpoint.host(),
+                        endpoint.port(),
+                        listenerSecurity(next.getValue().protection()))
                 .thenCompose(listener -> {
                     bound.add(listener);
-                    return further(main, left, bound);
+                    return bindRemaining(main, left, bound);
                 });
     }
 
-    private ListenerSecurity entrance(NodeConfig.Protection protection) {
+    private ListenerSecurity listenerSecurity(NodeConfig.Protection protection) {
         PortCertificates certificates = protection.certificates();
         NodeConfig.Security security = config.security();
         return new ListenerSecurity(
-                certificates == null ? Channels.PLAIN : Channels.tls(certificates::serverEngine, this::refused),
+                certificates == null
+                        ? Channels.PLAIN
+                        : Channels.tls(certificates::serverEngine, this::reportRefusedCertificate),
                 protection.mechanisms().isEmpty()
                         ? null
                         : new Authentication(
@@ -127,7 +130,7 @@ final class KafkaListeners {
                 access.usage());
     }
 
-    private void refused(InetAddress from, SSLException why) {
+    private void reportRefusedCertificate(InetAddress from, SSLException why) {
         String reason = RefusedCertificate.reason(why);
         if (reason != null) {
             events.tell(FailedLogin.event("kafka", from, reason));
@@ -139,7 +142,7 @@ final class KafkaListeners {
         return new GatewayConfig(
                 config.kafka().host(),
                 config.kafka().port(),
-                entrance(config.protection()),
+                listenerSecurity(config.protection()),
                 AkkaSettings.DISPATCHER,
                 new Limits(
                         limits.requestBytes(),
@@ -170,25 +173,25 @@ final class KafkaListeners {
     }
 
     private List<ApiHandler<?, ?>> handlers(
-            AdminContext room, GroupCoordinators coordinators, TransactionContext transactions) {
-        PartitionLookup partitions = new PartitionLookup(room.metadata(), room.replicas(), room.leaders());
+            AdminContext context, GroupCoordinators coordinators, TransactionContext transactions) {
+        PartitionLookup partitions = new PartitionLookup(context.metadata(), context.replicas(), context.leaders());
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(
-                AdminHandlers.create(room, config.security().users().names()));
+                AdminHandlers.create(context, config.security().users().names()));
         handlers.addAll(GroupHandlers.create(new GroupContext(
-                room.metadata(),
-                room.leaders(),
+                context.metadata(),
+                context.leaders(),
                 coordinators,
                 new StateTopic(
-                        room.controller(),
+                        context.controller(),
                         config.transactions().partitions(),
                         config.transactions().replicationFactor())::create,
                 config.groups().heartbeatWaitClients())));
         handlers.addAll(TransactionHandlers.create(transactions));
         handlers.add(new MetadataHandler(
-                room.metadata(),
-                new MetadataAnswer(room.leaders()),
-                room.controller(),
-                room.firstLeaders(),
+                context.metadata(),
+                new MetadataAnswer(context.leaders()),
+                context.controller(),
+                context.firstLeaders(),
                 config.topics().autoCreate()));
         handlers.add(new ProduceHandler(partitions, produceGate, meters, events));
         handlers.add(new FetchHandler(

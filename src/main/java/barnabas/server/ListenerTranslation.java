@@ -81,16 +81,16 @@ record ListenerTranslation(KafkaFile file, Supplier<String> ownHost) {
         String host = bound.host().isEmpty() ? "0.0.0.0" : bound.host();
         file.write(section + ".host", KafkaFile.quoted(host), LISTENERS);
         file.write(section + ".port", bound.port(), LISTENERS);
-        Optional<Listener> said = advertised.stream()
+        Optional<Listener> configured = advertised.stream()
                 .filter(other -> other.name().equals(bound.name()))
                 .findFirst();
-        String saidHost = said.orElse(bound).host();
-        if (saidHost.isEmpty() || Hosts.isEvery(saidHost)) {
+        String configuredHost = configured.orElse(bound).host();
+        if (configuredHost.isEmpty() || Hosts.isEvery(configuredHost)) {
             file.write(section + ".advertised-host", KafkaFile.quoted(ownHost.get()), "the name of this machine");
-        } else if (said.isPresent()) {
-            file.write(section + ".advertised-host", KafkaFile.quoted(saidHost), ADVERTISED);
+        } else if (configured.isPresent()) {
+            file.write(section + ".advertised-host", KafkaFile.quoted(configuredHost), ADVERTISED);
         }
-        said.ifPresent(other -> file.write(section + ".advertised-port", other.port(), ADVERTISED));
+        configured.ifPresent(other -> file.write(section + ".advertised-port", other.port(), ADVERTISED));
     }
 
     private List<Listener> parse(Entry listeners) {

@@ -82,37 +82,37 @@ final class MembershipBridge {
     private Behavior<Command> onMembership(Membership membership) {
         ClusterDomainEvent event = membership.event();
         MemberEvents.of(event, self, System.currentTimeMillis()).ifPresent(events::tell);
-        if (event instanceof ClusterEvent.UnreachableMember away) {
-            doubt(away.member(), "unreachable");
-        } else if (event instanceof ClusterEvent.ReachableMember back) {
-            BrokerRoles.broker(back.member())
+        if (event instanceof ClusterEvent.UnreachableMember unreachable) {
+            suspect(unreachable.member(), "unreachable");
+        } else if (event instanceof ClusterEvent.ReachableMember reachable) {
+            BrokerRoles.broker(reachable.member())
                     .ifPresent(broker -> context.getLog().info("broker={} is reachable again", broker));
         } else if (event instanceof ClusterEvent.MemberExited
                 || event instanceof ClusterEvent.MemberDowned
                 || event instanceof ClusterEvent.MemberRemoved) {
             Member member = ((ClusterEvent.MemberEvent) event).member();
-            doubt(member, member.status().toString());
+            suspect(member, member.status().toString());
         } else if (event instanceof ClusterEvent.MemberJoined
                 || event instanceof ClusterEvent.MemberWeaklyUp
                 || event instanceof ClusterEvent.MemberUp) {
-            learn(((ClusterEvent.MemberEvent) event).member());
+            connectAndStore(((ClusterEvent.MemberEvent) event).member());
         }
         return Behaviors.same();
     }
 
-    private void doubt(Member member, String why) {
+    private void suspect(Member member, String reason) {
         BrokerRoles.broker(member).filter(broker -> !broker.equals(self)).ifPresent(broker -> {
-            context.getLog().info("broker={} may be offline: {}", broker, why);
+            context.getLog().info("broker={} may be offline: {}", broker, reason);
             links.suspect(broker);
         });
     }
 
-    private void learn(Member member) {
+    private void connectAndStore(Member member) {
         BrokerRoles.broker(member)
                 .filter(broker -> !broker.equals(self))
                 .ifPresent(broker -> BrokerRoles.replicationAddress(member).ifPresent(place -> {
                     if (connect(broker, place)) {
-                        keep();
+                        storePeers();
                     }
                 }));
     }
@@ -127,7 +127,7 @@ final class MembershipBridge {
     }
 
     /** One write at a time. Changes that arrive meanwhile are written afterwards. */
-    private void keep() {
+    private void storePeers() {
         changed = true;
         if (writing) {
             return;
@@ -147,7 +147,7 @@ final class MembershipBridge {
                             "the addresses of other brokers cannot be stored for the next start: {}",
                             written.failure().toString());
         } else if (changed) {
-            keep();
+            storePeers();
         }
         return Behaviors.same();
     }

@@ -65,7 +65,7 @@ public final class Node {
                 .forEach((name, listener) ->
                         wanted.add(new Ports.Wanted("barnabas.kafka.listeners." + name, listener.bind())));
         Ports.requireFree(wanted);
-        DataOwner.other(config.dataDir())
+        DataOwner.otherOwner(config.dataDir())
                 .ifPresent(owner -> LOG.warn(
                         "data-dir={} belongs to the user {}, who may not be able to use the files that"
                                 + " this broker writes",
@@ -157,11 +157,11 @@ public final class Node {
     }
 
     private void onEnded(Incarnation incarnation) {
-        Optional<String> why = incarnation.outBecause();
+        Optional<String> reason = incarnation.restartReason();
         synchronized (this) {
-            if (why.isPresent() && !stopping && !started.isCompletedExceptionally()) {
-                LOG.warn("broker={} starts again: {}", config.brokerId(), why.get());
-                Thread again = new Thread(this::beginAnew, "barnabas-begin-anew");
+            if (reason.isPresent() && !stopping && !started.isCompletedExceptionally()) {
+                LOG.warn("broker={} starts again: {}", config.brokerId(), reason.get());
+                Thread again = new Thread(this::restart, "barnabas-begin-anew");
                 again.setDaemon(true);
                 again.start();
                 return;
@@ -172,7 +172,7 @@ public final class Node {
     }
 
     /** The pauses between the attempts grow until the broker serves clients again. */
-    private void beginAnew() {
+    private void restart() {
         while (true) {
             try {
                 TimeUnit.MILLISECONDS.sleep(nextPause().toMillis());

@@ -61,7 +61,7 @@ record NodeConfigReader(Config node) {
         Endpoint management = endpoint(ManagementRows.HOST, ManagementRows.PORT);
         Endpoint cluster = endpoint(NodeRows.CLUSTER_HOST, NodeRows.CLUSTER_PORT);
         if (Hosts.isEvery(cluster.host())) {
-            throw bad(
+            throw invalid(
                     NodeRows.CLUSTER_HOST,
                     "the other brokers connect to this address, and none can connect to '" + cluster.host()
                             + "': to choose where this broker listens, set cluster.bind-host");
@@ -90,9 +90,9 @@ record NodeConfigReader(Config node) {
                 new CertificateReader(node, certificates).ofManagement(),
                 new CertificateReader(node, certificates).ofBrokers(),
                 cluster,
-                or(endpoint(NodeRows.CLUSTER_BIND_HOST, NodeRows.CLUSTER_BIND_PORT), cluster),
+                withDefaults(endpoint(NodeRows.CLUSTER_BIND_HOST, NodeRows.CLUSTER_BIND_PORT), cluster),
                 replication,
-                or(endpoint(NodeRows.REPLICATION_BIND_HOST, NodeRows.REPLICATION_BIND_PORT), replication),
+                withDefaults(endpoint(NodeRows.REPLICATION_BIND_HOST, NodeRows.REPLICATION_BIND_PORT), replication),
                 seeds(management),
                 voters(),
                 read(NodeRows.METADATA_SNAPSHOT_BYTES),
@@ -113,7 +113,7 @@ record NodeConfigReader(Config node) {
         new CertificateUses(read).declare();
         List<String> exposed = ExposedPorts.of(read);
         if (!exposed.isEmpty() && read(AccessRows.EXPOSED).equals("refuse")) {
-            throw bad(AccessRows.EXPOSED, exposed.get(0));
+            throw invalid(AccessRows.EXPOSED, exposed.get(0));
         }
         return read;
     }
@@ -122,35 +122,35 @@ record NodeConfigReader(Config node) {
         return setting.read(node);
     }
 
-    private ConfigException bad(Setting<?> setting, String why) {
-        return setting.invalidValue(node, why);
+    private ConfigException invalid(Setting<?> setting, String reason) {
+        return setting.invalidValue(node, reason);
     }
 
     private Map<String, Listener> listeners(Endpoint kafka, CertificateCache certificates) {
         Map<String, Listener> listeners = new TreeMap<>();
         for (String name : read(NodeRows.KAFKA_LISTENERS).root().keySet()) {
             if (!name.matches("[A-Za-z0-9_-]{1,64}")) {
-                throw bad(NodeRows.KAFKA_LISTENERS, "'" + name + "' is not a valid name for a listener");
+                throw invalid(NodeRows.KAFKA_LISTENERS, "'" + name + "' is not a valid name for a listener");
             }
             String path = NodeRows.KAFKA_LISTENERS.name() + "." + name;
             NodeConfigReader listener = new NodeConfigReader(
                     node.withFallback(likeTheMainOne(path)).withFallback(KnownKeys.LISTENER.atPath(path)));
-            Endpoint bind = or(
+            Endpoint bind = withDefaults(
                     listener.endpoint(NodeRows.KAFKA_HOST.at(path + ".host"), NodeRows.KAFKA_PORT.at(path + ".port")),
                     kafka);
             if (bind.port() == kafka.port()) {
-                throw bad(
+                throw invalid(
                         NodeRows.KAFKA_LISTENERS.at(path),
                         "its port must be set, and differ from that of barnabas.kafka");
             }
-            Endpoint said = listener.endpoint(
+            Endpoint configured = listener.endpoint(
                     NodeRows.KAFKA_ADVERTISED_HOST.at(path + ".advertised-host"),
                     NodeRows.KAFKA_ADVERTISED_PORT.at(path + ".advertised-port"));
             listeners.put(
                     name,
                     new Listener(
                             bind,
-                            advertised(path, said, bind),
+                            advertised(path, configured, bind),
                             new ProtectionReader(listener.node(), certificates).of(path)));
         }
         return listeners;
@@ -167,10 +167,10 @@ record NodeConfigReader(Config node) {
     }
 
     /** The address that clients are told to use. */
-    private Endpoint advertised(String path, Endpoint said, Endpoint bind) {
-        Endpoint advertised = or(said, bind);
+    private Endpoint advertised(String path, Endpoint configured, Endpoint bind) {
+        Endpoint advertised = withDefaults(configured, bind);
         if (Hosts.isEvery(advertised.host())) {
-            throw bad(
+            throw invalid(
                     NodeRows.KAFKA_LISTENERS.at(path),
                     "no client can connect to '" + advertised.host() + "': set " + path
                             + ".advertised-host to the address where clients reach this broker");
@@ -186,7 +186,7 @@ record NodeConfigReader(Config node) {
                 read(ManagementRows.WRITABLE));
         if (access.asksForPassword()
                 && (access.user().isEmpty() || access.user().indexOf(':') >= 0)) {
-            throw bad(ManagementRows.USER, "it must be a name without a colon");
+            throw invalid(ManagementRows.USER, "it must be a name without a colon");
         }
         if (PasswordHash.isOne(access.password())) {
             requireHash(access.password());
@@ -194,7 +194,7 @@ record NodeConfigReader(Config node) {
         String host = read(ManagementRows.HOST);
         boolean guarded = access.identifiesClients() || isGiven(ManagementRows.CERTIFICATE);
         if (!guarded && !read(ManagementRows.INSECURE) && !Hosts.isLoopback(host)) {
-            throw bad(
+            throw invalid(
                     ManagementRows.HOST,
                     "other machines can reach '" + host + "' without a password: set management.password,"
                             + " management.tls, or management.insecure = true if only trusted machines can reach it");
@@ -210,7 +210,7 @@ record NodeConfigReader(Config node) {
         try {
             PasswordHash.parse(password);
         } catch (IllegalArgumentException damaged) {
-            throw bad(ManagementRows.PASSWORD, "the hash cannot be read: " + damaged.getMessage());
+            throw invalid(ManagementRows.PASSWORD, "the hash cannot be read: " + damaged.getMessage());
         }
     }
 
@@ -220,7 +220,7 @@ record NodeConfigReader(Config node) {
                 .distinct()
                 .toList();
         if (voters.isEmpty()) {
-            throw bad(NodeRows.CLUSTER_VOTERS, "there must be at least one voter");
+            throw invalid(NodeRows.CLUSTER_VOTERS, "there must be at least one voter");
         }
         return voters;
     }
@@ -231,7 +231,7 @@ record NodeConfigReader(Config node) {
      */
     private void requireSeedsOf(NodeConfig read) {
         if (read.isAlone() && !read.voters().equals(List.of(read.brokerId()))) {
-            throw bad(
+            throw invalid(
                     NodeRows.CLUSTER_SEEDS,
                     "they are " + read(NodeRows.CLUSTER_SEEDS)
                             + " and must be the management addresses of all voters, which are brokers "
@@ -267,7 +267,7 @@ record NodeConfigReader(Config node) {
         } catch (IndexOutOfBoundsException | NumberFormatException noAddress) {
             // The exception below reports this.
         }
-        throw bad(NodeRows.CLUSTER_SEEDS, "'" + written + "' is not host:port");
+        throw invalid(NodeRows.CLUSTER_SEEDS, "'" + written + "' is not host:port");
     }
 
     private Groups groups() {
@@ -363,9 +363,9 @@ record NodeConfigReader(Config node) {
         return new Endpoint(read(host), read(port));
     }
 
-    private static Endpoint or(Endpoint said, Endpoint otherwise) {
+    private static Endpoint withDefaults(Endpoint configured, Endpoint otherwise) {
         return new Endpoint(
-                said.host().isEmpty() ? otherwise.host() : said.host(),
-                said.port() == 0 ? otherwise.port() : said.port());
+                configured.host().isEmpty() ? otherwise.host() : configured.host(),
+                configured.port() == 0 ? otherwise.port() : configured.port());
     }
 }

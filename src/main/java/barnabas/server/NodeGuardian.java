@@ -42,7 +42,7 @@ final class NodeGuardian {
     record Stop(ActorRef<Done> replyTo) implements Command {}
 
     /** The broker is no longer part of its cluster (rule F3), or its actor system is ending. */
-    private record Out(String why) implements Command {}
+    private record Removed(String why) implements Command {}
 
     private record StateLogLost(String why) implements Command {}
 
@@ -54,7 +54,7 @@ final class NodeGuardian {
 
     private record Unlinked() implements Command {}
 
-    private record LookAround() implements Command {}
+    private record CheckCluster() implements Command {}
 
     private record WakeBroker() implements Command {}
 
@@ -77,12 +77,12 @@ final class NodeGuardian {
     /** Rule F4: the guardian starts the broker's own entity, and repeats this until the entity responds. */
     private static final Duration WAKE_EVERY = Duration.ofMillis(200);
 
-    private static final Duration LOOK_AROUND_EVERY = Duration.ofSeconds(5);
+    private static final Duration CLUSTER_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** When the log first says that the broker waits to be admitted to the cluster, and how often it repeats that. */
-    private static final Duration TELL_AFTER = Duration.ofSeconds(5);
+    private static final Duration WARN_AFTER = Duration.ofSeconds(5);
 
-    private static final Duration TELL_EVERY = Duration.ofSeconds(30);
+    private static final Duration WARN_EVERY = Duration.ofSeconds(30);
 
     /** The next leader takes over within some tens of milliseconds, or it is dead. */
     private static final Duration HAND_OVER_MAX = Duration.ofSeconds(1);
@@ -105,9 +105,9 @@ final class NodeGuardian {
     private final CompletableFuture<Void> verified = new CompletableFuture<>();
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
     private final List<ActorRef<Done>> stopping = new ArrayList<>();
-    private long tellOutsideAt = System.nanoTime() + TELL_AFTER.toNanos();
-    private boolean astray;
-    private @Nullable String outBecause;
+    private long warnOutsideAt = System.nanoTime() + WARN_AFTER.toNanos();
+    private boolean inOtherCluster;
+    private @Nullable String restartReason;
     private @Nullable Shards shards;
     private @Nullable ActorRef<BrokerEntity.Command> broker;
 
@@ -171,21 +171,21 @@ final class NodeGuardian {
             }
 
             @Override
-            public void refused(String why) {
-                self.tell(new CannotServe(new ConfigException(why)));
+            public void refused(String reason) {
+                self.tell(new CannotServe(new ConfigException(reason)));
             }
         });
         return Behaviors.receive(Command.class)
                 .onMessage(Formed.class, formed -> onFormed())
-                .onMessage(LookAround.class, look -> onLookAround())
+                .onMessage(CheckCluster.class, check -> onCheckCluster())
                 .onMessage(WakeBroker.class, wake -> onWakeBroker())
                 .onMessage(BrokerAwake.class, this::onBrokerAwake)
                 .onMessage(BrokerEnded.class, this::onBrokerEnded)
                 .onMessage(Bound.class, this::onBound)
                 .onMessage(CannotServe.class, this::onCannotServe)
                 .onMessage(Stop.class, stop -> onStop(stop, null))
-                .onMessage(Out.class, gone -> onOut(gone, null))
-                .onMessage(StateLogLost.class, lost -> onOut(new Out(lost.why()), null))
+                .onMessage(Removed.class, gone -> onRemoved(gone, null))
+                .onMessage(StateLogLost.class, lost -> onRemoved(new Removed(lost.why()), null))
                 .build();
     }
 
@@ -194,26 +194,26 @@ final class NodeGuardian {
         ActorSystem<Void> system = context.getSystem();
         ActorRef<Command> self = context.getSelf();
         Cluster.get(system.classicSystem())
-                .registerOnMemberRemoved(() -> self.tell(new Out("it was removed from the cluster")));
+                .registerOnMemberRemoved(() -> self.tell(new Removed("it was removed from the cluster")));
         ActorRef<ThisActorSystemQuarantinedEvent> quarantined = context.messageAdapter(
                 ThisActorSystemQuarantinedEvent.class,
-                event ->
-                        new Out("it was quarantined by " + event.remoteAddress().address()));
+                event -> new Removed(
+                        "it was quarantined by " + event.remoteAddress().address()));
         system.classicSystem()
                 .eventStream()
                 .subscribe(Adapter.toClassic(quarantined), ThisActorSystemQuarantinedEvent.class);
         ActorRef<QuorumJoinDecider.Leaves> leaves =
-                context.messageAdapter(QuorumJoinDecider.Leaves.class, leaving -> new Out(leaving.reason()));
+                context.messageAdapter(QuorumJoinDecider.Leaves.class, leaving -> new Removed(leaving.reason()));
         system.classicSystem().eventStream().subscribe(Adapter.toClassic(leaves), QuorumJoinDecider.Leaves.class);
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "close-broker", () -> {
-            self.tell(new Out("its actor system is ending"));
+            self.tell(new Removed("its actor system is ending"));
             return closed;
         });
     }
 
     private void watchStateLog() {
         ActorRef<Command> self = context.getSelf();
-        parts.stateLogLost().thenAccept(why -> self.tell(new StateLogLost(why)));
+        parts.stateLogLost().thenAccept(reason -> self.tell(new StateLogLost(reason)));
     }
 
     /**
@@ -222,14 +222,14 @@ final class NodeGuardian {
      */
     private Behavior<Command> onStateLogLost(StateLogLost lost, BoundListeners servers) {
         if (!parts.isOnlyBroker()) {
-            return onOut(new Out(lost.why()), servers);
+            return onRemoved(new Removed(lost.why()), servers);
         }
-        timers.startSingleTimer(new WatchStateLog(), LOOK_AROUND_EVERY);
+        timers.startSingleTimer(new WatchStateLog(), CLUSTER_CHECK_INTERVAL);
         return Behaviors.same();
     }
 
     private void join() {
-        timers.startTimerWithFixedDelay(new LookAround(), LOOK_AROUND_EVERY);
+        timers.startTimerWithFixedDelay(new CheckCluster(), CLUSTER_CHECK_INTERVAL);
         ActorRef<Command> self = context.getSelf();
         parts.join().whenComplete((joining, failure) -> {
             if (failure != null) {
@@ -242,12 +242,12 @@ final class NodeGuardian {
      * If the controller is in another Akka cluster, this broker starts again, in order to join that one (rule F3). It
      * must notice this twice in a row, because a leader may just have gone.
      */
-    private Behavior<Command> onLookAround() {
-        boolean still = astray;
-        astray = parts.isAstray();
-        parts.tellWaiting();
-        if (astray && still) {
-            context.getSelf().tell(new Out("the controller is in another Akka cluster"));
+    private Behavior<Command> onCheckCluster() {
+        boolean still = inOtherCluster;
+        inOtherCluster = parts.isInOtherCluster();
+        parts.updateStartStatus();
+        if (inOtherCluster && still) {
+            context.getSelf().tell(new Removed("the controller is in another Akka cluster"));
         }
         return Behaviors.same();
     }
@@ -274,8 +274,8 @@ final class NodeGuardian {
         boolean letIn = ClusterFormationActor.isAdmitted(cluster);
         if (letIn && shards != null) {
             shards.startBroker();
-        } else if (!letIn && System.nanoTime() - tellOutsideAt > 0) {
-            tellOutsideAt = System.nanoTime() + TELL_EVERY.toNanos();
+        } else if (!letIn && System.nanoTime() - warnOutsideAt > 0) {
+            warnOutsideAt = System.nanoTime() + WARN_EVERY.toNanos();
             context.getLog()
                     .info(
                             "this broker waits to join the cluster: status={} members={} unreachable={}",
@@ -308,15 +308,15 @@ final class NodeGuardian {
     }
 
     private Behavior<Command> onBound(Bound bound) {
-        timers.cancel(new LookAround());
+        timers.cancel(new CheckCluster());
         started.complete(bound.servers());
-        parts.tellStarted();
+        parts.reportStarted();
         return Behaviors.receive(Command.class)
                 .onMessage(BrokerAwake.class, this::onBrokerAwake)
                 .onMessage(BrokerEnded.class, this::onBrokerEnded)
                 .onMessage(WakeBroker.class, wake -> onWakeBroker())
                 .onMessage(Stop.class, stop -> onStop(stop, bound.servers()))
-                .onMessage(Out.class, gone -> onOut(gone, bound.servers()))
+                .onMessage(Removed.class, gone -> onRemoved(gone, bound.servers()))
                 .onMessage(StateLogLost.class, lost -> onStateLogLost(lost, bound.servers()))
                 .onMessage(WatchStateLog.class, again -> {
                     watchStateLog();
@@ -335,7 +335,7 @@ final class NodeGuardian {
 
     private Behavior<Command> onStop(Stop stop, @Nullable BoundListeners servers) {
         stopping.add(stop.replyTo());
-        parts.tellStopping("it was told to stop");
+        parts.reportStopping("it was told to stop");
         if (servers == null) {
             leave();
             return close();
@@ -354,10 +354,10 @@ final class NodeGuardian {
         }
     }
 
-    private Behavior<Command> onOut(Out gone, @Nullable BoundListeners servers) {
+    private Behavior<Command> onRemoved(Removed gone, @Nullable BoundListeners servers) {
         context.getLog().warn("broker={} is closing: {}", config.brokerId(), gone.why());
-        outBecause = gone.why();
-        parts.tellStopping(gone.why());
+        restartReason = gone.why();
+        parts.reportStopping(gone.why());
         return servers == null ? close() : drain(servers);
     }
 
@@ -452,8 +452,8 @@ final class NodeGuardian {
     private Behavior<Command> unlinked() {
         stopping.forEach(replyTo -> replyTo.tell(Done.getInstance()));
         closed.complete(Done.getInstance());
-        if (outBecause != null && stopping.isEmpty()) {
-            out.accept(outBecause);
+        if (restartReason != null && stopping.isEmpty()) {
+            out.accept(restartReason);
         }
         return Behaviors.receive(Command.class)
                 .onMessage(Stop.class, stop -> {

@@ -106,7 +106,7 @@ final class NodeMetadata {
                 Controller.create(settings, this::log, cluster.leaders()::isAlive, Clock.systemUTC(), System::nanoTime),
                 CONTROLLER);
         ControllerApi client = new ControllerClient(
-                context.spawn(RequestForwarder.create(this::controllerSeat, applied::get), "controller-requests"),
+                context.spawn(RequestForwarder.create(this::controllerLocation, applied::get), "controller-requests"),
                 cluster.scheduler());
         context.spawn(
                 MetadataReplayer.create(
@@ -129,7 +129,7 @@ final class NodeMetadata {
                 config.advertised().host(),
                 config.advertised().port(),
                 config.rack(),
-                places());
+                listenerAddresses());
         CompletableFuture<Void> committed = new CompletableFuture<>();
         context.spawn(Registration.create(client, storage.clusterId(), self, verified, committed), "registration");
         return committed
@@ -152,26 +152,26 @@ final class NodeMetadata {
     }
 
     /** The addresses where the clients of further listeners reach this broker, and the one for other brokers. */
-    private Map<String, BrokerImage.Place> places() {
-        Map<String, BrokerImage.Place> places = new HashMap<>();
+    private Map<String, BrokerImage.Place> listenerAddresses() {
+        Map<String, BrokerImage.Place> addresses = new HashMap<>();
         config.listeners()
-                .forEach((name, listener) -> places.put(
+                .forEach((name, listener) -> addresses.put(
                         name,
                         new BrokerImage.Place(
                                 listener.advertised().host(),
                                 listener.advertised().port())));
         Endpoint kafka = config.kafka();
         String host = Hosts.isEvery(kafka.host()) ? config.cluster().host() : kafka.host();
-        places.put(BrokerImage.AMONG_BROKERS, new BrokerImage.Place(host, kafka.port()));
-        return places;
+        addresses.put(BrokerImage.AMONG_BROKERS, new BrokerImage.Place(host, kafka.port()));
+        return addresses;
     }
 
     /** The active controller. Null while none is known, or its broker is no member of this broker's Akka cluster. */
-    @Nullable ControllerLocation controllerSeat() {
+    @Nullable ControllerLocation controllerLocation() {
         Leaders.Leader leader = cluster.leaders().leader(PartitionId.METADATA);
-        ActorRef<?> there = leader == null ? null : cluster.actors().apply(leader.broker(), CONTROLLER);
-        return leader == null || there == null
+        ActorRef<?> controller = leader == null ? null : cluster.actors().apply(leader.broker(), CONTROLLER);
+        return leader == null || controller == null
                 ? null
-                : new ControllerLocation(leader.broker(), leader.epoch(), there.unsafeUpcast());
+                : new ControllerLocation(leader.broker(), leader.epoch(), controller.unsafeUpcast());
     }
 }

@@ -270,14 +270,14 @@ final class NodeParts {
      * Whether this broker is in another Akka cluster than the broker that leads the metadata log according to the
      * links. This broker began its cluster when no other one answered, and can do nothing there.
      */
-    boolean isAstray() {
+    boolean isInOtherCluster() {
         return ClusterFormationActor.isAdmitted(Cluster.get(system.classicSystem()))
                 && cluster.controller() != null
-                && metadata.controllerSeat() == null;
+                && metadata.controllerLocation() == null;
     }
 
     /** Updates what a broker waits for that has a cluster, but does not serve clients yet. */
-    void tellWaiting() {
+    void updateStartStatus() {
         if (storage.isFormed() && ClusterFormationActor.isAdmitted(Cluster.get(system.classicSystem()))) {
             BrokerId controller = cluster.controller();
             start.waitsFor(
@@ -329,17 +329,17 @@ final class NodeParts {
         // Kafka first, because HTTP takes longer to start.
         return new KafkaListeners(system, config, produceGate, meters, storage.events(), access)
                 .start(
-                        adminRoom(controller),
+                        adminContext(controller),
                         coordinators.groups(),
                         new TransactionContext(cache, coordinators.transactions(), ids, coordinators.markers()))
                 .thenCompose(gateways -> {
-                    runTimeSettings.listening(gateways);
+                    runTimeSettings.setListeners(gateways);
                     return management.bind().thenApply(server -> new BoundListeners(gateways, server, config));
                 })
                 .whenComplete((servers, failed) -> management.serving(failed == null));
     }
 
-    void tellStarted() {
+    void reportStarted() {
         start.serves();
         storage.events()
                 .tell(Event.of(EventKind.BROKER_STARTED, clock.millis(), "it has found its cluster and serves")
@@ -347,8 +347,8 @@ final class NodeParts {
                         .with("address", config.advertised()));
     }
 
-    void tellStopping(String why) {
-        storage.events().tell(Event.of(EventKind.BROKER_STOPPING, clock.millis(), why));
+    void reportStopping(String reason) {
+        storage.events().tell(Event.of(EventKind.BROKER_STOPPING, clock.millis(), reason));
     }
 
     /**
@@ -358,12 +358,12 @@ final class NodeParts {
     CompletionStage<Long> handOver(ActorContext<?> context, Duration most) {
         management.serving(false);
         context.getChild(LEADER_BALANCE).ifPresent(context::stop);
-        SuccessorChoice heirs = new SuccessorChoice(config.brokerId(), cache.image(), leaders, clock.millis());
+        SuccessorChoice successors = new SuccessorChoice(config.brokerId(), cache.image(), leaders, clock.millis());
         return new HandOver(
                         produceGate,
-                        replica -> heirs.of(
+                        replica -> successors.of(
                                 replica.topicId(), replica.topicPartition().partition()))
-                .all(directory.all(), clock.millis(), most);
+                .handOverAll(directory.all(), clock.millis(), most);
     }
 
     /**
@@ -375,7 +375,7 @@ final class NodeParts {
         return servers.drain(most);
     }
 
-    private AdminContext adminRoom(ControllerApi controller) {
+    private AdminContext adminContext(ControllerApi controller) {
         Scheduler scheduler = system.classicSystem().scheduler();
         FirstLeaders firstLeaders = new FirstLeaders(
                 leaders, (after, step) -> scheduler.scheduleOnce(after, step, system.executionContext()));

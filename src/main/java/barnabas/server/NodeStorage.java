@@ -77,7 +77,7 @@ final class NodeStorage {
 
     /**
      * Opens the data directory for a forced recovery (rule M9). A damaged {@code state.log} stays as it is until
-     * {@link #becomeStranger}.
+     * {@link #replaceDirectoryId}.
      */
     static NodeStorage openToRecover(NodeConfig config) {
         try {
@@ -89,15 +89,15 @@ final class NodeStorage {
         }
     }
 
-    /** Begins a new {@code state.log} with another directory id, see {@link DataDirectory#becomeStranger}. */
-    void becomeStranger() {
+    /** Begins a new {@code state.log} with another directory id, see {@link DataDirectory#replaceDirectoryId}. */
+    void replaceDirectoryId() {
         stateLog.close();
-        directory.becomeStranger(System.currentTimeMillis());
-        use(StateLog.open(directory, stateThread));
+        directory.replaceDirectoryId(System.currentTimeMillis());
+        replaceStateLog(StateLog.open(directory, stateThread));
     }
 
     /** Replaces {@code state.log}. The caller has closed the former one. */
-    void use(StateLog other) {
+    void replaceStateLog(StateLog other) {
         stateLog = other;
     }
 
@@ -105,7 +105,7 @@ final class NodeStorage {
         ExecutorService stateThread = FlushThreads.single("barnabas-state-log");
         try {
             if (foundsAlone) {
-                name(directory);
+                assignClusterId(directory);
             }
             return new NodeStorage(directory, open(directory, stateThread), stateThread, config);
         } catch (RuntimeException refused) {
@@ -134,7 +134,7 @@ final class NodeStorage {
             return found;
         }
         found.close();
-        Path aside = directory.becomeStranger(System.currentTimeMillis());
+        Path aside = directory.replaceDirectoryId(System.currentTimeMillis());
         LOG.error(
                 "data-dir={} had a damaged state.log ({}), which is now {}: its replicas neither vote nor lead until"
                         + " they have caught up with their leaders, as the new directory={}",
@@ -155,7 +155,7 @@ final class NodeStorage {
      * Gives a cluster of one broker its id, BEFORE the first record is written. So a crash in between can leave a
      * directory with an id and no records, but never one with records and no id.
      */
-    private static void name(DataDirectory directory) {
+    private static void assignClusterId(DataDirectory directory) {
         DirectoryMeta meta = directory.meta();
         if (!meta.isFormed()) {
             directory.joinCluster(Uuid.randomUuid().toString(), List.of(meta.self()));

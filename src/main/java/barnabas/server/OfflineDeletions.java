@@ -27,7 +27,7 @@ final class OfflineDeletions {
     }
 
     /** The topics whose deletion this image is the first to prove. */
-    List<Uuid> shownBy(MetadataImage image) {
+    List<Uuid> deletionsProvenBy(MetadataImage image) {
         BrokerImage registered = image.brokers().get(self);
         if (onDisk.isEmpty() || registered == null || registered.incarnation() != incarnation) {
             return List.of();

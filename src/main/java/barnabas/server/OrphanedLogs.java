@@ -28,7 +28,7 @@ final class OrphanedLogs implements BrokerEntity.Leftovers {
     private final StateLog stateLog;
     private final Executor blocking;
     private final Map<Uuid, List<PartitionFolder>> atStart = new HashMap<>();
-    private final Map<Uuid, Set<Integer>> promised = new HashMap<>();
+    private final Map<Uuid, Set<Integer>> withState = new HashMap<>();
 
     /** Blocks, because it lists the data directory. */
     OrphanedLogs(DataDirectory directory, StateLog stateLog, Executor blocking) {
@@ -49,18 +49,18 @@ final class OrphanedLogs implements BrokerEntity.Leftovers {
     }
 
     /**
-     * Deletes what is left of a topic, after a committed record has deleted the topic. The replicas in {@code living}
+     * Deletes what is left of a topic, after a committed record has deleted the topic. The replicas in {@code running}
      * remove their own files.
      */
     @Override
-    public void remove(Uuid topicId, Set<Integer> living) {
-        forget(topicId, living);
+    public void remove(Uuid topicId, Set<Integer> running) {
+        forget(topicId, running);
         List<PartitionFolder> folders = atStart.remove(topicId);
         if (folders == null) {
             return;
         }
         for (PartitionFolder folder : folders) {
-            if (!living.contains(folder.partition())) {
+            if (!running.contains(folder.partition())) {
                 directory.delete(folder, blocking).exceptionally(failed -> {
                     LOG.error("folder={} of a deleted topic cannot be removed: {}", folder.name(), failed.toString());
                     return null;
@@ -71,23 +71,21 @@ final class OrphanedLogs implements BrokerEntity.Leftovers {
 
     /** The epoch and vote of a replica that has moved to another broker are kept until the topic is deleted. */
     @Override
-    public void moved(TopicIdPartition group) {
-        promised.computeIfAbsent(group.topicId(), id -> new HashSet<>()).add(group.partition());
+    public void moved(TopicIdPartition partition) {
+        withState.computeIfAbsent(partition.topicId(), id -> new HashSet<>()).add(partition.partition());
     }
 
-    private void forget(Uuid topicId, Set<Integer> living) {
-        Set<Integer> partitions = promised.remove(topicId);
+    private void forget(Uuid topicId, Set<Integer> running) {
+        Set<Integer> partitions = withState.remove(topicId);
         if (partitions == null) {
             return;
         }
-        partitions.removeAll(living);
+        partitions.removeAll(running);
         for (int partition : partitions) {
-            TopicIdPartition group = new TopicIdPartition(topicId, partition);
-            stateLog.remove(group).exceptionally(failed -> {
+            TopicIdPartition key = new TopicIdPartition(topicId, partition);
+            stateLog.remove(key).exceptionally(failed -> {
                 LOG.error(
-                        "partition={} of a deleted topic cannot be removed from state.log: {}",
-                        group,
-                        failed.toString());
+                        "partition={} of a deleted topic cannot be removed from state.log: {}", key, failed.toString());
                 return ReplicaRecord.NEW;
             });
         }

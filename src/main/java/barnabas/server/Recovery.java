@@ -80,12 +80,13 @@ public final class Recovery implements AutoCloseable {
      * @param voters the brokers in the newest membership that this replica's log contains
      * @param end the end of this replica's log
      */
-    public record Group(PartitionId partition, Verdict verdict, List<BrokerId> voters, Position end, String why) {
-        public Group {
+    public record PartitionPlan(
+            PartitionId partition, Verdict verdict, List<BrokerId> voters, Position end, String why) {
+        public PartitionPlan {
             voters = List.copyOf(voters);
         }
 
-        /** Whether {@link Recovery#carryOut} changes this partition. */
+        /** Whether {@link Recovery#apply} changes this partition. */
         public boolean isWanted() {
             return verdict == Verdict.RECOVER || verdict == Verdict.REPLACE;
         }
@@ -98,7 +99,7 @@ public final class Recovery implements AutoCloseable {
 
     private final Set<BrokerId> lost;
     private final SegmentFiles files = new SegmentFiles(64);
-    private final List<Group> groups = new ArrayList<>();
+    private final List<PartitionPlan> plans = new ArrayList<>();
     private final NodeStorage storage;
     /**
      * If {@code state.log} is damaged, this is an id that no partition knows, because the votes of this directory are
@@ -133,7 +134,7 @@ public final class Recovery implements AutoCloseable {
         }
         Recovery recovery = new Recovery(NodeStorage.openToRecover(config), lost);
         try {
-            recovery.look();
+            recovery.examine();
             return recovery;
         } catch (RuntimeException failed) {
             recovery.close();
@@ -144,24 +145,24 @@ public final class Recovery implements AutoCloseable {
     /**
      * The metadata log, then the partitions of the metadata by topic name, then folders that belong to none of these.
      */
-    public List<Group> groups() {
-        return List.copyOf(groups);
+    public List<PartitionPlan> plans() {
+        return List.copyOf(plans);
     }
 
     /** The user who has to run a recovery, because even {@link #open} writes. Empty for the user of this process. */
     public static Optional<String> otherOwner(NodeConfig config) {
-        return DataOwner.other(config.dataDir());
+        return DataOwner.otherOwner(config.dataDir());
     }
 
     private DataDirectory directory() {
         return storage.directory();
     }
 
-    private void look() {
+    private void examine() {
         MetadataImage image;
         try (PartitionLog log = openLog(PartitionId.METADATA)) {
             image = image(log.view());
-            groups.add(judge(PartitionId.METADATA, log, storage.founders().voters()));
+            plans.add(planFor(PartitionId.METADATA, log, storage.founders().voters()));
         } catch (IOException damaged) {
             throw new ConfigException(
                     "the metadata log cannot be read, and recovery is impossible without it: " + damaged.getMessage(),
@@ -175,12 +176,12 @@ public final class Recovery implements AutoCloseable {
                         .map(places -> new PartitionId(topic.name(), places.partition(), topic.id()))
                         .forEach(id -> {
                             known.add(id.topicIdPartition());
-                            groups.add(judge(id, image));
+                            plans.add(planFor(id, image));
                         }));
         directory().partitions().stream()
                 .filter(folder -> !known.contains(folder.key()))
                 .map(folder -> new PartitionId(folder.topic(), folder.partition(), folder.topicId()))
-                .forEach(id -> groups.add(new Group(
+                .forEach(id -> plans.add(new PartitionPlan(
                         id,
                         Verdict.STRANGER,
                         List.of(),
@@ -189,15 +190,16 @@ public final class Recovery implements AutoCloseable {
     }
 
     /** Without a folder, the log is empty. The partition needs a leader all the same. */
-    private Group judge(PartitionId id, MetadataImage image) {
+    private PartitionPlan planFor(PartitionId id, MetadataImage image) {
         try (PartitionLog log = openLog(id)) {
-            return judge(id, log, InitialVoters.at(image, id, self));
+            return planFor(id, log, InitialVoters.at(image, id, self));
         } catch (IOException damaged) {
-            return new Group(id, Verdict.UNREADABLE, List.of(), Position.START, String.valueOf(damaged.getMessage()));
+            return new PartitionPlan(
+                    id, Verdict.UNREADABLE, List.of(), Position.START, String.valueOf(damaged.getMessage()));
         }
     }
 
-    private Group judge(PartitionId id, PartitionLog log, List<ReplicaId> founders) throws IOException {
+    private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> founders) throws IOException {
         List<ReplicaId> voters = voters(log, founders);
         BrokerId here = self.broker();
         List<ReplicaId> left = voters.stream()
@@ -205,26 +207,26 @@ public final class Recovery implements AutoCloseable {
                 .toList();
         List<BrokerId> brokers = voters.stream().map(ReplicaId::broker).toList();
         if (brokers.stream().noneMatch(here::equals)) {
-            return new Group(id, Verdict.STRANGER, brokers, log.position(), "this broker is not a voter of it");
+            return new PartitionPlan(id, Verdict.STRANGER, brokers, log.position(), "this broker is not a voter of it");
         }
         if (left.size() > voters.size() / 2) {
             return storage.stateLog().state(id.topicIdPartition()).contradicted()
-                    ? new Group(
+                    ? new PartitionPlan(
                             id,
                             Verdict.REPLACE,
                             brokers,
                             log.position(),
                             "its leader has different committed records: those of this broker are moved aside; to keep"
                                     + " them instead, name the other brokers as lost")
-                    : new Group(id, Verdict.ALIVE, brokers, log.position(), "a majority of its voters is left");
+                    : new PartitionPlan(id, Verdict.ALIVE, brokers, log.position(), "a majority of its voters is left");
         }
         List<BrokerId> others = left.stream()
                 .map(ReplicaId::broker)
                 .filter(broker -> !broker.equals(here))
                 .toList();
         return others.isEmpty()
-                ? new Group(id, Verdict.RECOVER, brokers, log.position(), "its majority is lost")
-                : new Group(
+                ? new PartitionPlan(id, Verdict.RECOVER, brokers, log.position(), "its majority is lost")
+                : new PartitionPlan(
                         id,
                         Verdict.CHOOSE,
                         brokers,
@@ -303,22 +305,23 @@ public final class Recovery implements AutoCloseable {
     }
 
     /**
-     * Carries out what {@link #groups} says. The result is on disk when this returns. A second run finds nothing left
+     * Carries out what {@link #plans} says. The result is on disk when this returns. A second run finds nothing left
      * to do.
      */
-    public void carryOut() {
-        List<Group> wanted = groups.stream().filter(Group::isWanted).toList();
+    public void apply() {
+        List<PartitionPlan> wanted =
+                plans.stream().filter(PartitionPlan::isWanted).toList();
         try {
-            keepEvent(wanted);
+            recordRecovery(wanted);
             if (storage.stateLog().damage().isPresent()) {
-                storage.becomeStranger();
+                storage.replaceDirectoryId();
                 self = storage.self();
             }
-            for (Group group : wanted) {
-                if (group.verdict() == Verdict.REPLACE) {
-                    replace(group.partition());
+            for (PartitionPlan plan : wanted) {
+                if (plan.verdict() == Verdict.REPLACE) {
+                    replace(plan.partition());
                 } else {
-                    recover(group.partition());
+                    recover(plan.partition());
                 }
             }
         } catch (IOException e) {
@@ -360,20 +363,20 @@ public final class Recovery implements AutoCloseable {
     }
 
     /** Rule M9: a file in the data directory keeps a list of all forced recoveries. */
-    private void keepEvent(List<Group> wanted) throws IOException {
+    private void recordRecovery(List<PartitionPlan> wanted) throws IOException {
         StringBuilder event = new StringBuilder();
         event.append(InstantSource.system().instant())
                 .append(" recovered without brokers ")
                 .append(lost.stream().map(BrokerId::toString).sorted().collect(Collectors.joining(",")))
                 .append('\n');
-        for (Group group : wanted) {
+        for (PartitionPlan plan : wanted) {
             event.append("  ")
-                    .append(group.partition())
-                    .append(group.verdict() == Verdict.REPLACE ? " set aside" : "")
+                    .append(plan.partition())
+                    .append(plan.verdict() == Verdict.REPLACE ? " set aside" : "")
                     .append(" at ")
-                    .append(group.end().endOffset())
+                    .append(plan.end().endOffset())
                     .append(" epoch ")
-                    .append(group.end().epoch())
+                    .append(plan.end().epoch())
                     .append('\n');
         }
         Path file = directory().root().resolve(JOURNAL);

@@ -33,7 +33,7 @@ final class RemotingTls implements SSLEngineProvider {
 
     @Override
     public Option<Throwable> verifyClientSession(String host, SSLSession session) {
-        return objection(
+        return verifyPeer(
                 session,
                 certificates::isBrokerCertificate,
                 "does not contain the DNS name " + certificates.name() + ", so it is not that of a broker");
@@ -41,10 +41,10 @@ final class RemotingTls implements SSLEngineProvider {
 
     @Override
     public Option<Throwable> verifyServerSession(String host, SSLSession session) {
-        return objection(session, certificates.files()::isOwn, "is not this broker's own");
+        return verifyPeer(session, certificates.files()::isOwn, "is not this broker's own");
     }
 
-    private static Option<Throwable> objection(
+    private static Option<Throwable> verifyPeer(
             SSLSession session, Predicate<X509Certificate> accepted, String otherwise) {
         try {
             return session.getPeerCertificates()[0] instanceof X509Certificate certificate && accepted.test(certificate)

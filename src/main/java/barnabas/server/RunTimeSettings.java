@@ -30,7 +30,7 @@ final class RunTimeSettings {
     }
 
     /** Applies the settings in a metadata image. Call this with each newer image. */
-    synchronized void follow(MetadataImage image) {
+    synchronized void apply(MetadataImage image) {
         BrokerSettings newer = BrokerConfigs.settings(image.configLayers(self, brokerKeys));
         if (!newer.cleaner().equals(settings.cleaner())) {
             cleaner.reconfigure(ofCleaner(newer.cleaner()));
@@ -48,7 +48,7 @@ final class RunTimeSettings {
     }
 
     /** Applies the connection limits to these listeners, now and after each change. */
-    synchronized void listening(List<Gateway> bound) {
+    synchronized void setListeners(List<Gateway> bound) {
         listeners = List.copyOf(bound);
         limitConnections();
     }

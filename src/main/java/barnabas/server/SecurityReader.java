@@ -91,9 +91,10 @@ record SecurityReader(Config node) {
         }
     }
 
-    private RuntimeException invalid(String user, String why) {
+    private RuntimeException invalid(String user, String reason) {
         return AccessRows.USERS.invalidValue(
                 node,
-                "the credential of user '" + user + "' " + why + ". Create one with: barnabas hash-password --scram");
+                "the credential of user '" + user + "' " + reason
+                        + ". Create one with: barnabas hash-password --scram");
     }
 }

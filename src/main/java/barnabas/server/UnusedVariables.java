@@ -67,13 +67,13 @@ final class UnusedVariables {
         Set<String> own = unknown.isEmpty() ? Set.of() : EnvironmentVariables.references(given);
         String all = unknown.stream()
                 .filter(name -> !own.contains(name))
-                .flatMap(name -> instead(name, read).map(advice -> name + " (write " + advice + ")").stream())
+                .flatMap(name -> replacementFor(name, read).map(advice -> name + " (write " + advice + ")").stream())
                 .collect(Collectors.joining(", "));
         return all.isEmpty() ? Optional.empty() : Optional.of("these environment variables have no effect: " + all);
     }
 
     /** Empty for a variable of Kafka's that is no setting of a broker, such as KAFKA_HOME. */
-    private static Optional<String> instead(String variable, Set<String> read) {
+    private static Optional<String> replacementFor(String variable, Set<String> read) {
         Matcher ofKafka = OF_KAFKA.matcher(variable);
         if (ofKafka.matches()) {
             String key = ofKafka.group(1).toLowerCase(Locale.ROOT).replace('_', '.');

@@ -28,7 +28,7 @@ class BlockedPartitionsTest {
     }
 
     private List<Blocked> look(int minute, Snapshot orders) {
-        return partitions.look(
+        return partitions.update(
                 Map.of(ORDERS, orders), Duration.ofMinutes(minute).toMillis());
     }
 
@@ -58,7 +58,7 @@ class BlockedPartitionsTest {
                 .isEmpty();
         assertThat(look(39, at(150, 300))).isEmpty();
         assertThat(look(40, at(150, 300))).hasSize(1);
-        partitions.look(Map.of(), 0);
+        partitions.update(Map.of(), 0);
         assertThat(look(41, at(150, 300)))
                 .as("no transaction was open meanwhile")
                 .isEmpty();

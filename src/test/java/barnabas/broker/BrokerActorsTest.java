@@ -88,15 +88,15 @@ class BrokerActorsTest {
         }));
         actorsOfTwo = new BrokerActors(two.system(), TWO);
         controller = new ControllerClient(
-                two.spawn(RequestForwarder.create(BrokerActorsTest::seat, APPLIED::get), "controller-requests"),
+                two.spawn(RequestForwarder.create(BrokerActorsTest::location, APPLIED::get), "controller-requests"),
                 two.scheduler());
-        Awaitility.await("the second broker finds the controller").atMost(SOON).until(() -> seat() != null);
+        Awaitility.await("the second broker finds the controller").atMost(SOON).until(() -> location() != null);
         Outcome registered = get(controller.registerBroker(
                 "castle", new BrokerImage(TWO, 1, new Uuid(0, 2), "127.0.0.1", 9092, null), SOON));
         assertThat(registered).isEqualTo(Outcome.DONE);
     }
 
-    private static @Nullable ControllerLocation seat() {
+    private static @Nullable ControllerLocation location() {
         ActorRef<Controller.Command> there = actorsOfTwo.find(ONE, "controller");
         return there == null ? null : new ControllerLocation(ONE, 1, there);
     }

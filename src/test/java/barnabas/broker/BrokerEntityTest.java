@@ -43,7 +43,7 @@ class BrokerEntityTest {
 
     private static final long INCARNATION = 7;
 
-    private record Removed(Uuid topicId, Set<Integer> living) {}
+    private record Removed(Uuid topicId, Set<Integer> running) {}
 
     private final class AtStart implements BrokerEntity.Leftovers {
         @Override
@@ -52,13 +52,13 @@ class BrokerEntityTest {
         }
 
         @Override
-        public void moved(TopicIdPartition group) {
-            moved.ref().tell(group);
+        public void moved(TopicIdPartition partitionKey) {
+            moved.ref().tell(partitionKey);
         }
 
         @Override
-        public void remove(Uuid topicId, Set<Integer> living) {
-            removed.ref().tell(new Removed(topicId, living));
+        public void remove(Uuid topicId, Set<Integer> running) {
+            removed.ref().tell(new Removed(topicId, running));
         }
     }
 

@@ -23,7 +23,7 @@ class ClockResponderTest {
     private static final BrokerId ONE = new BrokerId(1);
     private static final BrokerId TWO = new BrokerId(2);
 
-    private final Map<BrokerId, ActorRef<ClockResponder.Command>> doors = new HashMap<>();
+    private final Map<BrokerId, ActorRef<ClockResponder.Command>> responders = new HashMap<>();
 
     private static long steadyMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -37,10 +37,10 @@ class ClockResponderTest {
     private ClockWatch start(BrokerId self, long wrongMs, BrokerId... others) {
         ClockWatch watch =
                 new ClockWatch(() -> Instant.now().plusMillis(wrongMs), ClockResponderTest::steadyMs, Events.NONE);
-        doors.put(
+        responders.put(
                 self,
                 KIT.spawn(ClockResponder.create(
-                        new ClockResponder.Parts(self, watch, () -> Optional.of(Set.of(others)), doors::get))));
+                        new ClockResponder.Parts(self, watch, () -> Optional.of(Set.of(others)), responders::get))));
         return watch;
     }
 
@@ -68,7 +68,7 @@ class ClockResponderTest {
         start(TWO, 0);
         TestProbe<ClockResponder.Told> asker = KIT.createTestProbe();
 
-        doors.get(TWO).tell(new ClockResponder.Ask(17, asker.getRef()));
+        responders.get(TWO).tell(new ClockResponder.Ask(17, asker.getRef()));
 
         ClockResponder.Told told = asker.receiveMessage();
         assertThat(told.broker()).isEqualTo(2);

@@ -28,7 +28,7 @@ class ClockWatchTest {
 
     /** Another broker reports its time. */
     private void told(int broker, long itsWrongMs) {
-        watch.told(new BrokerId(broker), START + steadyMs + itsWrongMs, steadyMs);
+        watch.onReportedTime(new BrokerId(broker), START + steadyMs + itsWrongMs, steadyMs);
     }
 
     private void pass(Duration time) {
@@ -45,7 +45,7 @@ class ClockWatchTest {
 
     @Test
     void aSingleBrokerTrustsItsClock() {
-        watch.isAlone();
+        watch.markAlone();
 
         assertThat(watch.trustedMillis()).hasValue(now());
         assertThat(happened).isEmpty();
@@ -53,13 +53,14 @@ class ClockWatchTest {
 
     @Test
     void afterAJumpASingleBrokerTrustsItsClockWhenItHasJumpedBack() {
-        watch.isAlone();
+        watch.markAlone();
         assertThat(isTrusted()).isTrue();
 
         wrongMs = TEN_YEARS;
         assertThat(isTrusted()).isFalse();
         pass(Duration.ofSeconds(3));
-        assertThat(watch.doubt()).hasValueSatisfying(why -> assertThat(why).contains("3650 days ahead of"));
+        assertThat(watch.doubt())
+                .hasValueSatisfying(reason -> assertThat(reason).contains("3650 days ahead of"));
 
         wrongMs = 0;
         assertThat(isTrusted()).isTrue();
@@ -69,7 +70,7 @@ class ClockWatchTest {
 
     @Test
     void theEventOfAJumpHasTheTimeByTheOldClock() {
-        watch.isAlone();
+        watch.markAlone();
         isTrusted();
         long right = now();
 
@@ -82,7 +83,7 @@ class ClockWatchTest {
     /** Otherwise, correcting a clock would stop retention for ever. */
     @Test
     void aClockThatKeepsItsNewTimeForAnHourIsTrustedAgain() {
-        watch.isAlone();
+        watch.markAlone();
         isTrusted();
         wrongMs = TEN_YEARS;
         isTrusted();
@@ -95,7 +96,7 @@ class ClockWatchTest {
 
     @Test
     void anotherJumpStartsTheHourAgain() {
-        watch.isAlone();
+        watch.markAlone();
         isTrusted();
         wrongMs = TEN_YEARS;
         isTrusted();
@@ -109,7 +110,7 @@ class ClockWatchTest {
 
     @Test
     void aCorrectionByLessThanAMinuteCausesNoDoubt() {
-        watch.isAlone();
+        watch.markAlone();
         isTrusted();
 
         wrongMs = -59_000;
@@ -135,7 +136,8 @@ class ClockWatchTest {
             assertThat(isTrusted()).isFalse();
             pass(Duration.ofMinutes(1));
         }
-        assertThat(watch.doubt()).hasValueSatisfying(why -> assertThat(why).contains("broker 2", "broker 3"));
+        assertThat(watch.doubt())
+                .hasValueSatisfying(reason -> assertThat(reason).contains("broker 2", "broker 3"));
 
         wrongMs = 0;
         assertThat(isTrusted()).isTrue();
@@ -173,7 +175,7 @@ class ClockWatchTest {
         told(2, TEN_YEARS);
         assertThat(isTrusted()).isFalse();
 
-        pass(ClockWatch.TOLD_MAX.plusMillis(1));
+        pass(ClockWatch.REPORT_AGE_MAX.plusMillis(1));
         assertThat(isTrusted()).isTrue();
     }
 
@@ -182,7 +184,7 @@ class ClockWatchTest {
         long askedMs = steadyMs;
         pass(Duration.ofMinutes(5));
         // The broker answered at once, and the answer was under way for five minutes.
-        watch.told(new BrokerId(2), START + askedMs, askedMs);
+        watch.onReportedTime(new BrokerId(2), START + askedMs, askedMs);
 
         assertThat(isTrusted()).isTrue();
     }

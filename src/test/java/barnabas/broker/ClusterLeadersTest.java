@@ -38,11 +38,11 @@ class ClusterLeadersTest {
         links.contacts.put(THREE, contact(true));
         links.led.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(TWO, 4, Set.of(ONE, TWO)));
 
-        PartitionStatus standing = standing();
+        PartitionStatus status = status();
 
-        assertThat(standing.leader()).isEqualTo(new Leaders.Leader(TWO, 4, Set.of(ONE, TWO)));
-        assertThat(standing.inSync()).containsExactly(ONE, TWO);
-        assertThat(standing.offline()).isEmpty();
+        assertThat(status.leader()).isEqualTo(new Leaders.Leader(TWO, 4, Set.of(ONE, TWO)));
+        assertThat(status.inSync()).containsExactly(ONE, TWO);
+        assertThat(status.offline()).isEmpty();
     }
 
     @Test
@@ -50,7 +50,7 @@ class ClusterLeadersTest {
         links.contacts.put(TWO, contact(true));
         links.contacts.put(THREE, contact(true));
 
-        assertThat(standing()).isEqualTo(new PartitionStatus(null, List.of(), List.of(), List.of()));
+        assertThat(status()).isEqualTo(new PartitionStatus(null, List.of(), List.of(), List.of()));
     }
 
     @Test
@@ -58,11 +58,11 @@ class ClusterLeadersTest {
         links.contacts.put(TWO, contact(false));
         links.last.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(TWO, 4, Set.of(ONE, TWO)));
 
-        PartitionStatus standing = standing();
+        PartitionStatus status = status();
 
-        assertThat(standing.leader()).isNull();
-        assertThat(standing.inSync()).isEmpty();
-        assertThat(standing.lastInSync()).containsExactly(ONE, TWO);
+        assertThat(status.leader()).isNull();
+        assertThat(status.inSync()).isEmpty();
+        assertThat(status.lastInSync()).containsExactly(ONE, TWO);
     }
 
     @Test
@@ -70,10 +70,10 @@ class ClusterLeadersTest {
         links.contacts.put(TWO, contact(false));
         links.led.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(ONE, 4, Set.of(ONE, TWO, THREE)));
 
-        PartitionStatus standing = standing();
+        PartitionStatus status = status();
 
-        assertThat(standing.inSync()).containsExactly(ONE);
-        assertThat(standing.offline()).containsExactly(THREE, TWO);
+        assertThat(status.inSync()).containsExactly(ONE);
+        assertThat(status.offline()).containsExactly(THREE, TWO);
     }
 
     @Test
@@ -81,7 +81,7 @@ class ClusterLeadersTest {
         links.contacts.put(TWO, contact(true));
         links.led.put(ORDERS.topicIdPartition(), new ReplicationLinks.AnnouncedLeader(new BrokerId(9), 4, Set.of()));
 
-        assertThat(standing().leader()).isNull();
+        assertThat(status().leader()).isNull();
     }
 
     @Test
@@ -97,7 +97,7 @@ class ClusterLeadersTest {
         assertThat(leaders.wasAliveLately(THREE)).as("it was never online").isFalse();
     }
 
-    private PartitionStatus standing() {
+    private PartitionStatus status() {
         return new PartitionStatuses(leaders, image).of(TOPIC_IMAGE, PLACES);
     }
 
@@ -122,13 +122,13 @@ class ClusterLeadersTest {
         }
 
         @Override
-        public Optional<AnnouncedLeader> leader(TopicIdPartition group) {
-            return Optional.ofNullable(led.get(group));
+        public Optional<AnnouncedLeader> leader(TopicIdPartition partitionKey) {
+            return Optional.ofNullable(led.get(partitionKey));
         }
 
         @Override
-        public Optional<AnnouncedLeader> lastLeader(TopicIdPartition group) {
-            return Optional.ofNullable(last.get(group));
+        public Optional<AnnouncedLeader> lastLeader(TopicIdPartition partitionKey) {
+            return Optional.ofNullable(last.get(partitionKey));
         }
 
         @Override

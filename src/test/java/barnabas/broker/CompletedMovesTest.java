@@ -33,11 +33,11 @@ class CompletedMovesTest {
     void aMoveIsCompleteWhenTheVotersAreTheTargetReplicas() {
         CompletedMoves.Move move =
                 CompletedMoves.underWay(image, partition -> true, null).get(0);
-        assertThat(move.isOver(Set.of(ONE))).isFalse();
-        assertThat(move.isOver(Set.of(ONE, TWO))).isFalse();
-        assertThat(move.isOver(Set.of())).isFalse();
-        assertThat(move.isOver(Set.of(TWO))).isTrue();
-        assertThat(move.over(Set.of(TWO))).isEqualTo(new ReplicasMoved(ORDERS, 1, 1, List.of(TWO)));
+        assertThat(move.isComplete(Set.of(ONE))).isFalse();
+        assertThat(move.isComplete(Set.of(ONE, TWO))).isFalse();
+        assertThat(move.isComplete(Set.of())).isFalse();
+        assertThat(move.isComplete(Set.of(TWO))).isTrue();
+        assertThat(move.toReport(Set.of(TWO))).isEqualTo(new ReplicasMoved(ORDERS, 1, 1, List.of(TWO)));
     }
 
     @Test

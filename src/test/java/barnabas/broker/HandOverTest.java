@@ -63,7 +63,7 @@ class HandOverTest {
 
     private CompletableFuture<Long> handOver(List<Replica> replicas, Duration waveMax, Duration turnMax) {
         return new HandOver(gate, replica -> null, waveMax, turnMax)
-                .all(replicas, NOW, LONG)
+                .handOverAll(replicas, NOW, LONG)
                 .toCompletableFuture();
     }
 
@@ -135,7 +135,7 @@ class HandOverTest {
     @Test
     void aPartitionThatNoBrokerTakesOverDoesNotDelayOthers() throws Exception {
         CompletableFuture<Long> count = new HandOver(gate, replica -> null, LONG, SHORT)
-                .all(idle(3), NOW, Duration.ofSeconds(1))
+                .handOverAll(idle(3), NOW, Duration.ofSeconds(1))
                 .toCompletableFuture();
         assertThat(count.get(10, TimeUnit.SECONDS)).as("completed hand-overs").isZero();
         assertThat(begun).as("requested hand-overs").hasSize(3);
@@ -143,11 +143,11 @@ class HandOverTest {
 
     @Test
     void anotherReplicaTakesOverIfTheChosenOneCannot() throws Exception {
-        BrokerId heir = new BrokerId(7);
-        CompletableFuture<Long> count = new HandOver(gate, replica -> heir, LONG, LONG)
-                .all(idle(1), NOW, LONG)
+        BrokerId successor = new BrokerId(7);
+        CompletableFuture<Long> count = new HandOver(gate, replica -> successor, LONG, LONG)
+                .handOverAll(idle(1), NOW, LONG)
                 .toCompletableFuture();
-        assertThat(asked).containsExactly(heir);
+        assertThat(asked).containsExactly(successor);
         begun.get(0).complete(Errors.NONE);
         assertThat(count.get(1, TimeUnit.SECONDS)).isEqualTo(1);
     }

@@ -36,7 +36,7 @@ class ShardsTest {
     /** Gets the id of each entity that starts. */
     private static TestProbe<String> seen;
 
-    private static TestProbe<Consumer<String>> doors;
+    private static TestProbe<Consumer<String>> responders;
     private static TestProbe<akka.actor.typed.ActorRef<ReplicaCommand>> lives;
     private static ActorTestKit kit;
     private static Consumer<String> startPartition;
@@ -58,13 +58,13 @@ class ShardsTest {
                         .withFallback(ConfigFactory.defaultReference())
                         .resolve());
         seen = kit.createTestProbe();
-        doors = kit.createTestProbe();
+        responders = kit.createTestProbe();
         lives = kit.createTestProbe();
         Shards shards =
                 Shards.start(kit.system(), ONE, ShardsTest::broker, ShardsTest::replica, id -> Behaviors.empty());
         // There is no cluster yet, and therefore no shard coordinator. The broker's own entity starts nevertheless.
         shards.startBroker();
-        startPartition = doors.receiveMessage(Duration.ofSeconds(20));
+        startPartition = responders.receiveMessage(Duration.ofSeconds(20));
         Cluster cluster = Cluster.get(kit.system());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
     }
@@ -76,7 +76,7 @@ class ShardsTest {
 
     private static Behavior<BrokerEntity.Command> broker(Consumer<String> startPartition) {
         return Behaviors.setup(context -> {
-            doors.ref().tell(startPartition);
+            responders.ref().tell(startPartition);
             return Behaviors.ignore();
         });
     }

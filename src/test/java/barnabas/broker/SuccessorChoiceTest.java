@@ -33,11 +33,11 @@ class SuccessorChoiceTest {
         leaders.leads(new PartitionId("orders", partition, TOPIC), broker, 5, inSync);
     }
 
-    private SuccessorChoice heirs() {
-        return heirs(NOW_MS - 500_000, NOW_MS - 300_000);
+    private SuccessorChoice successors() {
+        return successors(NOW_MS - 500_000, NOW_MS - 300_000);
     }
 
-    private SuccessorChoice heirs(long twoSinceMs, long threeSinceMs) {
+    private SuccessorChoice successors(long twoSinceMs, long threeSinceMs) {
         List<PartitionImage> partitions = IntStream.range(0, 5)
                 .mapToObj(number -> new PartitionImage(number, List.of(ONE, TWO, THREE)))
                 .toList();
@@ -59,44 +59,44 @@ class SuccessorChoiceTest {
 
     @Test
     void aPartitionGoesToABrokerThatItsProducersAreConnectedTo() {
-        assertThat(heirs().of(TOPIC, 0)).isEqualTo(TWO);
-        assertThat(heirs().of(TOPIC, 1)).isEqualTo(TWO);
+        assertThat(successors().of(TOPIC, 0)).isEqualTo(TWO);
+        assertThat(successors().of(TOPIC, 1)).isEqualTo(TWO);
     }
 
     @Test
     void severalBrokersTakeTurns() {
         leads(4, 3, 1, 2, 3);
-        SuccessorChoice heirs = heirs();
-        assertThat(heirs.of(TOPIC, 0)).isEqualTo(TWO);
-        assertThat(heirs.of(TOPIC, 1)).isEqualTo(THREE);
+        SuccessorChoice successors = successors();
+        assertThat(successors.of(TOPIC, 0)).isEqualTo(TWO);
+        assertThat(successors.of(TOPIC, 1)).isEqualTo(THREE);
     }
 
     @Test
     void aReplicaThatIsNotInSyncIsNotChosen() {
         leads(0, 1, 1, 3);
-        assertThat(heirs().of(TOPIC, 0)).isEqualTo(THREE);
+        assertThat(successors().of(TOPIC, 0)).isEqualTo(THREE);
         leads(0, 1, 1);
-        assertThat(heirs().of(TOPIC, 0)).isNull();
+        assertThat(successors().of(TOPIC, 0)).isNull();
     }
 
     @Test
     void aTopicWithASingleLeaderKeepsASingleLeader() {
         oneLeadsAll();
-        SuccessorChoice heirs = heirs();
-        assertThat(IntStream.range(0, 5).mapToObj(partition -> heirs.of(TOPIC, partition)))
-                .containsOnly(heirs.of(TOPIC, 0))
+        SuccessorChoice successors = successors();
+        assertThat(IntStream.range(0, 5).mapToObj(partition -> successors.of(TOPIC, partition)))
+                .containsOnly(successors.of(TOPIC, 0))
                 .doesNotContainNull();
     }
 
     @Test
     void aBrokerThatHasJustStartedIsAvoided() {
         oneLeadsAll();
-        assertThat(heirs(NOW_MS - 7_000, NOW_MS - 15_000).of(TOPIC, 0)).isEqualTo(THREE);
-        assertThat(heirs(NOW_MS - 500_000, NOW_MS - 15_000).of(TOPIC, 0)).isEqualTo(TWO);
+        assertThat(successors(NOW_MS - 7_000, NOW_MS - 15_000).of(TOPIC, 0)).isEqualTo(THREE);
+        assertThat(successors(NOW_MS - 500_000, NOW_MS - 15_000).of(TOPIC, 0)).isEqualTo(TWO);
     }
 
     @Test
     void aDeletedTopicHasNoNextLeader() {
-        assertThat(heirs().of(new Uuid(1, 1), 0)).isNull();
+        assertThat(successors().of(new Uuid(1, 1), 0)).isNull();
     }
 }

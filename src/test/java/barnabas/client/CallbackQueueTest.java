@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CallbackQueueTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Test
     void aQueueInOrderKeepsItsOrderAlthoughATaskBlocks() {
@@ -24,7 +24,7 @@ class CallbackQueueTest {
         IntStream.range(1, 100).forEach(i -> queue.execute(() -> ran.add(i)));
 
         assertThat(CompletableFuture.supplyAsync(() -> ran, queue))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo(IntStream.range(0, 100).boxed().toList());
     }
 
@@ -35,7 +35,7 @@ class CallbackQueueTest {
         var outer = CompletableFuture.supplyAsync(
                 () -> queue.relay(CompletableFuture.completedFuture("later")).join(), queue);
 
-        assertThat(outer).succeedsWithin(PATIENCE).isEqualTo("later");
+        assertThat(outer).succeedsWithin(TIMEOUT).isEqualTo("later");
     }
 
     @Test
@@ -51,7 +51,7 @@ class CallbackQueueTest {
         queue.execute(() -> later.complete("later"));
 
         try {
-            assertThat(later).succeedsWithin(PATIENCE).isEqualTo("later");
+            assertThat(later).succeedsWithin(TIMEOUT).isEqualTo("later");
         } finally {
             later.cancel(false);
         }
@@ -65,7 +65,7 @@ class CallbackQueueTest {
         });
 
         assertThat(CompletableFuture.supplyAsync(() -> "next", queue))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo("next");
     }
 }

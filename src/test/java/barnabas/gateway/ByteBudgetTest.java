@@ -25,7 +25,7 @@ class ByteBudgetTest {
         }
     }
 
-    private static final Duration PATIENCE = Duration.ofNanos(10);
+    private static final Duration TIMEOUT = Duration.ofNanos(10);
 
     private final ByteBudget budget = new ByteBudget(100);
     private final Counting one = new Counting();
@@ -83,7 +83,7 @@ class ByteBudgetTest {
                 }
                 received.put(client, bytes);
             }
-            budget.overdueWaiter(now, PATIENCE);
+            budget.overdueWaiter(now, TIMEOUT);
         }
         assertThat(budget.used()).isBetween(75L, 100L + requestBytes);
     }
@@ -92,20 +92,20 @@ class ByteBudgetTest {
     void aConnectionIsOverdueWhenItsRequestKeepsOthersWaiting() {
         budget.acquire(75);
         assertThat(budget.mayRead(one, true)).isTrue();
-        assertThat(budget.overdueWaiter(0, PATIENCE)).isNull();
-        assertThat(budget.overdueWaiter(100, PATIENCE)).as("nobody waits").isNull();
+        assertThat(budget.overdueWaiter(0, TIMEOUT)).isNull();
+        assertThat(budget.overdueWaiter(100, TIMEOUT)).as("nobody waits").isNull();
         assertThat(budget.mayRead(two, true)).isFalse();
-        assertThat(budget.overdueWaiter(100, PATIENCE)).isNull();
-        assertThat(budget.overdueWaiter(109, PATIENCE)).isNull();
-        assertThat(budget.overdueWaiter(110, PATIENCE)).isSameAs(one);
+        assertThat(budget.overdueWaiter(100, TIMEOUT)).isNull();
+        assertThat(budget.overdueWaiter(109, TIMEOUT)).isNull();
+        assertThat(budget.overdueWaiter(110, TIMEOUT)).isSameAs(one);
 
         budget.onRequestComplete(one);
         assertThat(two.wakes).isEqualTo(1);
         assertThat(budget.mayRead(one, true)).isFalse();
-        assertThat(budget.overdueWaiter(111, PATIENCE))
+        assertThat(budget.overdueWaiter(111, TIMEOUT))
                 .as("each has the same time")
                 .isNull();
-        assertThat(budget.overdueWaiter(121, PATIENCE)).isSameAs(two);
+        assertThat(budget.overdueWaiter(121, TIMEOUT)).isSameAs(two);
     }
 
     @Test

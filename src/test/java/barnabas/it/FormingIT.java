@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class FormingIT {
     /** Much longer than it takes on an idle machine. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final List<BrokerProcess> brokers = new ArrayList<>();
 
@@ -53,7 +53,7 @@ class FormingIT {
 
     private void awaitUp(List<BrokerProcess> of, int members) {
         of.forEach(broker -> await("broker sees " + members + " members that are up")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> {
                     String said = members(broker);
@@ -73,7 +73,7 @@ class FormingIT {
 
     private static void awaitStarted(BrokerProcess broker) {
         await("the broker starts")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> {
                     assertThat(broker.isAlive()).as(broker.log()).isTrue();
@@ -124,7 +124,7 @@ class FormingIT {
         List<BrokerProcess> three = three();
         BrokerProcess lonely = three.get(0);
         lonely.launch();
-        await("its management port responds").atMost(PATIENCE).until(() -> !members(lonely)
+        await("its management port responds").atMost(TIMEOUT).until(() -> !members(lonely)
                 .isEmpty());
         lonely.terminate();
         BrokerProcess.Ended ended = lonely.awaitEnd();

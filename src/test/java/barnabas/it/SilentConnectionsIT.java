@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SilentConnectionsIT {
     private static final int EACH_PORT = 2500;
     private static final long MIB = 1 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path dir;
@@ -46,7 +46,7 @@ class SilentConnectionsIT {
                 .build()
                 .send(
                         HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + broker.managementPort() + path))
-                                .timeout(PATIENCE)
+                                .timeout(TIMEOUT)
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
     }
@@ -63,7 +63,7 @@ class SilentConnectionsIT {
             for (int port : List.of(one.clusterPort(), one.managementPort(), one.kafkaPort(), one.replicationPort())) {
                 silent.open(port, EACH_PORT);
             }
-            await().atMost(PATIENCE).until(() -> silent.stillOpen() <= 2048 + 3 * 256);
+            await().atMost(TIMEOUT).until(() -> silent.stillOpen() <= 2048 + 3 * 256);
             assertThat(get(one, admin, "/ready").statusCode()).isEqualTo(200);
             ProcessMemory used = ProcessMemory.of(one.pid()).minus(before);
             System.out.printf("silent connections=%d: %s%n", silent.stillOpen(), used);
@@ -71,7 +71,7 @@ class SilentConnectionsIT {
 
             two.with("cluster { seeds = [\"127.0.0.1:" + one.managementPort() + "\"], voters = [1] }")
                     .start();
-            await().atMost(PATIENCE).until(() -> one.log().contains("link broker-id=2 session="));
+            await().atMost(TIMEOUT).until(() -> one.log().contains("link broker-id=2 session="));
             assertThat(get(one, admin, "/cluster/members").body()).contains("127.0.0.1:" + two.clusterPort());
         }
     }

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * RecordedDataJournalTest} with today's classes.
  */
 public final class RecordedDataApplication implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ActorSystem<Void> system;
     private final CompletableFuture<Told> failed = new CompletableFuture<>();
@@ -90,7 +90,7 @@ public final class RecordedDataApplication implements AutoCloseable {
         return AskPattern.<Write, Told>ask(
                         notebooks.get(name),
                         replyTo -> new Write(List.of(events), replyTo),
-                        PATIENCE,
+                        TIMEOUT,
                         system.scheduler())
                 .toCompletableFuture()
                 .applyToEither(failed, told -> told)
@@ -104,7 +104,7 @@ public final class RecordedDataApplication implements AutoCloseable {
                 write(name, new Entry("entry", i), (long) i, new byte[] {1, 2, 3});
             }
         }
-        oldSnapshotsDeleted.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        oldSnapshotsDeleted.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** What every actor has recovered. */
@@ -125,7 +125,7 @@ public final class RecordedDataApplication implements AutoCloseable {
     @Override
     public void close() throws Exception {
         system.terminate();
-        system.getWhenTerminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        system.getWhenTerminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /**

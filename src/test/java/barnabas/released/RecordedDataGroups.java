@@ -26,7 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 final class RecordedDataGroups implements AutoCloseable {
     private static final String TOPIC = "codecs";
     private static final int PARTITIONS = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Map<String, Object> CLASSIC =
             Map.of("group.protocol", "classic", "session.timeout.ms", 1_800_000, "heartbeat.interval.ms", 300);
@@ -101,19 +101,19 @@ final class RecordedDataGroups implements AutoCloseable {
         one.subscribe(List.of(TOPIC));
         awaitAssigned(List.of(one), PARTITIONS);
         two.subscribe(List.of(TOPIC));
-        await("each has some partitions").atMost(PATIENCE).until(() -> {
+        await("each has some partitions").atMost(TIMEOUT).until(() -> {
             one.poll(Duration.ofMillis(50));
             two.poll(Duration.ofMillis(50));
             return !one.assignment().isEmpty()
                     && !two.assignment().isEmpty()
                     && one.assignment().size() + two.assignment().size() == PARTITIONS;
         });
-        one.commitSync(PATIENCE);
-        two.commitSync(PATIENCE);
+        one.commitSync(TIMEOUT);
+        two.commitSync(TIMEOUT);
     }
 
     private static void awaitAssigned(List<Consumer<byte[], byte[]>> consumers, int partitions) {
-        await("partitions are assigned").atMost(PATIENCE).until(() -> {
+        await("partitions are assigned").atMost(TIMEOUT).until(() -> {
             consumers.forEach(consumer -> consumer.poll(Duration.ofMillis(50)));
             return consumers.stream()
                             .mapToInt(consumer -> consumer.assignment().size())

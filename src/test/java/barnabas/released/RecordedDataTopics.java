@@ -40,7 +40,7 @@ final class RecordedDataTopics {
     private static final String EXPIRED = "all-expired";
     private static final int SEQUENCES_OF_A_RUN = 2;
     private static final long TIME = 1_767_225_600_000L;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Segments stay small, because they are closed after a short time. */
     private static final Map<String, String> SMALL_SEGMENTS = Map.of("segment.ms", "50");
@@ -58,7 +58,7 @@ final class RecordedDataTopics {
     }
 
     static <T> T get(KafkaFuture<T> answer) throws Exception {
-        return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     void create() throws Exception {
@@ -168,7 +168,7 @@ final class RecordedDataTopics {
         long before = end("compacted");
         writeSegments("compacted", 6);
         await("the topic is compacted")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> clients.readAll("compacted").get(0).stream()
                                 .filter(record -> record.offset() >= before)
                                 .count()
@@ -180,7 +180,7 @@ final class RecordedDataTopics {
 
     private void awaitStart(String topic, long offset) {
         await("records of " + topic + " expire")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> offset(topic, OffsetSpec.earliest()) >= offset);
     }
 

@@ -19,12 +19,12 @@ class FeatureLevelRecorderTest {
         BlockingQueue<Runnable> blocking = new LinkedBlockingQueue<>();
         FeatureLevelRecorder recorder = new FeatureLevelRecorder(directory, blocking::add);
         int level = directory.meta().formatVersion();
-        recorder.follow(level + 1);
+        recorder.onLevel(level + 1);
         Thread writes = new Thread(blocking.take());
         synchronized (directory) {
             writes.start();
             await("the directory is being written").until(() -> writes.getState() == Thread.State.BLOCKED);
-            recorder.follow(level + 2);
+            recorder.onLevel(level + 2);
         }
         writes.join();
         blocking.take().run();

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Several nodes in this process form a cluster. A node that was removed from its cluster starts again. */
 @Tag("cluster")
 class FormingNodesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path dir;
@@ -57,7 +57,7 @@ class FormingNodesTest {
     void stopAll() throws Exception {
         nodes.forEach(Node::stop);
         for (Node node : nodes) {
-            node.terminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            node.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
@@ -98,7 +98,7 @@ class FormingNodesTest {
                 .isEqualTo("1@" + meta(1).getProperty("directory.id") + ",2@" + meta(2).getProperty("directory.id"))
                 .isEqualTo(meta(2).getProperty("voters"));
 
-        await("the events of both starts").atMost(PATIENCE).untilAsserted(() -> assertThat(
+        await("the events of both starts").atMost(TIMEOUT).untilAsserted(() -> assertThat(
                         get(management.get(1), "/api/events?kind=broker-started,topic-created"))
                 .contains("\"broker\":1,\"kind\":\"broker-started\"", "\"broker\":2,\"kind\":\"broker-started\"")
                 .contains("\"silent\":[]"));
@@ -106,7 +106,7 @@ class FormingNodesTest {
         launch(3, management, 0, "").awaitStart();
         assertThat(meta(3).getProperty("cluster.id")).isEqualTo(meta(1).getProperty("cluster.id"));
         assertThat(meta(3).getProperty("voters")).isEqualTo(meta(1).getProperty("voters"));
-        await("all brokers know the addresses of the others").atMost(PATIENCE).untilAsserted(() -> {
+        await("all brokers know the addresses of the others").atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(peers(1)).containsOnlyKeys("2", "3");
             assertThat(peers(2)).containsOnlyKeys("1", "3");
             assertThat(peers(3)).containsOnlyKeys("1", "2");
@@ -122,13 +122,13 @@ class FormingNodesTest {
         first.awaitStart();
         launch(2, management, 0, seeds).awaitStart();
         await("the first broker knows the second")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> Files.exists(dir.resolve("data-1").resolve("peers")));
         first.stop();
-        first.terminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        first.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
         launch(1, management, 0, seeds).awaitStart();
-        await("both are members of one cluster").atMost(PATIENCE).untilAsserted(() -> assertThat(
+        await("both are members of one cluster").atMost(TIMEOUT).untilAsserted(() -> assertThat(
                         get(management.get(0), "/cluster/members"))
                 .contains("\"broker-1\"", "\"broker-2\""));
     }
@@ -222,7 +222,7 @@ class FormingNodesTest {
             admin.createTopics(List.of(new NewTopic("secret", 3, (short) 2)
                             .configs(Map.of("max.message.bytes", "4000000", "compression.type", "uncompressed"))))
                     .all()
-                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
         settings.put("max.request.size", 4_000_000);
         byte[] large = "x".repeat(3_000_000).getBytes(StandardCharsets.US_ASCII);
@@ -276,16 +276,14 @@ class FormingNodesTest {
     void aWaitingNodeReportsTheMissingSeedsAndCanBeStopped() throws Exception {
         List<Integer> management = FreePorts.take(3);
         Node waiting = launch(1, management, 0, "barnabas.cluster.voters = [1, 2, 3]");
-        await("it reports the missing seeds")
-                .atMost(PATIENCE)
-                .ignoreExceptions()
-                .untilAsserted(() -> assertThat(get(management.get(0), "/api/cluster"))
-                        .contains(
-                                "waits for a majority of the 3 seeds: ",
-                                "127.0.0.1:" + management.get(1) + " refuses connections",
-                                "127.0.0.1:" + management.get(2) + " refuses connections"));
+        await("it reports the missing seeds").atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(
+                        get(management.get(0), "/api/cluster"))
+                .contains(
+                        "waits for a majority of the 3 seeds: ",
+                        "127.0.0.1:" + management.get(1) + " refuses connections",
+                        "127.0.0.1:" + management.get(2) + " refuses connections"));
         waiting.stop();
-        waiting.terminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        waiting.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertThatThrownBy(waiting::awaitStart)
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("stopped");
@@ -303,7 +301,7 @@ class FormingNodesTest {
                     .all()
                     .get(30, TimeUnit.SECONDS);
             putOut(new Address("akka", AkkaSettings.SYSTEM, "127.0.0.1", clusterPort));
-            await("it has started again").atMost(PATIENCE).until(() -> !node.management()
+            await("it has started again").atMost(TIMEOUT).until(() -> !node.management()
                     .equals(before));
             assertThat(admin.listTopics().names().get(30, TimeUnit.SECONDS)).containsExactly("orders");
         }
@@ -328,12 +326,12 @@ class FormingNodesTest {
             Cluster cluster = Cluster.get(other);
             cluster.join(node);
             await("a second member")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> cluster.selfMember().status().equals(MemberStatus.up()));
             cluster.down(node);
         } finally {
             await("the node learns that it was removed")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> !Cluster.get(other).state().getUnreachable().isEmpty()
                             || Cluster.get(other).state().members().size() == 1);
             other.terminate();

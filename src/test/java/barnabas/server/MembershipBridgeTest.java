@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MembershipBridgeTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final BrokerId ONE = new BrokerId(1);
     private static final BrokerId TWO = new BrokerId(2);
     private static final BrokerId THREE = new BrokerId(3);
@@ -82,29 +82,29 @@ class MembershipBridgeTest {
             KnownPeers kept = new KnownPeers(directory);
             kept.write(Map.of(THREE, new Place("three", 998, 999)));
             here.spawn(MembershipBridge.create(ONE, links, kept, Runnable::run, happened::add));
-            await("the stored addresses").atMost(PATIENCE).untilAsserted(() -> assertThat(links.peers)
+            await("the stored addresses").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.peers)
                     .containsOnly(Map.entry(THREE, InetSocketAddress.createUnresolved("three", 999))));
 
             Cluster cluster = cluster(here.system());
             cluster.join(cluster.selfAddress());
             cluster(there.system()).join(cluster.selfAddress());
-            await("the second member").atMost(PATIENCE).untilAsserted(() -> assertThat(links.peers)
+            await("the second member").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.peers)
                     .containsOnlyKeys(TWO, THREE)
                     .containsEntry(TWO, InetSocketAddress.createUnresolved("127.0.0.1", 888)));
-            await("its address is stored").atMost(PATIENCE).untilAsserted(() -> assertThat(kept.read())
+            await("its address is stored").atMost(TIMEOUT).untilAsserted(() -> assertThat(kept.read())
                     .containsEntry(TWO, new Place("127.0.0.1", port(there), 888))
                     .containsKey(THREE));
             assertThat(links.suspected).isEmpty();
 
             await("it is up")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> cluster(there.system()).selfMember().status().equals(MemberStatus.up()));
             cluster.down(cluster(there.system()).selfAddress());
-            await("the events of both changes").atMost(PATIENCE).untilAsserted(() -> assertThat(happened)
+            await("the events of both changes").atMost(TIMEOUT).untilAsserted(() -> assertThat(happened)
                     .extracting(Event::kind)
                     .contains(EventKind.BROKER_JOINED, EventKind.BROKER_LEFT));
             assertThat(happened).allSatisfy(event -> assertThat(event.details()).containsEntry("of", "broker 2"));
-            await("the broker is suspected").atMost(PATIENCE).untilAsserted(() -> assertThat(links.suspected)
+            await("the broker is suspected").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.suspected)
                     .containsExactly(TWO));
         } finally {
             there.shutdownTestKit();

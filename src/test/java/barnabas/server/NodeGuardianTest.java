@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** When a broker closes by itself. {@link Node} then starts it again. */
 class NodeGuardianTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final TopicIdPartition ANY = new TopicIdPartition(new Uuid(3, 3), 0);
 
     @TempDir
@@ -43,7 +43,7 @@ class NodeGuardianTest {
         broker.stateLog.fail();
         broker.stateLog.log().update(ANY, state -> state.withTerm(1));
         await("all attempts to write it have failed")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> broker.stateLog.log().lost().toCompletableFuture().isDone());
     }
 
@@ -58,11 +58,11 @@ class NodeGuardianTest {
             Node other = Node.start(config(2, 0, seeds));
             try {
                 loseStateLog(broker);
-                assertThat(broker.out.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                assertThat(broker.out.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                         .contains("state.log cannot be written", "Input/output error");
             } finally {
                 other.stop();
-                other.terminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                other.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
         }
     }
@@ -77,7 +77,7 @@ class NodeGuardianTest {
             loseStateLog(broker);
             await("reads go on")
                     .during(Duration.ofSeconds(3))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> clients.readAll("kept").get(0).size() == 1);
             assertThat(broker.out).isNotDone();
 
@@ -89,7 +89,7 @@ class NodeGuardianTest {
 
     private static void send(Clients clients, String topic) throws Exception {
         try (Producer<byte[], byte[]> producer = clients.producer(Map.of())) {
-            producer.send(new ProducerRecord<>(topic, new byte[10])).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            producer.send(new ProducerRecord<>(topic, new byte[10])).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
@@ -104,7 +104,7 @@ class NodeGuardianTest {
                         management,
                         "barnabas.cluster { voters = [1, 2], seeds = [\"127.0.0.1:%d\", \"127.0.0.1:%d\"] }"
                                 .formatted(management, other.managementPort())))) {
-            assertThat(broker.out.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(broker.out.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                     .contains("the same seeds have formed another cluster, which this broker joins");
         }
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeTest {
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     @TempDir
     Path dir;
@@ -42,7 +42,7 @@ class NodeTest {
 
     private static void stop(Node node) throws Exception {
         node.stop();
-        node.terminated().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        node.terminated().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static Admin admin(Node node) {
@@ -54,7 +54,7 @@ class NodeTest {
         Node first = Node.start(config());
         try (Admin admin = admin(first)) {
             Collection<org.apache.kafka.common.Node> brokers =
-                    admin.describeCluster().nodes().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                    admin.describeCluster().nodes().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             // With port 0, the broker advertises the port that the system has chosen.
             assertThat(brokers)
                     .singleElement()
@@ -62,13 +62,13 @@ class NodeTest {
                     .isEqualTo(first.kafka().port());
             admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1)))
                     .all()
-                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } finally {
             stop(first);
         }
         Node second = Node.start(config());
         try (Admin admin = admin(second)) {
-            assertThat(admin.listTopics().names().get(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(admin.listTopics().names().get(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .containsExactly("orders");
         } finally {
             stop(second);
@@ -82,7 +82,7 @@ class NodeTest {
             assertThatThrownBy(() -> Node.start(config()))
                     .isInstanceOf(ConfigException.class)
                     .hasMessageContaining("in use");
-            assertThat(admin.listTopics().names().get(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(admin.listTopics().names().get(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isEmpty();
         } finally {
             stop(owner);
@@ -119,7 +119,7 @@ class NodeTest {
     private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         return HttpClient.newHttpClient()
                 .send(
-                        request.timeout(Duration.ofSeconds(PATIENCE_SECONDS)).build(),
+                        request.timeout(Duration.ofSeconds(TIMEOUT_SECONDS)).build(),
                         HttpResponse.BodyHandlers.ofString());
     }
 
@@ -129,7 +129,7 @@ class NodeTest {
         Node node = Node.launch(config().with("barnabas.kafka.port", port));
         try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(node::awaitStart).isInstanceOf(ConfigException.class);
-            node.terminated().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            node.terminated().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             assertThat(other.isBound()).isTrue();
         }
     }

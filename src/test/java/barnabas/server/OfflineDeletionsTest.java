@@ -32,13 +32,13 @@ class OfflineDeletionsTest {
     @Test
     void anImageFromBeforeThisStartProvesNothing() {
         MetadataImage snapshot = MetadataImage.EMPTY.replay(started(400));
-        assertThat(deletions.shownBy(snapshot)).isEmpty();
+        assertThat(deletions.deletionsProvenBy(snapshot)).isEmpty();
     }
 
     @Test
     void topicsThatAreMissingAfterThisStartWereDeleted() {
         MetadataImage now = MetadataImage.EMPTY.replay(created(KEPT, "kept")).replay(started(500));
-        assertThat(deletions.shownBy(now)).containsExactly(GONE);
-        assertThat(deletions.shownBy(now)).as("each is reported once").isEmpty();
+        assertThat(deletions.deletionsProvenBy(now)).containsExactly(GONE);
+        assertThat(deletions.deletionsProvenBy(now)).as("each is reported once").isEmpty();
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rule A1: an operator decides about a replica whose leader has contradicted committed records. */
 class RecoveryTest {
     private static final BrokerId ONE = new BrokerId(1);
-    private static final PartitionId GROUP = PartitionId.METADATA;
+    private static final PartitionId PARTITION = PartitionId.METADATA;
 
     @TempDir
     Path dir;
@@ -41,19 +41,21 @@ class RecoveryTest {
                             new Voter(new BrokerId(3), Uuid.randomUuid())));
             try (StateLog states = StateLog.open(directory, Runnable::run)) {
                 states.update(
-                        GROUP.topicIdPartition(), state -> state.withTerm(5).asContradicted());
+                        PARTITION.topicIdPartition(), state -> state.withTerm(5).asContradicted());
             }
         }
     }
 
     private ReplicaRecord recovered(Recovery.Verdict expected, BrokerId... lost) {
         try (Recovery recovery = Recovery.open(config, Set.of(lost))) {
-            assertThat(recovery.groups()).extracting(Recovery.Group::verdict).containsExactly(expected);
-            recovery.carryOut();
+            assertThat(recovery.plans())
+                    .extracting(Recovery.PartitionPlan::verdict)
+                    .containsExactly(expected);
+            recovery.apply();
         }
         try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
                 StateLog states = StateLog.open(directory, Runnable::run)) {
-            return states.state(GROUP.topicIdPartition());
+            return states.state(PARTITION.topicIdPartition());
         }
     }
 
@@ -66,7 +68,7 @@ class RecoveryTest {
                 .isTrue();
         assertThat(state.term()).isEqualTo(5);
         assertThat(dir.resolve("partitions")
-                        .resolve(PartitionFolder.of(GROUP).name())
+                        .resolve(PartitionFolder.of(PARTITION).name())
                         .resolve("log-damaged"))
                 .exists();
     }

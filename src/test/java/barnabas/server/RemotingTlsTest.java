@@ -47,7 +47,7 @@ import scala.concurrent.duration.FiniteDuration;
 /** Members of an Akka cluster with TLS, which connect to each other as brokers do. */
 class RemotingTlsTest {
     private static final String NAME = "barnabas-broker";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private static Path dir;
@@ -107,7 +107,7 @@ class RemotingTlsTest {
                         BootstrapSetup.create(config),
                         SSLEngineProviderSetup.create(any -> new RemotingTls(certificates))));
         systems.add(system);
-        ClusterPort.start(system, new ClusterPort.Settings("127.0.0.1", port, PATIENCE, certificates, refusals::add))
+        ClusterPort.start(system, new ClusterPort.Settings("127.0.0.1", port, TIMEOUT, certificates, refusals::add))
                 .toCompletableFuture()
                 .get(30, SECONDS);
         return Cluster.get(system);
@@ -123,12 +123,12 @@ class RemotingTlsTest {
 
     private static void join(Cluster joining, Cluster first) {
         first.join(first.selfAddress());
-        await().atMost(PATIENCE).until(() -> !members(first).isEmpty());
+        await().atMost(TIMEOUT).until(() -> !members(first).isEmpty());
         joining.join(first.selfAddress());
     }
 
     private void awaitRefusalOf(int id) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(refusals)
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(refusals)
                 .anyMatch(event -> event.toString().contains("its certificate is not that of broker-id=" + id)));
     }
 
@@ -137,14 +137,14 @@ class RemotingTlsTest {
         Cluster one = member(1, ofOne);
         Cluster two = member(2, ofTwo);
         join(two, one);
-        await().atMost(PATIENCE).until(() -> members(two).size() == 2);
+        await().atMost(TIMEOUT).until(() -> members(two).size() == 2);
 
         TestProbe receiver = TestProbe.apply("large", one.system());
         byte[] message = new byte[2_000_000];
         new Random(1).nextBytes(message);
         ActorRef remote = two.system()
                 .actorSelection(receiver.ref().path().toStringWithAddress(one.selfAddress()))
-                .resolveOne(PATIENCE)
+                .resolveOne(TIMEOUT)
                 .toCompletableFuture()
                 .get();
         for (int i = 0; i < 5; i++) {
@@ -165,7 +165,7 @@ class RemotingTlsTest {
         west.create();
         Cluster two = member(2, certificates(west, 2, east));
         join(two, member(1, certificates(east, 1, west)));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(members(two)).hasSize(2));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(members(two)).hasSize(2));
     }
 
     @Test
@@ -188,7 +188,7 @@ class RemotingTlsTest {
     void aBrokerCannotSendInTheNameOfAMember() throws Exception {
         Cluster one = member(1, ofOne);
         one.join(one.selfAddress());
-        await().atMost(PATIENCE).until(() -> !members(one).isEmpty());
+        await().atMost(TIMEOUT).until(() -> !members(one).isEmpty());
         requireClosedAfterAFrameOfTwo(one.selfAddress(), one.selfUniqueAddress().longUid());
         awaitRefusalOf(1);
 
@@ -221,7 +221,7 @@ class RemotingTlsTest {
         try (Socket socket = Certificates.client(settings)
                 .getSocketFactory()
                 .createSocket("127.0.0.1", to.getPort().orElseThrow())) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             socket.getOutputStream().write(frame.array());
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         } catch (SocketException | SSLException reset) {

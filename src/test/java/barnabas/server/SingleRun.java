@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * itself.
  */
 final class SingleRun implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     final FlakyStateLog stateLog;
     /** Completes with the reason when the broker has closed by itself. */
@@ -25,7 +25,7 @@ final class SingleRun implements AutoCloseable {
         NodeStorage opened = NodeStorage.open(config);
         opened.stateLog().close();
         stateLog = new FlakyStateLog(opened.directory());
-        opened.use(stateLog.log());
+        opened.replaceStateLog(stateLog.log());
         storage = opened;
         system = ActorSystem.create(
                 NodeGuardian.create(config, storage, started, out::complete),
@@ -35,7 +35,7 @@ final class SingleRun implements AutoCloseable {
 
     /** Waits until the broker serves clients, and returns its address for them. */
     String bootstrap() {
-        return started.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        return started.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join()
                 .kafka()
                 .toString();
@@ -46,7 +46,7 @@ final class SingleRun implements AutoCloseable {
         system.terminate();
         system.getWhenTerminated()
                 .toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
         storage.close();
     }

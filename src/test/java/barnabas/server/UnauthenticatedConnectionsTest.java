@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The deadline and the limits of a broker's ports. All connections come from one address. */
 class UnauthenticatedConnectionsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String PASSWORD = "correct horse battery";
 
     @TempDir
@@ -53,7 +53,7 @@ class UnauthenticatedConnectionsTest {
     @AfterEach
     void stop() throws Exception {
         node.stop();
-        node.terminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        node.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** The start of a connection of Akka's remoting, with one frame. Akka drops it, because it has no serializer. */
@@ -68,7 +68,7 @@ class UnauthenticatedConnectionsTest {
     private Socket http() throws IOException {
         Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), node.management().port());
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         return socket;
     }
 
@@ -94,7 +94,7 @@ class UnauthenticatedConnectionsTest {
         start("2s");
         int cluster = config.cluster().port();
         int management = node.management().port();
-        await("the routes are loaded").atMost(PATIENCE).ignoreExceptions().until(() -> {
+        await("the routes are loaded").atMost(TIMEOUT).ignoreExceptions().until(() -> {
             try (Socket first = http()) {
                 return askAlive(first).startsWith("HTTP/1.1 200");
             }
@@ -109,7 +109,7 @@ class UnauthenticatedConnectionsTest {
                     .open(management, 1)
                     .open(management, 1, "GET /api".getBytes(US_ASCII))
                     .open(management, 1, "GET /api HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
-            await().atMost(PATIENCE).until(() -> strangers.stillOpen() == 0);
+            await().atMost(TIMEOUT).until(() -> strangers.stillOpen() == 0);
             assertThat(broker.stillOpen()).isOne();
             assertThat(askAlive(operator)).startsWith("HTTP/1.1 200");
         }
@@ -122,14 +122,14 @@ class UnauthenticatedConnectionsTest {
                         new SilentConnections().open(config.cluster().port(), 1, firstFrame());
                 SilentConnections silent =
                         new SilentConnections().open(config.cluster().port(), 300)) {
-            await().atMost(PATIENCE).until(() -> silent.stillOpen() <= 256);
+            await().atMost(TIMEOUT).until(() -> silent.stillOpen() <= 256);
             assertThat(broker.stillOpen()).isOne();
         }
         try (Socket earlier = http();
                 SilentConnections silent = new SilentConnections()) {
             assertThat(askAlive(earlier)).startsWith("HTTP/1.1 200");
             silent.open(node.management().port(), 1050); // more than Akka serves at a time
-            await().atMost(PATIENCE).until(() -> silent.stillOpen() == 256);
+            await().atMost(TIMEOUT).until(() -> silent.stillOpen() == 256);
             try (Socket later = http()) {
                 assertThat(askAlive(later)).startsWith("HTTP/1.1 200");
             }
@@ -139,7 +139,7 @@ class UnauthenticatedConnectionsTest {
                 SilentConnections silent = new SilentConnections()) {
             assertServed(earlier);
             silent.open(node.kafka().port(), 2100);
-            await().atMost(PATIENCE).until(() -> silent.stillOpen() <= 2048);
+            await().atMost(TIMEOUT).until(() -> silent.stillOpen() <= 2048);
             try (RawClient later = new RawClient(node.kafka().port())) {
                 assertServed(later);
             }

@@ -121,7 +121,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     }
 
     @Override
-    public void processed(Input input, StepContext moment) {
+    public void processed(Input input, StepContext context) {
         kind = replica.kind();
     }
 

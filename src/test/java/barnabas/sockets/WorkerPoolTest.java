@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class WorkerPoolTest {
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
     private final List<WorkerPool> pools = new ArrayList<>();
     private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
@@ -43,7 +43,7 @@ class WorkerPoolTest {
     }
 
     private static void await(CountDownLatch latch) throws InterruptedException {
-        assertThat(latch.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(latch.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
@@ -94,9 +94,9 @@ class WorkerPoolTest {
         await(looked);
         assertThat(reports).isEmpty();
         watch.awaitReadable();
-        assertThat(reports.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("readable");
+        assertThat(reports.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("readable");
         watch.awaitReadable();
-        assertThat(reports.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("readable");
+        assertThat(reports.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("readable");
     }
 
     private static Pipe pipe() throws IOException {
@@ -145,7 +145,7 @@ class WorkerPoolTest {
             for (int i = 0; i < 20; i++) {
                 asked.set(tasksOfOthers.get());
                 watch.awaitReadable();
-                assertThat(waited.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isBetween(0, 2 * Worker.TASKS_PER_SELECT);
+                assertThat(waited.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isBetween(0, 2 * Worker.TASKS_PER_SELECT);
             }
         } finally {
             over.set(true);
@@ -189,7 +189,7 @@ class WorkerPoolTest {
         }
         await(begun);
         pool.shutdown();
-        assertThat(pool.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(pool.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(done).hasValue(1_000);
         assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
     }

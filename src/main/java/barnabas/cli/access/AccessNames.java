@@ -61,7 +61,7 @@ final class AccessNames {
             if (!name.equals(ANY) && !TOPIC.matcher(name).matches()) {
                 throw CommandFailure.usage("--topic '" + text + "' can never match: "
                         + (name.contains(ANY)
-                                ? insteadOfPattern("--topic", name)
+                                ? patternAdvice("--topic", name)
                                 : "a topic's name has 1 to 249 letters, digits, dots, underscores and hyphens."));
             }
         }
@@ -69,22 +69,22 @@ final class AccessNames {
     }
 
     /** A warning for a group or transactional id that looks like a pattern or a list. Any text is a valid id. */
-    static Optional<String> doubtAboutId(String option, String id) {
+    static Optional<String> warningForId(String option, String id) {
         String only = option + " '" + id + "' matches these very characters: ";
         if (!id.equals(ANY) && id.contains(ANY)) {
-            return Optional.of(only + insteadOfPattern(option, id));
+            return Optional.of(only + patternAdvice(option, id));
         }
         return id.contains(",") ? Optional.of(only + "for several names, repeat " + option + ".") : Optional.empty();
     }
 
     /** A warning for a user whose name looks like a pattern. Commas are usual, in the names of certificates. */
-    static Optional<String> doubtAboutUser(String name) {
+    static Optional<String> warningForUser(String name) {
         return !name.equals(ANY) && name.contains(ANY)
                 ? Optional.of("--user '" + name + "' matches these very characters: name each user, or give '*' alone.")
                 : Optional.empty();
     }
 
-    private static String insteadOfPattern(String option, String pattern) {
+    private static String patternAdvice(String option, String pattern) {
         String beginning = pattern.substring(0, pattern.indexOf(ANY));
         return "there are no patterns; write "
                 + (beginning.isEmpty() || beginning.equals(".")

@@ -101,10 +101,10 @@ final class AclOptions {
         if (deny && !warnings.isEmpty()) {
             throw CommandFailure.usage(String.join(" ", warnings));
         }
-        AccessNames.doubtAboutUser(AccessNames.user(user)).ifPresent(warnings::add);
-        groups.forEach(group -> AccessNames.doubtAboutId("--group", group).ifPresent(warnings::add));
+        AccessNames.warningForUser(AccessNames.user(user)).ifPresent(warnings::add);
+        groups.forEach(group -> AccessNames.warningForId("--group", group).ifPresent(warnings::add));
         transactionalIds.forEach(
-                id -> AccessNames.doubtAboutId("--transactional-id", id).ifPresent(warnings::add));
+                id -> AccessNames.warningForId("--transactional-id", id).ifPresent(warnings::add));
         return warnings;
     }
 

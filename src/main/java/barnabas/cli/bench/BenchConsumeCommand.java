@@ -49,8 +49,8 @@ final class BenchConsumeCommand extends KafkaCommand {
                     .takeWithin(Duration.ofSeconds(options.seconds()))
                     .runForeach(
                             record -> {
-                                meter.done(bytes(record), System.nanoTime());
-                                progress.at(meter.records());
+                                meter.record(bytes(record), System.nanoTime());
+                                progress.update(meter.records());
                             },
                             streams.system()));
             if (meter.records() == 0) {

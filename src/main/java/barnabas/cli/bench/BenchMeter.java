@@ -29,7 +29,7 @@ final class BenchMeter {
         this.lastNanos = startNanos;
     }
 
-    synchronized void done(int recordBytes, long nowNanos) {
+    synchronized void record(int recordBytes, long nowNanos) {
         if (records == 0) {
             firstNanos = nowNanos;
         }
@@ -40,9 +40,9 @@ final class BenchMeter {
     }
 
     /** The same, with a latency that counts from when the record was due. */
-    synchronized void done(int recordBytes, long intendedNanos, long nowNanos) {
+    synchronized void record(int recordBytes, long intendedNanos, long nowNanos) {
         latencies.recordValue(Math.min(LATENCY_MAX_NANOS, Math.max(0, nowNanos - intendedNanos)));
-        done(recordBytes, nowNanos);
+        record(recordBytes, nowNanos);
     }
 
     synchronized long records() {
@@ -51,10 +51,10 @@ final class BenchMeter {
 
     /**
      * Waits until {@code wanted} records are done. Returns false if no further record is done within
-     * {@code patienceMs}.
+     * {@code timeoutMs}.
      */
-    synchronized boolean await(long wanted, long patienceMs) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs);
+    synchronized boolean await(long wanted, long timeoutMs) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         long seen = records;
         while (records < wanted) {
             long leftMs = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
@@ -64,7 +64,7 @@ final class BenchMeter {
             wait(leftMs);
             if (records > seen) {
                 seen = records;
-                deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs);
+                deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
             }
         }
         return true;

@@ -59,7 +59,7 @@ final class BenchProduceCommand extends KafkaCommand {
             Streams.await(sending.planned()
                     .map(planned -> envelope(sending, planned))
                     .via(Producer.flexiFlow(streams.producerSettings()))
-                    .runForeach(results -> sending.done(results.passThrough()), streams.system()));
+                    .runForeach(results -> sending.onRecordDone(results.passThrough()), streams.system()));
             BenchMeter.Result result = sending.meter().result("produce", options.topic());
             terminal.print(format.of(result, () -> result.text("Sent")));
             return 0;

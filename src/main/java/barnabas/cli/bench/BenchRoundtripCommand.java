@@ -121,7 +121,7 @@ final class BenchRoundtripCommand extends KafkaCommand {
                     || ByteBuffer.wrap(value).getLong() != mark) {
                 return; // a record of another program
             }
-            sending.done(ByteBuffer.wrap(value).getLong(Long.BYTES));
+            sending.onRecordDone(ByteBuffer.wrap(value).getLong(Long.BYTES));
         }
     }
 }

@@ -39,21 +39,21 @@ final class BenchSending {
     }
 
     /** A record was acknowledged or read. */
-    void done(long intendedNanos) {
+    void onRecordDone(long intendedNanos) {
         long now = System.nanoTime();
         if (intendedNanos == Planned.FIRST.intendedNanos()) {
             meter = new BenchMeter(now);
             others.complete(BenchLoad.source(new Pace(now, rate), options.records(), now + options.nanos()));
         } else {
-            meter.done(load.size(), intendedNanos, now);
-            progress.at(meter.records());
+            meter.record(load.size(), intendedNanos, now);
+            progress.update(meter.records());
         }
     }
 
-    /** Ends the sending if the first record is not done when {@code end} completes, or after {@code patienceMs}. */
-    void endUnlessBegun(CompletableFuture<?> end, long patienceMs) {
+    /** Ends the sending if the first record is not done when {@code end} completes, or after {@code timeoutMs}. */
+    void endUnlessBegun(CompletableFuture<?> end, long timeoutMs) {
         end.whenComplete((done, failure) -> others.complete(Source.empty()));
-        others.completeOnTimeout(Source.empty(), patienceMs, TimeUnit.MILLISECONDS);
+        others.completeOnTimeout(Source.empty(), timeoutMs, TimeUnit.MILLISECONDS);
     }
 
     BenchMeter meter() {

@@ -48,7 +48,7 @@ final class ClusterDrainCommand extends KafkaCommand {
     /** Number of replicas that move at the same time. The limit leaves bandwidth for clients. */
     private static final int MOVES_AT_ONCE = 50;
 
-    private static final long LOOK_EVERY_MS = 500;
+    private static final long POLL_MS = 500;
 
     @Parameters(paramLabel = "N", description = "The number of the broker")
     private int broker;
@@ -93,7 +93,7 @@ final class ClusterDrainCommand extends KafkaCommand {
 
     /** Makes other brokers the preferred leaders, and returns how many partitions this broker still leads. */
     private long moveLeaders(Admin admin, DrainPlan plan) throws InterruptedException, ExecutionException {
-        Map<TopicPartition, List<Integer>> last = plan.last();
+        Map<TopicPartition, List<Integer>> last = plan.withBrokerLast();
         alter(admin, last);
         Set<TopicPartition> led = ledBy(broker, Topics.all(admin, true));
         if (!led.isEmpty()) {
@@ -117,7 +117,7 @@ final class ClusterDrainCommand extends KafkaCommand {
     /** Moves the replicas, some at a time, until all have moved. */
     private void moveReplicas(Admin admin, DrainPlan plan) throws InterruptedException, ExecutionException {
         List<Map.Entry<TopicPartition, List<Integer>>> waiting =
-                new ArrayList<>(plan.away().entrySet());
+                new ArrayList<>(plan.withBrokerReplaced().entrySet());
         Set<TopicPartition> ours = new HashSet<>();
         try (var progress = new Progress(terminal, "Draining", "replicas", plan.size(), true)) {
             int moving = 0;
@@ -129,12 +129,12 @@ final class ClusterDrainCommand extends KafkaCommand {
                     ours.add(one.getKey());
                 }
                 alter(admin, next);
-                Thread.sleep(LOOK_EVERY_MS);
+                Thread.sleep(POLL_MS);
                 moving = admin.listPartitionReassignments(ours)
                         .reassignments()
                         .get()
                         .size();
-                progress.at(plan.size() - waiting.size() - moving);
+                progress.update(plan.size() - waiting.size() - moving);
             }
         }
     }

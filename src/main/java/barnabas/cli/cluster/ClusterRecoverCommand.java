@@ -9,7 +9,7 @@ import barnabas.config.ConfigException;
 import barnabas.model.BrokerId;
 import barnabas.server.NodeConfig;
 import barnabas.server.Recovery;
-import barnabas.server.Recovery.Group;
+import barnabas.server.Recovery.PartitionPlan;
 import barnabas.server.Recovery.Verdict;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -91,10 +91,10 @@ final class ClusterRecoverCommand extends Subcommand {
     public Integer call() throws IOException {
         Set<BrokerId> gone = lost.stream().map(BrokerId::new).collect(Collectors.toSet());
         try (Recovery recovery = Recovery.open(ofThisUser(NodeConfig.load(config)), gone)) {
-            List<Group> groups = recovery.groups();
+            List<PartitionPlan> plans = recovery.plans();
             terminal.print(
-                    format.of(groups.stream().map(ClusterRecoverCommand::shown).toList(), () -> text(groups)));
-            long wanted = groups.stream().filter(Group::isWanted).count();
+                    format.of(plans.stream().map(ClusterRecoverCommand::shown).toList(), () -> text(plans)));
+            long wanted = plans.stream().filter(PartitionPlan::isWanted).count();
             if (wanted == 0) {
                 terminal.err().println("Nothing to recover.");
                 return 0;
@@ -103,11 +103,11 @@ final class ClusterRecoverCommand extends Subcommand {
                 terminal.err().println("Nothing was changed. Add --unsafe to recover " + wanted + " partitions.");
                 return 0;
             }
-            warn(groups);
+            warn(plans);
             if (!yes && !confirmed()) {
                 throw CommandFailure.failed("Nothing was changed.");
             }
-            recovery.carryOut();
+            recovery.apply();
             terminal.err()
                     .println("Recovered " + wanted
                             + " partitions. Start this broker, and new brokers in place of the lost ones.");
@@ -129,11 +129,10 @@ final class ClusterRecoverCommand extends Subcommand {
         return node;
     }
 
-    private void warn(List<Group> groups) {
-        long replaced = groups.stream()
-                .filter(group -> group.verdict() == Verdict.REPLACE)
-                .count();
-        long recovered = groups.stream().filter(Group::isWanted).count() - replaced;
+    private void warn(List<PartitionPlan> plans) {
+        long replaced =
+                plans.stream().filter(plan -> plan.verdict() == Verdict.REPLACE).count();
+        long recovered = plans.stream().filter(PartitionPlan::isWanted).count() - replaced;
         if (replaced > 0) {
             terminal.err()
                     .println(replaced
@@ -157,20 +156,20 @@ final class ClusterRecoverCommand extends Subcommand {
         return line != null && line.trim().equals("recover");
     }
 
-    private static Shown shown(Group group) {
+    private static Shown shown(PartitionPlan plan) {
         return new Shown(
-                group.partition().toString(),
-                group.verdict().name().toLowerCase(Locale.ROOT),
-                BrokerId.numbers(group.voters()),
-                group.end().epoch(),
-                group.end().endOffset(),
-                group.why());
+                plan.partition().toString(),
+                plan.verdict().name().toLowerCase(Locale.ROOT),
+                BrokerId.numbers(plan.voters()),
+                plan.end().epoch(),
+                plan.end().endOffset(),
+                plan.why());
     }
 
-    static String text(List<Group> groups) {
+    static String text(List<PartitionPlan> plans) {
         var table = new Table("PARTITION", "VERDICT", "VOTERS", "EPOCH", "END", "WHY");
-        for (Group group : groups) {
-            Shown row = shown(group);
+        for (PartitionPlan plan : plans) {
+            Shown row = shown(plan);
             table.row(row.partition(), row.verdict(), row.voters(), row.epoch(), row.end(), row.why());
         }
         return table.toString();

@@ -65,7 +65,7 @@ final class DrainPlan {
     }
 
     /** The partitions that prefer this broker as their leader, with this broker moved to the end of their replicas. */
-    Map<TopicPartition, List<Integer>> last() {
+    Map<TopicPartition, List<Integer>> withBrokerLast() {
         Map<TopicPartition, List<Integer>> last =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         present.forEach((partition, replicas) -> {
@@ -83,21 +83,21 @@ final class DrainPlan {
      * All partitions of this broker, with another broker in its place. Call this once, and only if {@link #refusal}
      * returns null.
      */
-    Map<TopicPartition, List<Integer>> away() {
-        Map<TopicPartition, List<Integer>> away =
+    Map<TopicPartition, List<Integer>> withBrokerReplaced() {
+        Map<TopicPartition, List<Integer>> replaced =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         present.forEach((partition, replicas) -> {
             List<Integer> order = new ArrayList<>(replicas);
             order.remove((Integer) drained);
-            Node heir = heir(order);
-            load.merge(heir.id(), 1, Integer::sum);
-            order.add(heir.id());
-            away.put(partition, order);
+            Node replacement = chooseReplacement(order);
+            load.merge(replacement.id(), 1, Integer::sum);
+            order.add(replacement.id());
+            replaced.put(partition, order);
         });
-        return away;
+        return replaced;
     }
 
-    private Node heir(List<Integer> staying) {
+    private Node chooseReplacement(List<Integer> staying) {
         Set<String> racks = new HashSet<>();
         others.stream().filter(node -> staying.contains(node.id())).forEach(node -> racks.add(rack(node)));
         return others.stream()

@@ -90,17 +90,18 @@ public final class ErrorMessages {
     /** The reason in one line. For unknown failures, this is the message of the broker or the system. */
     public static String of(Throwable failure) {
         Throwable cause = unwrapped(failure);
-        if (cause instanceof InvalidTopicException && said(cause).contains("collides")) {
-            return said(cause); // The name is valid. Only the broker knows with which topic it collides.
+        if (cause instanceof InvalidTopicException && firstLineOfMessage(cause).contains("collides")) {
+            return firstLineOfMessage(cause); // The name is valid. Only the broker knows with which topic it collides.
         }
-        if (cause instanceof UnsupportedVersionException && said(cause).contains("barnabas cluster finalize")) {
-            return said(cause); // The broker supports the request, but the cluster does not yet.
+        if (cause instanceof UnsupportedVersionException
+                && firstLineOfMessage(cause).contains("barnabas cluster finalize")) {
+            return firstLineOfMessage(cause); // The broker supports the request, but the cluster does not yet.
         }
         for (var known : KNOWN.entrySet()) {
             if (known.getKey().isInstance(cause)) {
                 // Only the exception knows which certificate, mechanism or token was wrong.
                 return cause instanceof AuthenticationException
-                        ? known.getValue() + " (" + said(innermost(cause)) + ")"
+                        ? known.getValue() + " (" + firstLineOfMessage(innermost(cause)) + ")"
                         : known.getValue();
             }
         }
@@ -108,9 +109,9 @@ public final class ErrorMessages {
             return UserFiles.describe(file);
         }
         if (cause instanceof ConfigException) {
-            return "a setting is invalid: " + said(cause);
+            return "a setting is invalid: " + firstLineOfMessage(cause);
         }
-        return said(cause);
+        return firstLineOfMessage(cause);
     }
 
     /** The reason as a sentence of its own. */
@@ -176,7 +177,7 @@ public final class ErrorMessages {
                 || failure.getClass() == KafkaException.class;
     }
 
-    private static String said(Throwable cause) {
+    private static String firstLineOfMessage(Throwable cause) {
         String message = cause.getMessage();
         if (message == null || message.isBlank()) {
             return cause.getClass().getSimpleName();

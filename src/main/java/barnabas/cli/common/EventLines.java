@@ -27,13 +27,13 @@ public final class EventLines {
      */
     public String line(KeptEvent kept) {
         Event event = kept.event();
-        String about = about(event);
-        return head(kept) + (about.isEmpty() ? "" : about + ": ") + story(event) + "\n";
+        String about = subject(event);
+        return head(kept) + (about.isEmpty() ? "" : about + ": ") + description(event) + "\n";
     }
 
     /** The same without the name of the partition or group. */
-    public String lineOfStory(KeptEvent kept) {
-        return head(kept) + story(kept.event()) + "\n";
+    public String lineWithoutSubject(KeptEvent kept) {
+        return head(kept) + description(kept.event()) + "\n";
     }
 
     private String head(KeptEvent kept) {
@@ -41,7 +41,7 @@ public final class EventLines {
                 + "  ";
     }
 
-    private static String about(Event event) {
+    private static String subject(Event event) {
         if (event.group() != null) {
             return Printable.of("group " + event.group());
         } else if (event.topic() == null) {
@@ -50,9 +50,9 @@ public final class EventLines {
         return Printable.of(event.partition() < 0 ? event.topic() : event.topic() + "-" + event.partition());
     }
 
-    private static String story(Event event) {
+    private static String description(Event event) {
         Map<String, String> rest = new TreeMap<>(event.details());
-        String what = what(event, rest);
+        String what = summary(event, rest);
         String took = event.tookMs() < 0 ? "" : took(event);
         String more = rest.isEmpty()
                 ? ""
@@ -72,36 +72,39 @@ public final class EventLines {
     }
 
     /** Describes the event. Details that are part of this description are removed from {@code details}. */
-    private static String what(Event event, Map<String, String> details) {
+    private static String summary(Event event, Map<String, String> details) {
         return switch (event.kind()) {
-            case LEADER_ELECTED -> "leads in epoch " + taken(details, "epoch");
-            case LEADER_CHANGED -> "follows broker " + taken(details, "leader") + " in epoch "
-                    + taken(details, "epoch");
-            case LEADER_RESIGNED -> "no longer leads in epoch " + taken(details, "epoch");
+            case LEADER_ELECTED -> "leads in epoch " + removeDetail(details, "epoch");
+            case LEADER_CHANGED -> "follows broker " + removeDetail(details, "leader") + " in epoch "
+                    + removeDetail(details, "epoch");
+            case LEADER_RESIGNED -> "no longer leads in epoch " + removeDetail(details, "epoch");
             case ELECTION_LOST -> "lost an election";
             case TRANSFER_FAILED -> "is still the leader";
-            case VOTERS_CHANGED -> "voters are " + taken(details, "to") + ", were " + taken(details, "from");
-            case IN_SYNC_CHANGED -> "in sync are " + taken(details, "to") + ", were " + taken(details, "from");
+            case VOTERS_CHANGED -> "voters are " + removeDetail(details, "to") + ", were "
+                    + removeDetail(details, "from");
+            case IN_SYNC_CHANGED -> "in sync are " + removeDetail(details, "to") + ", were "
+                    + removeDetail(details, "from");
             case REPLICA_OFFLINE -> "its replica is offline";
             case REPLICA_ONLINE -> "its replica is online again";
-            case LOG_CUT -> "truncated its log from " + taken(details, "from") + " to " + taken(details, "to");
+            case LOG_CUT -> "truncated its log from " + removeDetail(details, "from") + " to "
+                    + removeDetail(details, "to");
             case LOG_DAMAGED -> "cannot read a part of its log";
-            case LOG_REPLACED -> "copies its log again from offset " + taken(details, "at");
-            case BROKER_STARTED -> "serves at " + taken(details, "address");
+            case LOG_REPLACED -> "copies its log again from offset " + removeDetail(details, "at");
+            case BROKER_STARTED -> "serves at " + removeDetail(details, "address");
             case BROKER_STOPPING -> "stops";
-            case BROKER_JOINED -> "sees " + taken(details, "of") + " join";
-            case BROKER_DOUBTED -> "cannot reach " + taken(details, "of");
-            case BROKER_BACK -> "reaches " + taken(details, "of") + " again";
-            case BROKER_LEFT -> "sees " + taken(details, "of") + " leave";
-            case FEATURE_LEVEL_RAISED -> "raised the feature level from " + taken(details, "from") + " to "
-                    + taken(details, "to");
-            case BROKER_REGISTERED -> "registered broker " + taken(details, "registered");
-            case REBALANCE -> "has generation " + taken(details, "generation");
-            case TRANSACTION_TIMED_OUT -> "aborted transaction " + taken(details, "transactionalId");
-            case PRODUCER_FENCED -> "fenced the producer of transaction " + taken(details, "transactionalId");
-            case CONFIG_CHANGED -> "has new settings (" + taken(details, "keys") + ")";
-            case REPLICAS_MOVED -> "its replicas move to " + taken(details, "to") + " (" + taken(details, "state")
-                    + ")";
+            case BROKER_JOINED -> "sees " + removeDetail(details, "of") + " join";
+            case BROKER_DOUBTED -> "cannot reach " + removeDetail(details, "of");
+            case BROKER_BACK -> "reaches " + removeDetail(details, "of") + " again";
+            case BROKER_LEFT -> "sees " + removeDetail(details, "of") + " leave";
+            case FEATURE_LEVEL_RAISED -> "raised the feature level from " + removeDetail(details, "from") + " to "
+                    + removeDetail(details, "to");
+            case BROKER_REGISTERED -> "registered broker " + removeDetail(details, "registered");
+            case REBALANCE -> "has generation " + removeDetail(details, "generation");
+            case TRANSACTION_TIMED_OUT -> "aborted transaction " + removeDetail(details, "transactionalId");
+            case PRODUCER_FENCED -> "fenced the producer of transaction " + removeDetail(details, "transactionalId");
+            case CONFIG_CHANGED -> "has new settings (" + removeDetail(details, "keys") + ")";
+            case REPLICAS_MOVED -> "its replicas move to " + removeDetail(details, "to") + " ("
+                    + removeDetail(details, "state") + ")";
             case REQUEST_REFUSED -> "refused" + times(details);
             case CONNECTION_REFUSED -> "refused a connection" + times(details);
             case ACCESS_DENIED -> "denied access" + times(details);
@@ -116,7 +119,7 @@ public final class EventLines {
         return times == null ? "" : " " + times + " more times";
     }
 
-    private static String taken(Map<String, String> details, String name) {
+    private static String removeDetail(Map<String, String> details, String name) {
         String value = details.remove(name);
         return value == null ? "?" : value;
     }

@@ -44,7 +44,7 @@ public final class Progress implements AutoCloseable {
         this.visible = visible && terminal.errIsTerminal();
     }
 
-    public void at(long done) {
+    public void update(long done) {
         if (!visible) {
             return;
         }

@@ -25,7 +25,7 @@ final class FirstUnread {
         Map<TopicPartition, Long> positions = new HashMap<>(next);
         // Records of open transactions count too, and only the second way shows them.
         for (String isolation : List.of("read_committed", "read_uncommitted")) {
-            settle(positions, ends, ages);
+            dropFinished(positions, ends, ages);
             if (!positions.isEmpty()) {
                 try (Consumer<byte[], byte[]> consumer = connection.consumer(Map.of(
                         "isolation.level",
@@ -38,11 +38,11 @@ final class FirstUnread {
                 }
             }
         }
-        settle(positions, ends, ages);
+        dropFinished(positions, ends, ages);
         return ages;
     }
 
-    private static void settle(
+    private static void dropFinished(
             Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends, Map<TopicPartition, Double> ages) {
         positions.forEach((partition, position) -> {
             if (position >= ends.getOrDefault(partition, position)) {

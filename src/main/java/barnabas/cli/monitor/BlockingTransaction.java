@@ -27,11 +27,11 @@ final class BlockingTransaction {
         }
         String more = open.size() == 1 ? "" : " Transactions open after it: " + (open.size() - 1) + ".";
         return Printable.of("Consumers with read_committed wait at offset " + offset + " for "
-                        + story(target, open.path(0), nowMs, zone) + more)
+                        + describe(target, open.path(0), nowMs, zone) + more)
                 + "\n";
     }
 
-    private static String story(PartitionName target, JsonNode open, long nowMs, ZoneId zone) {
+    private static String describe(PartitionName target, JsonNode open, long nowMs, ZoneId zone) {
         String id = open.path("id").asText(null);
         String producer = "producer " + open.path("producerId").asLong();
         if (id != null) {

@@ -62,11 +62,12 @@ public final class DoctorCommand extends KafkaCommand {
         DoctorReport findings = new DoctorReport();
         boolean reached = false;
         for (BootstrapAddress address : BootstrapAddress.parse(connection.bootstrap())) {
-            reached |= findings.hop("bootstrap", address, "start the broker, or name another with --bootstrap");
+            reached |= findings.checkConnection(
+                    "bootstrap", address, "start the broker, or name another with --bootstrap");
         }
         if (reached) {
             try (Admin admin = connection.admin()) {
-                examine(admin, findings);
+                checkCluster(admin, findings);
             } catch (CommandFailure explained) {
                 findings.bad("metadata", ErrorMessages.sentence(explained), "correct the settings of the client");
             } catch (ExecutionException broken) {
@@ -77,13 +78,13 @@ public final class DoctorCommand extends KafkaCommand {
             }
         }
         if (reached) {
-            clocks(findings);
-            security(findings);
+            checkClocks(findings);
+            checkSecurity(findings);
         } else {
             start(findings);
         }
         terminal.print(format.of(findings.all(), findings::text));
-        return findings.isWell() ? 0 : CommandFailure.FAILED;
+        return findings.isHealthy() ? 0 : CommandFailure.FAILED;
     }
 
     /**
@@ -99,23 +100,23 @@ public final class DoctorCommand extends KafkaCommand {
     }
 
     /** Kafka's protocol does not contain the broker's time, so only this check needs the management port. */
-    private void clocks(DoctorReport findings) throws InterruptedException {
+    private void checkClocks(DoctorReport findings) throws InterruptedException {
         try {
-            Clocks best = clocks();
+            Clocks best = checkClocks();
             for (int again = 1; again < CLOCKS_ASKED; again++) {
-                best = best.orBetter(clocks());
+                best = best.orBetter(checkClocks());
             }
-            findings.clocks(best);
+            findings.checkClocks(best);
         } catch (CommandFailure unreachable) {
             findings.unchecked("clocks", ErrorMessages.sentence(unreachable));
         }
     }
 
-    private void security(DoctorReport findings) throws InterruptedException {
+    private void checkSecurity(DoctorReport findings) throws InterruptedException {
         try {
             ManagementAddress.Answer answer = management.get("/api/security");
             if (answer.error() == null) {
-                findings.security(answer.body());
+                findings.checkSecurity(answer.body());
             } else {
                 findings.unchecked("security", answer.error());
             }
@@ -124,7 +125,7 @@ public final class DoctorCommand extends KafkaCommand {
         }
     }
 
-    private Clocks clocks() throws InterruptedException {
+    private Clocks checkClocks() throws InterruptedException {
         long askedMs = System.currentTimeMillis();
         ManagementAddress.Answer answer = management.get("/api/load");
         long answeredMs = System.currentTimeMillis();
@@ -134,7 +135,8 @@ public final class DoctorCommand extends KafkaCommand {
         return Clocks.of(answer.body(), askedMs, answeredMs);
     }
 
-    private static void examine(Admin admin, DoctorReport findings) throws ExecutionException, InterruptedException {
+    private static void checkCluster(Admin admin, DoctorReport findings)
+            throws ExecutionException, InterruptedException {
         DescribeClusterResult cluster =
                 admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) ANSWER_MAX.toMillis()));
         Collection<Node> brokers = cluster.nodes().get();
@@ -150,7 +152,7 @@ public final class DoctorCommand extends KafkaCommand {
         }
         List<Integer> reachable = new ArrayList<>();
         for (Node broker : brokers) {
-            boolean answers = findings.hop(
+            boolean answers = findings.checkConnection(
                     "broker " + broker.id(),
                     new BootstrapAddress(broker.host(), broker.port()),
                     "it advertises an address that this machine cannot reach: set its kafka.advertised-host, or add a"
@@ -159,15 +161,15 @@ public final class DoctorCommand extends KafkaCommand {
                 reachable.add(broker.id());
             }
         }
-        Map<Integer, Set<TopicPartition>> open = disks(admin, reachable, findings);
+        Map<Integer, Set<TopicPartition>> open = checkDisks(admin, reachable, findings);
         Collection<TopicDescription> topics = Topics.all(admin, true);
-        findings.partitions(topics);
-        open.forEach((broker, replicas) -> findings.offline(broker, topics, replicas));
+        findings.checkPartitions(topics);
+        open.forEach((broker, replicas) -> findings.checkOfflineReplicas(broker, topics, replicas));
     }
 
     /** Returns the replicas that each broker has open. */
-    private static Map<Integer, Set<TopicPartition>> disks(Admin admin, List<Integer> brokers, DoctorReport findings)
-            throws InterruptedException {
+    private static Map<Integer, Set<TopicPartition>> checkDisks(
+            Admin admin, List<Integer> brokers, DoctorReport findings) throws InterruptedException {
         Map<Integer, Set<TopicPartition>> open = new TreeMap<>();
         for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> broker :
                 admin.describeLogDirs(brokers).descriptions().entrySet()) {
@@ -175,7 +177,7 @@ public final class DoctorCommand extends KafkaCommand {
             try {
                 Set<TopicPartition> replicas = new HashSet<>();
                 broker.getValue().get().forEach((path, disk) -> {
-                    findings.disk(
+                    findings.checkDisk(
                             name,
                             path,
                             disk.totalBytes().orElse(-1),

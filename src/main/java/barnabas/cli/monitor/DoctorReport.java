@@ -52,7 +52,7 @@ final class DoctorReport {
         return findings;
     }
 
-    boolean isWell() {
+    boolean isHealthy() {
         return findings.stream().allMatch(finding -> finding.ok() || !finding.checked());
     }
 
@@ -81,7 +81,7 @@ final class DoctorReport {
     }
 
     /** Whether the address accepts connections. Blocks. */
-    boolean hop(String what, BootstrapAddress address, String advice) {
+    boolean checkConnection(String what, BootstrapAddress address, String advice) {
         long began = System.nanoTime();
         try {
             address.connect();
@@ -97,7 +97,7 @@ final class DoctorReport {
     }
 
     /** @param security the {@code /api/security} response */
-    void security(JsonNode security) {
+    void checkSecurity(JsonNode security) {
         if (security.path("warnings").isEmpty()) {
             ok("security", "no warnings");
         }
@@ -124,20 +124,20 @@ final class DoctorReport {
     }
 
     /** @param total bytes of the disk; -1 if unknown, as for {@code usable} */
-    void disk(String what, String path, long total, long usable) {
+    void checkDisk(String what, String path, long total, long usable) {
         if (total <= 0 || usable < 0) {
             unchecked(what, "the free space of " + path + " is unknown");
             return;
         }
-        String room = String.format(Locale.ROOT, "%s has %.1f of %.1f GiB free", path, usable / GIB, total / GIB);
+        String space = String.format(Locale.ROOT, "%s has %.1f of %.1f GiB free", path, usable / GIB, total / GIB);
         if (usable < total * FREE_MIN) {
-            bad(what, room, "free up disk space, or lower the retention: a full disk stops writes");
+            bad(what, space, "free up disk space, or lower the retention: a full disk stops writes");
         } else {
-            ok(what, room);
+            ok(what, space);
         }
     }
 
-    void clocks(Clocks clocks) {
+    void checkClocks(Clocks clocks) {
         clocks.brokers().forEach((broker, skew) -> {
             String name = "clock of broker " + broker;
             double seconds = skew.aheadMs() / MS_PER_SECOND;
@@ -164,7 +164,7 @@ final class DoctorReport {
                         "correct the clocks: until then, only retention.bytes limits how large topics grow"));
     }
 
-    void partitions(Collection<TopicDescription> topics) {
+    void checkPartitions(Collection<TopicDescription> topics) {
         TreeSet<String> leaderless = new TreeSet<>();
         TreeSet<String> missing = new TreeSet<>();
         int count = 0;
@@ -182,13 +182,13 @@ final class DoctorReport {
         if (!leaderless.isEmpty()) {
             bad(
                     "leaders",
-                    leaderless.size() + " partitions have none: " + some(leaderless),
+                    leaderless.size() + " partitions have none: " + abbreviate(leaderless),
                     "most of their replicas are offline: start their brokers; `barnabas why` shows details");
         }
         if (!missing.isEmpty()) {
             bad(
                     "replicas",
-                    missing.size() + " partitions have a replica that is not in sync: " + some(missing),
+                    missing.size() + " partitions have a replica that is not in sync: " + abbreviate(missing),
                     "a broker is offline or slow: `barnabas cluster status`, `barnabas why`");
         }
         if (leaderless.isEmpty() && missing.isEmpty()) {
@@ -197,19 +197,19 @@ final class DoctorReport {
     }
 
     /** @param open the replicas that the broker has open */
-    void offline(int broker, Collection<TopicDescription> topics, Set<TopicPartition> open) {
+    void checkOfflineReplicas(int broker, Collection<TopicDescription> topics, Set<TopicPartition> open) {
         TreeSet<String> offline = new TreeSet<>();
         Topics.offline(broker, topics, open).forEach(replica -> offline.add(replica.toString()));
         if (!offline.isEmpty()) {
             bad(
                     "replicas of broker " + broker,
-                    offline.size() + " are offline although the broker runs: " + some(offline),
+                    offline.size() + " are offline although the broker runs: " + abbreviate(offline),
                     "`barnabas why " + offline.first() + "` shows the reason: a full or damaged disk, or a leader"
                             + " with other committed records, for which `barnabas cluster recover` is made");
         }
     }
 
-    private static String some(SortedSet<String> names) {
+    private static String abbreviate(SortedSet<String> names) {
         String first = String.join(", ", names.stream().limit(NAMED_MAX).toList());
         return names.size() <= NAMED_MAX ? first : first + ", ...";
     }

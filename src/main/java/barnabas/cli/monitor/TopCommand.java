@@ -42,8 +42,8 @@ public final class TopCommand extends Subcommand {
         LoadSample first = sample();
         if (once || !terminal.outIsTerminal()) {
             TimeUnit.MILLISECONDS.sleep(EVERY_MS);
-            TopScreen paper = new TopScreen(Integer.MAX_VALUE, Integer.MAX_VALUE);
-            terminal.print(String.join("\n", paper.lines(TopFigures.between(first, sample()))) + "\n");
+            TopScreen formatter = new TopScreen(Integer.MAX_VALUE, Integer.MAX_VALUE);
+            terminal.print(String.join("\n", formatter.lines(TopFigures.between(first, sample()))) + "\n");
         } else {
             try (LiveScreen screen = LiveScreen.open(terminal)) {
                 watch(first, screen);

@@ -64,21 +64,21 @@ public final class WhyCommand extends Subcommand {
     }
 
     private int ofGroup() throws IOException, InterruptedException {
-        EventQuery.Answer story =
+        EventQuery.Answer history =
                 new EventQuery().with("group", group).with("limit", limit).ask(management);
-        tell("group " + group, story.events(), story.silent());
+        printHistory("group " + group, history.events(), history.silent());
         return 0;
     }
 
     private int ofPartition() throws IOException, InterruptedException {
         PartitionName target = PartitionName.parse(partition);
-        terminal.print(now(target));
-        EventQuery.Answer story = new EventQuery()
+        terminal.print(currentState(target));
+        EventQuery.Answer history = new EventQuery()
                 .with("topic", target.topic())
                 .with("partition", target.partition())
                 .with("limit", limit)
                 .ask(management);
-        List<KeptEvent> all = new ArrayList<>(story.events());
+        List<KeptEvent> all = new ArrayList<>(history.events());
         if (!all.isEmpty()) {
             Instant first = Instant.ofEpochMilli(all.get(0).event().timeMs());
             all.addAll(new EventQuery()
@@ -89,12 +89,12 @@ public final class WhyCommand extends Subcommand {
                     .events());
             all.sort(Comparator.comparingLong(kept -> kept.event().timeMs()));
         }
-        tell(partition, all, story.silent());
+        printHistory(partition, all, history.silent());
         return 0;
     }
 
     /** Describes the current state of the partition. If the topic was deleted, there may still be events. */
-    private String now(PartitionName target) throws InterruptedException {
+    private String currentState(PartitionName target) throws InterruptedException {
         String after = target.partition() == 0 ? "" : "&after=" + (target.partition() - 1);
         ManagementAddress.Answer topic = management.get(
                 "/api/topics/" + URLEncoder.encode(target.topic(), StandardCharsets.UTF_8) + "?limit=1" + after);
@@ -123,10 +123,10 @@ public final class WhyCommand extends Subcommand {
                 : "Its open transactions are unknown: " + open.error() + "\n";
     }
 
-    private void tell(String of, List<KeptEvent> events, List<Integer> silent) throws IOException {
+    private void printHistory(String of, List<KeptEvent> events, List<Integer> silent) throws IOException {
         EventLines lines = new EventLines(ZoneId.systemDefault());
         for (KeptEvent kept : events) {
-            terminal.print(lines.lineOfStory(kept));
+            terminal.print(lines.lineWithoutSubject(kept));
         }
         if (events.isEmpty()) {
             terminal.print("There are no events of " + of + ".\n");

@@ -185,7 +185,7 @@ public final class ConsumeCommand extends KafkaCommand {
                 }
                 out.write('\n');
             }
-            progress.at(++count);
+            progress.update(++count);
         }
 
         @Override

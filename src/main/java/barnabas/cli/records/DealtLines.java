@@ -34,7 +34,7 @@ final class DealtLines implements Closeable {
      *
      * @throws CommandFailure if they differ
      */
-    void came(int partition, long offset, byte @Nullable [] value) throws IOException {
+    void verifyNext(int partition, long offset, byte @Nullable [] value) throws IOException {
         Lines lines = ofPartition.get(partition);
         byte[] line = lines.next();
         String place = "Partition " + partition + ", offset " + offset + " has ";

@@ -59,12 +59,13 @@ final class LineSender {
     void send(KeyedLine line, @Nullable Integer partition) throws InterruptedException {
         byte[] key = line.key();
         int bytes = line.value().length + (key == null ? 0 : key.length);
-        long number = takeOff(bytes);
+        long number = acquireWindow(bytes);
         if (number < 0) {
             finish();
         }
         producer.apply(new ProducerRecord<>(topic, partition, key, line.value()))
-                .whenCompleteAsync((metadata, failure) -> land(number, bytes, metadata, failure), acknowledgements);
+                .whenCompleteAsync(
+                        (metadata, failure) -> onAcknowledged(number, bytes, metadata, failure), acknowledgements);
     }
 
     /**
@@ -96,7 +97,7 @@ final class LineSender {
     }
 
     /** Waits until the next line may be sent, and returns its number. Returns -1 if an earlier line has failed. */
-    private synchronized long takeOff(int bytes) throws InterruptedException {
+    private synchronized long acquireWindow(int bytes) throws InterruptedException {
         while (firstFailed == null && !window.hasRoomFor(bytes)) {
             wait();
         }
@@ -107,7 +108,7 @@ final class LineSender {
         return sent++;
     }
 
-    private void land(long line, int bytes, @Nullable RecordMetadata metadata, @Nullable Throwable failure) {
+    private void onAcknowledged(long line, int bytes, @Nullable RecordMetadata metadata, @Nullable Throwable failure) {
         Throwable cause = failure;
         if (metadata != null) {
             try {
@@ -116,10 +117,10 @@ final class LineSender {
                 cause = unheard;
             }
         }
-        landed(line, bytes, cause);
+        recordResult(line, bytes, cause);
     }
 
-    private synchronized void landed(long line, int bytes, @Nullable Throwable cause) {
+    private synchronized void recordResult(long line, int bytes, @Nullable Throwable cause) {
         window.answered(bytes, System.nanoTime());
         if (cause == null) {
             written++;
@@ -137,13 +138,13 @@ final class LineSender {
         String counts = String.format(Locale.ROOT, " (%,d of %,d lines were written%s)", written, sent, more);
         Throwable cause = ErrorMessages.unwrapped(first.cause());
         boolean unheard = cause instanceof TimeoutException || cause instanceof UnknownTopicOrPartitionException;
-        String reason = unheard && written == 0 ? unheardOf(topic) : ErrorMessages.of(cause);
+        String reason = unheard && written == 0 ? describeMissingTopic(topic) : ErrorMessages.of(cause);
         return "Line " + (first.line() + 1) + " " + ErrorMessages.notDone("written", first.cause()) + ": " + reason
                 + counts + ".";
     }
 
     /** Explains why nothing can be written to a topic. */
-    static String unheardOf(String topic) {
+    static String describeMissingTopic(String topic) {
         return "there was no response about topic '" + topic + "' in time; check with `barnabas topic describe " + topic
                 + "` whether it exists and has a leader";
     }

@@ -46,7 +46,7 @@ final class PartitionCount {
             found = metadata.count(topic);
         }
         if (found == 0) {
-            throw CommandFailure.failed("Nothing was written: " + LineSender.unheardOf(topic) + ".");
+            throw CommandFailure.failed("Nothing was written: " + LineSender.describeMissingTopic(topic) + ".");
         }
         count = found;
         return count;

@@ -91,10 +91,10 @@ public final class ProduceCommand extends KafkaCommand {
             var saved = new SavedLines(terminal.err());
             try {
                 for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                    saved.look(line);
+                    saved.check(line);
                     var keyed = separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator);
                     sender.send(keyed, chosen.of(keyed, sender.sent()));
-                    progress.at(sender.written());
+                    progress.update(sender.written());
                 }
             } finally {
                 sender.finish(); // also if the input fails, because the earlier lines would have no known outcome

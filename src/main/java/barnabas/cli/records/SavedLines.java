@@ -12,28 +12,28 @@ final class SavedLines {
 
     private final PrintStream err;
     private boolean first = true;
-    private boolean told;
+    private boolean warned;
 
     SavedLines(PrintStream err) {
         this.err = err;
     }
 
-    void look(byte[] line) {
+    void check(byte[] line) {
         if (first) {
             first = false;
-            lookAtBeginning(line);
+            checkBeginning(line);
         }
-        if (!told && line.length > 0 && line[line.length - 1] == '\r') {
-            told = true;
+        if (!warned && line.length > 0 && line[line.length - 1] == '\r') {
+            warned = true;
             err.println("barnabas: Lines end with a carriage return, as on Windows, and are sent with it. To"
                     + " drop it, pipe them through `tr -d '\\r'`.");
         }
     }
 
-    private void lookAtBeginning(byte[] line) {
+    private void checkBeginning(byte[] line) {
         Charset charset = SavedText.charset(line);
         if (!charset.equals(StandardCharsets.UTF_8)) {
-            told = true;
+            warned = true;
             err.println("barnabas: The input looks like " + charset
                     + ", and is sent as it is. For text, pipe it through `iconv -f "
                     + charset.name().replaceFirst("[LB]E$", "") + " -t UTF-8`.");

@@ -23,7 +23,7 @@ final class TopicReader {
     /** How long {@link #readTo} waits without progress. */
     private static final Duration STALLED = Duration.ofMillis(ClientConfigs.TIMEOUT_MS);
 
-    private static final long LOOK_MS = 500;
+    private static final long POLL_MS = 500;
 
     private final Streams streams;
     private final String topic;
@@ -52,7 +52,7 @@ final class TopicReader {
                 .toCompletableFuture();
         while (!done.isDone()) {
             try {
-                done.get(LOOK_MS, TimeUnit.MILLISECONDS);
+                done.get(POLL_MS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException notYet) {
                 if (watched.isStalled(System.nanoTime())) {
                     throw CommandFailure.failed("Nothing arrived from topic '" + topic + "' for " + STALLED.toSeconds()

@@ -120,7 +120,7 @@ public final class VerifyCommand extends KafkaCommand {
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
                 awaitTurn(sender.sent(), input.lines(), started);
                 sender.send(KeyedLine.withoutKey(line), (int) (sender.sent() % partitionCount));
-                progress.at(sender.written());
+                progress.update(sender.written());
             }
             sender.finish();
         }
@@ -144,8 +144,8 @@ public final class VerifyCommand extends KafkaCommand {
             new TopicReader(streams, topic, starts).readTo(ends, new RecordSink() {
                 @Override
                 public void take(ConsumerRecord<byte[], byte[]> record) throws IOException {
-                    expected.came(record.partition(), record.offset(), record.value());
-                    progress.at(expected.seen());
+                    expected.verifyNext(record.partition(), record.offset(), record.value());
+                    progress.update(expected.seen());
                 }
 
                 @Override

@@ -97,14 +97,17 @@ final class TopicDescribeCommand extends KafkaCommand {
 
     private static Topic topic(Admin admin, TopicDescription topic) throws InterruptedException, ExecutionException {
         // Send both requests at once, so that leaders that do not respond cause only one timeout.
-        var earliest = ask(admin, topic, OffsetSpec.earliest(), Topics::hasLeader, IsolationLevel.READ_UNCOMMITTED);
-        var latest = ask(admin, topic, OffsetSpec.latest(), Topics::hasLeader, IsolationLevel.READ_UNCOMMITTED);
+        var earliest =
+                listOffsets(admin, topic, OffsetSpec.earliest(), Topics::hasLeader, IsolationLevel.READ_UNCOMMITTED);
+        var latest = listOffsets(admin, topic, OffsetSpec.latest(), Topics::hasLeader, IsolationLevel.READ_UNCOMMITTED);
         var starts = offsets(earliest, topic);
         var ends = offsets(latest, topic);
         // Ask for these AFTER the ends. Otherwise, new records would look like those of an open transaction.
         Predicate<TopicPartitionInfo> responded = info -> ends.containsKey(info.partition());
         var stables = offsets(
-                ask(admin, topic, OffsetSpec.latest(), responded, IsolationLevel.READ_COMMITTED), topic, responded);
+                listOffsets(admin, topic, OffsetSpec.latest(), responded, IsolationLevel.READ_COMMITTED),
+                topic,
+                responded);
         var partitions = new ArrayList<Partition>();
         for (TopicPartitionInfo info : topic.partitions()) {
             ListOffsetsResultInfo end = ends.get(info.partition());
@@ -123,7 +126,7 @@ final class TopicDescribeCommand extends KafkaCommand {
     }
 
     /** Without a leader, a request would only time out. */
-    private static ListOffsetsResult ask(
+    private static ListOffsetsResult listOffsets(
             Admin admin,
             TopicDescription topic,
             OffsetSpec spec,

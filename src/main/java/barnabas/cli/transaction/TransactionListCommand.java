@@ -53,7 +53,7 @@ final class TransactionListCommand extends KafkaCommand {
 
     @Override
     public Integer call() throws Exception {
-        ListTransactionsOptions which = which();
+        ListTransactionsOptions which = listOptions();
         try (Admin admin = connection.admin()) {
             List<TransactionListing> found = admin.listTransactions(which).all().get().stream()
                     .sorted(Comparator.comparing(TransactionListing::transactionalId))
@@ -72,7 +72,7 @@ final class TransactionListCommand extends KafkaCommand {
         }
     }
 
-    private ListTransactionsOptions which() {
+    private ListTransactionsOptions listOptions() {
         ListTransactionsOptions which = new ListTransactionsOptions();
         if (open || olderThan != null) {
             which.filterStates(TransactionStates.OPEN);

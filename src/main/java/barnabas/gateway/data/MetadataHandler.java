@@ -112,7 +112,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         boolean hasLeader = topic.partitions().stream()
                 .allMatch(partition -> statuses.of(topic, partition).leader() != null);
         if (hasLeader) {
-            metadata.hasHadLeaders(topic.id());
+            metadata.markLeadersElected(topic.id());
         }
         return hasLeader;
     }

@@ -134,12 +134,12 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @return the new path of the damaged file
      */
-    public synchronized Path becomeStranger(long nowMs) {
-        DirectoryMeta stranger = meta.asStranger();
+    public synchronized Path replaceDirectoryId(long nowMs) {
+        DirectoryMeta replaced = meta.withNewDirectoryId();
         try {
             // The new id comes first: with the old id and an empty file, the broker would have forgotten its votes.
-            stranger.write(root);
-            meta = stranger;
+            replaced.write(root);
+            meta = replaced;
             return StateFile.setAside(root, nowMs);
         } catch (IOException e) {
             throw new StorageException("data-dir=" + root + " cannot replace its damaged state.log: " + e, e);

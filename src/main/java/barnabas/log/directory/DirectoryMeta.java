@@ -71,7 +71,7 @@ public record DirectoryMeta(
     }
 
     /** The same broker with a new directory id. From now on, the directory counts as another disk (rule M1). */
-    DirectoryMeta asStranger() {
+    DirectoryMeta withNewDirectoryId() {
         return new DirectoryMeta(formatVersion, clusterId, brokerId, Uuid.randomUuid(), founders());
     }
 

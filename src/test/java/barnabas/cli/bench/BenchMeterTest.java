@@ -15,8 +15,8 @@ class BenchMeterTest {
 
     @Test
     void speedIsMeasuredFromTheStartToTheLastRecord() {
-        meter.done(100, 500 * MS);
-        meter.done(300, 2000 * MS);
+        meter.record(100, 500 * MS);
+        meter.record(300, 2000 * MS);
         var result = meter.result("consume", "orders");
         assertThat(result.seconds()).isEqualTo(2);
         assertThat(result.recordsPerSecond()).isEqualTo(1);
@@ -28,7 +28,7 @@ class BenchMeterTest {
     @Test
     void latencyIsMeasuredFromWhenARecordIsDue() {
         for (int i = 1; i <= 1000; i++) {
-            meter.done(1, 10 * MS, (10 + i) * MS);
+            meter.record(1, 10 * MS, (10 + i) * MS);
         }
         var latency = meter.result("produce", "orders").latencyMs();
         assertThat(latency.p50()).isCloseTo(500, PRECISION);
@@ -40,7 +40,7 @@ class BenchMeterTest {
 
     @Test
     void theResultIsTwoLinesOfTextOrOneJsonObject() {
-        meter.done(1024, 0, 2 * MS);
+        meter.record(1024, 0, 2 * MS);
         var result = meter.result("produce", "orders");
         assertThat(result.text("Sent"))
                 .startsWith(
@@ -56,7 +56,7 @@ class BenchMeterTest {
 
     @Test
     void awaitReturnsWhetherAllRecordsArrived() throws Exception {
-        meter.done(1, 0);
+        meter.record(1, 0);
         assertThat(meter.await(1, 10_000)).isTrue();
         assertThat(meter.await(2, 1)).isFalse();
     }

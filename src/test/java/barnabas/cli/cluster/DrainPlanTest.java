@@ -50,22 +50,23 @@ class DrainPlanTest {
     @Test
     void theNewReplicaComesAfterThoseThatStay() {
         brokers("", "", "");
-        assertThat(drain(1, new int[] {1, 2}, new int[] {2, 3}).away()).isEqualTo(Map.of(partition(0), List.of(2, 3)));
+        assertThat(drain(1, new int[] {1, 2}, new int[] {2, 3}).withBrokerReplaced())
+                .isEqualTo(Map.of(partition(0), List.of(2, 3)));
     }
 
     @Test
     void theReplicasAreSpreadEvenly() {
         brokers("", "", "", "");
         DrainPlan plan = drain(1, new int[] {1}, new int[] {1}, new int[] {1}, new int[] {4});
-        assertThat(plan.away().values()).containsExactlyInAnyOrder(List.of(2), List.of(3), List.of(2));
+        assertThat(plan.withBrokerReplaced().values()).containsExactlyInAnyOrder(List.of(2), List.of(3), List.of(2));
     }
 
     @Test
     void racksWithoutAReplicaArePreferred() {
         brokers("a", "a", "a", "b");
         DrainPlan plan = drain(4, new int[] {4, 1});
-        assertThat(plan.away()).containsEntry(partition(0), List.of(1, 2));
-        assertThat(drain(1, new int[] {1, 2}, new int[] {4}, new int[] {4}).away())
+        assertThat(plan.withBrokerReplaced()).containsEntry(partition(0), List.of(1, 2));
+        assertThat(drain(1, new int[] {1, 2}, new int[] {4}, new int[] {4}).withBrokerReplaced())
                 .containsEntry(partition(0), List.of(2, 4));
     }
 
@@ -73,7 +74,7 @@ class DrainPlanTest {
     void theBrokerBecomesTheLastChoiceWhereItWasThePreferredLeader() {
         brokers("", "", "");
         assertThat(drain(1, new int[] {1, 2, 3}, new int[] {2, 1}, new int[] {1})
-                        .last())
+                        .withBrokerLast())
                 .isEqualTo(Map.of(partition(0), List.of(2, 3, 1)));
     }
 

@@ -22,7 +22,7 @@ class EventLinesTest {
         assertThat(lines.line(new KeptEvent(17, 1, elected)))
                 .isEqualTo("1970-01-01 00:00:01.000  broker 1  orders-3: leads in epoch 5, after 12 ms:"
                         + " broker 2, the former leader, does not answer (before=2)\n");
-        assertThat(lines.lineOfStory(new KeptEvent(17, 1, elected))).doesNotContain("orders-3");
+        assertThat(lines.lineWithoutSubject(new KeptEvent(17, 1, elected))).doesNotContain("orders-3");
     }
 
     @Test

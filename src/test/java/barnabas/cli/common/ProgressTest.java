@@ -25,7 +25,7 @@ class ProgressTest {
         var terminal = new Terminal(
                 System.in, new ByteArrayOutputStream(), new PrintStream(err, true, StandardCharsets.UTF_8), "01");
         try (var progress = new Progress(terminal, "Sending", 10, true)) {
-            progress.at(5);
+            progress.update(5);
         }
         assertThat(err.toByteArray()).isEmpty();
     }

@@ -25,7 +25,7 @@ class DoctorReportTest {
 
     @Test
     void aWarningAboutASettingKeepsItsPlaceInTheFile() {
-        findings.security(new ObjectMapper()
+        findings.checkSecurity(new ObjectMapper()
                 .valueToTree(
                         Map.of("warnings", List.of("barnabas.log.segment-age (node.conf: 3) has no unit: add one"))));
 
@@ -36,13 +36,15 @@ class DoctorReportTest {
     @Test
     void anUnreachableAddressIsReportedWithAdvice() throws Exception {
         try (ServerSocket open = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(findings.hop("broker 1", new BootstrapAddress("127.0.0.1", open.getLocalPort()), "unused"))
+            assertThat(findings.checkConnection(
+                            "broker 1", new BootstrapAddress("127.0.0.1", open.getLocalPort()), "unused"))
                     .isTrue();
         }
-        assertThat(findings.isWell()).isTrue();
-        assertThat(findings.hop("broker 2", new BootstrapAddress("127.0.0.1", ClosedPort.find()), "start it"))
+        assertThat(findings.isHealthy()).isTrue();
+        assertThat(findings.checkConnection(
+                        "broker 2", new BootstrapAddress("127.0.0.1", ClosedPort.find()), "start it"))
                 .isFalse();
-        assertThat(findings.hop(
+        assertThat(findings.checkConnection(
                         "broker 3", new BootstrapAddress("no-such-host.invalid", 9092), "set kafka.advertised-host"))
                 .isFalse();
 
@@ -56,22 +58,22 @@ class DoctorReportTest {
 
     @Test
     void aNearlyFullDiskIsAProblem() {
-        findings.disk("disk of broker 1", "/data", 100L << 30, 50L << 30);
-        findings.disk("disk of broker 2", "/data", -1, -1);
-        assertThat(findings.isWell()).isTrue();
+        findings.checkDisk("disk of broker 1", "/data", 100L << 30, 50L << 30);
+        findings.checkDisk("disk of broker 2", "/data", -1, -1);
+        assertThat(findings.isHealthy()).isTrue();
 
-        findings.disk("disk of broker 3", "/data", 100L << 30, 5L << 30);
+        findings.checkDisk("disk of broker 3", "/data", 100L << 30, 5L << 30);
         assertThat(findings.text()).contains("BAD  disk of broker 3: /data has 5.0 of 100.0 GiB free");
     }
 
     @Test
     void aClockThatIsCertainlyWrongIsAProblem() {
-        findings.clocks(new Clocks(Map.of(1, new Clocks.Skew(-3.4, 12), 2, new Clocks.Skew(1500, 600)), Map.of()));
-        assertThat(findings.isWell()).isTrue();
+        findings.checkClocks(new Clocks(Map.of(1, new Clocks.Skew(-3.4, 12), 2, new Clocks.Skew(1500, 600)), Map.of()));
+        assertThat(findings.isHealthy()).isTrue();
         assertThat(findings.text())
                 .contains("ok   clock of broker 1: 0.003 s behind this machine's, give or take 0.012 s\n");
 
-        findings.clocks(new Clocks(Map.of(3, new Clocks.Skew(-1500, 400)), Map.of()));
+        findings.checkClocks(new Clocks(Map.of(3, new Clocks.Skew(-1500, 400)), Map.of()));
         assertThat(findings.text())
                 .contains("BAD  clock of broker 3: 1.500 s behind this machine's, give or take 0.400 s\n")
                 .contains("NTP");
@@ -79,7 +81,7 @@ class DoctorReportTest {
 
     @Test
     void aBrokerThatHasPausedDeletionByAgeIsReportedWithTheReason() {
-        findings.clocks(new Clocks(Map.of(), Map.of(2, "its clock has jumped")));
+        findings.checkClocks(new Clocks(Map.of(), Map.of(2, "its clock has jumped")));
 
         assertThat(findings.text())
                 .contains("BAD  deletion by age on broker 2: paused")
@@ -88,10 +90,10 @@ class DoctorReportTest {
 
     @Test
     void missingLeadersAndMissingReplicasAreReportedSeparately() {
-        findings.partitions(List.of(topic("orders", ONE, ONE, TWO)));
+        findings.checkPartitions(List.of(topic("orders", ONE, ONE, TWO)));
         assertThat(findings.text()).startsWith("ok   partitions: all 1 have a leader");
 
-        findings.partitions(List.of(topic("orders", ONE, ONE), topic("payments", null)));
+        findings.checkPartitions(List.of(topic("orders", ONE, ONE), topic("payments", null)));
         assertThat(findings.text())
                 .contains("BAD  leaders: 1 partitions have none: payments-0")
                 .contains("BAD  replicas: 1 partitions have a replica that is not in sync: orders-0");
@@ -100,10 +102,11 @@ class DoctorReportTest {
     @Test
     void anOfflineReplicaOfARunningBrokerIsAProblem() {
         List<TopicDescription> topics = List.of(topic("orders", ONE, ONE), topic("payments", ONE, ONE, TWO));
-        findings.offline(1, topics, Set.of(new TopicPartition("orders", 0), new TopicPartition("payments", 0)));
-        assertThat(findings.isWell()).isTrue();
+        findings.checkOfflineReplicas(
+                1, topics, Set.of(new TopicPartition("orders", 0), new TopicPartition("payments", 0)));
+        assertThat(findings.isHealthy()).isTrue();
 
-        findings.offline(2, topics, Set.of(new TopicPartition("payments", 0)));
+        findings.checkOfflineReplicas(2, topics, Set.of(new TopicPartition("payments", 0)));
         assertThat(findings.text())
                 .contains("BAD  replicas of broker 2: 1 are offline although the broker runs: orders-0")
                 .contains("barnabas why orders-0", "barnabas cluster recover");
@@ -117,7 +120,7 @@ class DoctorReportTest {
     @Test
     void aBrokerThatDoesNotServeYetIsReportedWithWhatItWaitsFor() throws Exception {
         findings.start(new ObjectMapper().readTree("{\"self\":2,\"waitsFor\":null}"));
-        assertThat(findings.isWell()).isTrue();
+        assertThat(findings.isHealthy()).isTrue();
         findings.start(
                 new ObjectMapper()
                         .readTree(
@@ -132,6 +135,6 @@ class DoctorReportTest {
         DoctorReport report = new DoctorReport();
         report.unchecked("security", "no management port");
         assertThat(report.text()).startsWith("?    security: not checked").contains("1 check could not be made");
-        assertThat(report.isWell()).isTrue();
+        assertThat(report.isHealthy()).isTrue();
     }
 }

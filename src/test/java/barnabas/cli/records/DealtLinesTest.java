@@ -28,11 +28,11 @@ class DealtLinesTest {
     @Test
     void linesAreExpectedInTurn() throws IOException {
         try (var expected = new DealtLines(InputFile.measure(file), 2)) {
-            expected.came(1, 0, new byte[0]);
-            expected.came(0, 0, new byte[] {'a'});
-            expected.came(0, 1, new byte[] {-1});
-            expected.came(1, 1, new byte[] {'a'});
-            expected.came(0, 2, "last".getBytes(StandardCharsets.US_ASCII));
+            expected.verifyNext(1, 0, new byte[0]);
+            expected.verifyNext(0, 0, new byte[] {'a'});
+            expected.verifyNext(0, 1, new byte[] {-1});
+            expected.verifyNext(1, 1, new byte[] {'a'});
+            expected.verifyNext(0, 2, "last".getBytes(StandardCharsets.US_ASCII));
             assertThat(expected.seen()).isEqualTo(5);
         }
     }
@@ -40,8 +40,8 @@ class DealtLinesTest {
     @Test
     void aWrongLineIsReportedWithItsNumberPartitionAndOffset() throws IOException {
         try (var expected = new DealtLines(InputFile.measure(file), 2)) {
-            expected.came(0, 10, new byte[] {'a'});
-            assertThatThrownBy(() -> expected.came(0, 11, new byte[] {'b', 0}))
+            expected.verifyNext(0, 10, new byte[] {'a'});
+            assertThatThrownBy(() -> expected.verifyNext(0, 11, new byte[] {'b', 0}))
                     .isInstanceOf(CommandFailure.class)
                     .hasMessage("Partition 0, offset 11 has 'b.' instead of line 3, which is '.'.");
         }
@@ -50,8 +50,8 @@ class DealtLinesTest {
     @Test
     void aDuplicatedLineIsReported() throws IOException {
         try (var expected = new DealtLines(InputFile.measure(file), 5)) {
-            expected.came(4, 0, "last".getBytes(StandardCharsets.US_ASCII));
-            assertThatThrownBy(() -> expected.came(4, 1, "last".getBytes(StandardCharsets.US_ASCII)))
+            expected.verifyNext(4, 0, "last".getBytes(StandardCharsets.US_ASCII));
+            assertThatThrownBy(() -> expected.verifyNext(4, 1, "last".getBytes(StandardCharsets.US_ASCII)))
                     .hasMessageContaining("a record is duplicated");
         }
     }
@@ -59,7 +59,8 @@ class DealtLinesTest {
     @Test
     void aRecordWithoutValueIsNotAnEmptyLine() throws IOException {
         try (var expected = new DealtLines(InputFile.measure(file), 2)) {
-            assertThatThrownBy(() -> expected.came(1, 0, null)).hasMessageContaining("no value instead of line 2");
+            assertThatThrownBy(() -> expected.verifyNext(1, 0, null))
+                    .hasMessageContaining("no value instead of line 2");
         }
     }
 

@@ -13,7 +13,7 @@ class SavedLinesTest {
     void produceSaysOnceHowToDropCarriageReturns() {
         var err = new ByteArrayOutputStream();
         SavedLines lines = new SavedLines(new PrintStream(err, true, StandardCharsets.UTF_8));
-        Stream.of("one", "two\r", "three\r").forEach(line -> lines.look(line.getBytes(StandardCharsets.UTF_8)));
+        Stream.of("one", "two\r", "three\r").forEach(line -> lines.check(line.getBytes(StandardCharsets.UTF_8)));
         assertThat(err.toString(StandardCharsets.UTF_8).lines())
                 .singleElement()
                 .asString()

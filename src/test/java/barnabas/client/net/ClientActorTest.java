@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ClientActorTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final ActorSystem system = ActorSystem.create("client-actor");
     private final ClientActor actor = new ClientActor(ClientRuntime.of(system));
@@ -43,7 +43,7 @@ class ClientActorTest {
     @AfterEach
     void terminate() {
         system.terminate();
-        assertThat(system.getWhenTerminated()).succeedsWithin(PATIENCE);
+        assertThat(system.getWhenTerminated()).succeedsWithin(TIMEOUT);
     }
 
     @Test
@@ -56,12 +56,12 @@ class ClientActorTest {
             actor.execute(() -> events.add("newer"));
             actor.execute(actor::stop);
         });
-        assertThat(running).succeedsWithin(PATIENCE);
+        assertThat(running).succeedsWithin(TIMEOUT);
 
         actor.execute(() -> events.add("older"));
         queued.complete(Done.getInstance());
 
-        assertThat(stopped).succeedsWithin(PATIENCE).isNull();
+        assertThat(stopped).succeedsWithin(TIMEOUT).isNull();
         assertThat(events).containsExactly("older", "newer");
     }
 
@@ -73,7 +73,7 @@ class ClientActorTest {
             throw bug;
         });
 
-        assertThat(stopped).succeedsWithin(PATIENCE).extracting(Failure::cause).isSameAs(bug);
+        assertThat(stopped).succeedsWithin(TIMEOUT).extracting(Failure::cause).isSameAs(bug);
     }
 
     @Test
@@ -81,7 +81,7 @@ class ClientActorTest {
         system.terminate();
 
         assertThat(stopped)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .extracting(Failure::message)
                 .isEqualTo("the actor system has terminated");
         assertThat(events).containsExactly("drained", "drained");

@@ -134,7 +134,8 @@ public final class AdminBroker implements AutoCloseable {
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
         features = broker -> OptionalInt.of(FeatureLevel.NEWEST);
-        ActorRef<TransferResponder.Command> doors = Adapter.spawnAnonymous(system, TransferResponder.create(replicas));
+        ActorRef<TransferResponder.Command> responders =
+                Adapter.spawnAnonymous(system, TransferResponder.create(replicas));
         FirstLeaders firstLeaders = new FirstLeaders(
                 leaders, (after, step) -> system.scheduler().scheduleOnce(after, step, system.dispatcher()));
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(AdminHandlers.create(
@@ -150,7 +151,7 @@ public final class AdminBroker implements AutoCloseable {
                                         cache,
                                         leaders,
                                         broker -> OptionalInt.empty(),
-                                        (broker, name) -> doors,
+                                        (broker, name) -> responders,
                                         Adapter.toTyped(system).scheduler()),
                                 system.dispatcher()),
                         client,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** A whole broker in this process. As a static extension, it runs as long as its test class. */
 final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /** A topic with one partition. */
     record Topic(String name, Uuid id) {}
@@ -69,7 +69,7 @@ final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
 
     private void stop() throws Exception {
         node.stop();
-        node.terminated().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        node.terminated().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Its coordinators read their logs. Clients have to connect again. */
@@ -125,7 +125,7 @@ final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
             producer.initTransactions();
             admin.listConsumerGroupOffsets("first")
                     .partitionsToOffsetAndMetadata()
-                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -142,7 +142,7 @@ final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
         try (Admin admin = clients().admin()) {
             Uuid id = admin.createTopics(List.of(new NewTopic(name, 1, (short) 1)))
                     .topicId(name)
-                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return new Topic(name, id);
         }
     }

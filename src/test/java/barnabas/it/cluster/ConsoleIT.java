@@ -42,7 +42,7 @@ class ConsoleIT {
     /** This needs a refresh of the page. */
     private static final Duration COUNT_SHOWN_WITHIN = Duration.ofSeconds(15);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SCREENSHOTS = System.getProperty("console.screenshots", "");
 
     private static final Map<String, String> SCREENS = Map.ofEntries(
@@ -126,7 +126,7 @@ class ConsoleIT {
     }
 
     private static ConditionFactory soon(String what) {
-        return await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(20));
+        return await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(20));
     }
 
     @Test

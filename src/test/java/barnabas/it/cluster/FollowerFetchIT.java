@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 class FollowerFetchIT {
     private static final TopicPartition NEAR = new TopicPartition("near", 0);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Cluster cluster =
             Cluster.barnabas("replica-selector-class = \"org.apache.kafka.common.replica.RackAwareReplicaSelector\"");
@@ -56,7 +56,7 @@ class FollowerFetchIT {
             long[] read = {0};
             readTo(consumer, read, 100);
             await("the consumer reads from the replica in its rack")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> {
                         send(producer, 1);
                         read[0] += consumer.poll(Duration.ofMillis(500)).count();
@@ -72,7 +72,7 @@ class FollowerFetchIT {
 
             near.start();
             await("the consumer uses the replica again when it is in sync")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> {
                         send(producer, 1);
                         read[0] += consumer.poll(Duration.ofMillis(500)).count();
@@ -93,7 +93,7 @@ class FollowerFetchIT {
     }
 
     private static void readTo(Consumer<byte[], byte[]> consumer, long[] read, long wanted) {
-        await("records=" + wanted + " are read").atMost(PATIENCE).until(() -> {
+        await("records=" + wanted + " are read").atMost(TIMEOUT).until(() -> {
             read[0] += consumer.poll(Duration.ofMillis(200)).count();
             return read[0] >= wanted;
         });

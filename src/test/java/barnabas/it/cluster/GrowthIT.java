@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** A cluster grows from one to three brokers. They are restarted, and the first one is lost (rules M2, F1). */
 @Tag("cluster")
 class GrowthIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String TOPIC = "growing";
     private static final TopicPartition ONLY = new TopicPartition(TOPIC, 0);
 
@@ -86,7 +86,7 @@ class GrowthIT {
                     .all()
                     .get(60, TimeUnit.SECONDS);
             await("three replicas are in sync")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(200))
                     .ignoreExceptions()
                     .until(() -> admin.describeTopics(List.of(TOPIC))
@@ -100,7 +100,7 @@ class GrowthIT {
                             == 3);
         }
         await("all three vote")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions()
                 .until(() -> {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("cluster")
 class MetadataSnapshotIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TAKEN = "metadata snapshot at=";
     private static final String CONTINUES = "metadata replay continues with the snapshot";
 
@@ -54,7 +54,7 @@ class MetadataSnapshotIT {
         Path doomed = written(straggler, "doomed");
         straggler.kill();
         await("the other brokers delete the topic")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> {
                     cluster.admin().deleteTopics(List.of("doomed")).all().get(10, TimeUnit.SECONDS);
@@ -71,7 +71,7 @@ class MetadataSnapshotIT {
         straggler.start();
         awaitTopics(straggler.bootstrap(), topics + 1);
         ((BarnabasNode) straggler).broker().awaitLog(CONTINUES);
-        await("the broker removes the deleted topic").atMost(PATIENCE).until(() -> isGone(doomed));
+        await("the broker removes the deleted topic").atMost(TIMEOUT).until(() -> isGone(doomed));
 
         BrokerProcess newcomer = newcomer();
         newcomer.start();
@@ -91,7 +91,7 @@ class MetadataSnapshotIT {
             awaitTopics(node.bootstrap(), topics + 1);
             assertThat(AccessSettings.at(node.bootstrap())).isEqualTo(access);
         }
-        cluster.awaitInSync("kept", PATIENCE);
+        cluster.awaitInSync("kept", TIMEOUT);
     }
 
     /** Writes a record to a topic, and returns the folder of its partition. */
@@ -100,7 +100,7 @@ class MetadataSnapshotIT {
             producer.send(new ProducerRecord<>(topic, new byte[10])).get(60, TimeUnit.SECONDS);
         }
         return await("the folder of the replica exists")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> node.partitionFolder(topic, 0), Files::isDirectory);
     }
@@ -127,7 +127,7 @@ class MetadataSnapshotIT {
 
     private static void awaitTopics(String bootstrap, int count) {
         await("the broker at " + bootstrap + " knows the topics")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(topics(bootstrap)).hasSize(count));
     }

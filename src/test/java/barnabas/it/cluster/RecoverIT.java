@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RecoverIT {
     private static final Path BARNABAS = Path.of(System.getProperty("barnabas.distribution", "target/barnabas"))
             .resolve("bin/barnabas");
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final Cluster cluster = Cluster.barnabas();
 
@@ -59,7 +59,7 @@ class RecoverIT {
         cluster.createTopic("never-written", 1, Map.of());
         send(300);
         awaitSameSizes();
-        cluster.awaitInSync("__consumer_offsets", PATIENCE);
+        cluster.awaitInSync("__consumer_offsets", TIMEOUT);
         Node survivor = cluster.node(2);
         assertThat(recover(survivor, "--lost", "1,3").said()).contains("Nothing was changed: ", "in use");
         for (Node node : cluster.nodes()) {
@@ -88,14 +88,14 @@ class RecoverIT {
             node.launch();
         }
         cluster.nodes().forEach(Node::awaitStarted);
-        cluster.awaitInSync("orders", PATIENCE);
-        cluster.awaitInSync("never-written", PATIENCE);
+        cluster.awaitInSync("orders", TIMEOUT);
+        cluster.awaitInSync("never-written", TIMEOUT);
         assertThat(records(cluster)).isEqualTo(300);
         send(100);
         assertThat(records(cluster)).isEqualTo(400);
         cluster.node(2).kill();
         await("the new brokers accept writes without the survivor")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> {
                     send(1);
@@ -128,7 +128,7 @@ class RecoverIT {
             assertThat(bytes(cut.broker(2))).isGreaterThanOrEqualTo(written);
             assertThat(cut.flushLog(survivor).tokenFiles()).isEmpty();
             machines.restart(cut.nodes());
-            cut.awaitInSync("orders", PATIENCE);
+            cut.awaitInSync("orders", TIMEOUT);
             assertThat(records(cut)).isEqualTo(acknowledged);
         }
     }
@@ -143,7 +143,7 @@ class RecoverIT {
 
     /** An acknowledged record may be missing on one of the three brokers for a moment. */
     private void awaitSameSizes() {
-        await("all brokers have all records").atMost(PATIENCE).until(() -> {
+        await("all brokers have all records").atMost(TIMEOUT).until(() -> {
             Set<List<Map<String, Long>>> segments = new HashSet<>();
             for (Node node : cluster.nodes()) {
                 BrokerProcess broker = ((BarnabasNode) node).broker();

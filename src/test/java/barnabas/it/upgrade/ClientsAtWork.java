@@ -36,7 +36,7 @@ final class ClientsAtWork implements AutoCloseable {
     ClientsAtWork(Cluster cluster) throws Exception {
         this.cluster = cluster;
         cluster.createTopic(TOPIC, PARTITIONS, Map.of());
-        cluster.awaitInSync("__consumer_offsets", MixedCluster.PATIENCE);
+        cluster.awaitInSync("__consumer_offsets", MixedCluster.TIMEOUT);
         workload = new Workload(cluster, TOPIC, PARTITIONS).write("default", Workload.DEFAULTS, RECORDS_PER_SECOND);
         for (String protocol : List.of("classic", "consumer")) {
             ReadingGroup group = new ReadingGroup(protocol, cluster.clients(), TOPIC, PARTITIONS, workload.history());
@@ -83,7 +83,7 @@ final class ClientsAtWork implements AutoCloseable {
         long written = workload.history().verdict().counts().acked();
         for (ReadingGroup group : groups) {
             await(group + " reads the last of " + written)
-                    .atMost(MixedCluster.PATIENCE)
+                    .atMost(MixedCluster.TIMEOUT)
                     .until(() -> group.records() >= written);
             group.close();
         }

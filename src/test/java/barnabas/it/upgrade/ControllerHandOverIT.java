@@ -36,6 +36,6 @@ class ControllerHandOverIT {
 
     private static void awaitMoreRequests(Administrator administrator) {
         long goal = administrator.requests() + REQUESTS_AROUND;
-        await().atMost(MixedCluster.PATIENCE).until(() -> administrator.requests() >= goal);
+        await().atMost(MixedCluster.TIMEOUT).until(() -> administrator.requests() >= goal);
     }
 }

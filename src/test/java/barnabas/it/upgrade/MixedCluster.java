@@ -28,7 +28,7 @@ final class MixedCluster implements AutoCloseable {
     /** A kind of forwarded request: the version of the broker that received it, and that of the controller. */
     record Forwarded(Version asked, Version controller) {}
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int CREATED = 201;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -102,7 +102,7 @@ final class MixedCluster implements AutoCloseable {
 
     void awaitInSync(Node asked) {
         await("no replica is out of sync")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions()
                 .until(() -> {
@@ -149,7 +149,7 @@ final class MixedCluster implements AutoCloseable {
      */
     private void awaitReport(Node node, String path, Predicate<JsonNode> expected) {
         await("broker=" + node.id() + " reports everything at " + path)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> ask(node, path), expected);
     }
 
@@ -177,7 +177,7 @@ final class MixedCluster implements AutoCloseable {
         Version other = other(versions.get(node.id()));
         Commands commands = new Commands(other, cluster.broker(node.id()));
         for (String command : COMMANDS) {
-            await(other + " barnabas " + command).atMost(PATIENCE).untilAsserted(() -> assertThat(commands.run(command))
+            await(other + " barnabas " + command).atMost(TIMEOUT).untilAsserted(() -> assertThat(commands.run(command))
                     .matches(Commands.Ended::isWell));
         }
     }

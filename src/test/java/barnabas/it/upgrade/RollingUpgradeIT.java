@@ -148,7 +148,7 @@ class RollingUpgradeIT {
     private static void theOldVersionRefusesTheData(MixedCluster brokers, Node node, Version old) throws Exception {
         BrokerProcess broker = brokers.cluster().broker(node.id());
         await("broker=" + node.id() + " has recorded the level")
-                .atMost(MixedCluster.PATIENCE)
+                .atMost(MixedCluster.TIMEOUT)
                 .until(() -> level(node) == FeatureLevel.NEWEST);
         assertThat(node.terminate()).isZero();
         brokers.install(node, old);

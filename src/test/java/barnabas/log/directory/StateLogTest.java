@@ -299,7 +299,7 @@ class StateLogTest {
         try (DataDirectory directory = DataDirectory.open(dir, new BrokerId(1), Optional.of("castle"))) {
             before = directory.meta().directoryId();
             Files.write(dir.resolve("state.log"), new byte[] {1, 2, 3});
-            Path aside = directory.becomeStranger(4711);
+            Path aside = directory.replaceDirectoryId(4711);
             assertThat(Files.readAllBytes(aside)).containsExactly(1, 2, 3);
             assertThat(aside).hasFileName("state.log.damaged-4711");
             assertThat(directory.meta().directoryId()).isNotEqualTo(before);
