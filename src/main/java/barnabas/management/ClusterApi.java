@@ -58,13 +58,14 @@ public final class ClusterApi implements Subject {
                 post(api("cluster").slash("voters"), requiresOnCluster(ALTER, voters::change)),
                 get(
                         api("security"),
-                        requiresOnCluster(DESCRIBE, request -> respond(new Views.Security(securityWarnings.get())))),
+                        requiresOnCluster(
+                                DESCRIBE, request -> respond(new ClusterViews.Security(securityWarnings.get())))),
                 get(api("log-levels"), requiresOnCluster(DESCRIBE_CONFIGS, request -> levels.list())),
                 post(api("log-levels"), requiresOnCluster(ALTER_CONFIGS, levels::change)));
     }
 
     private Route broker(Map<String, String> parameters, int id) {
-        Views.BrokerDetail broker = health.broker(
+        ClusterViews.BrokerDetail broker = health.broker(
                 new BrokerId(id), RequestLimits.pageSize(parameters), parameters.getOrDefault("after", ""));
         if (broker == null) {
             throw new Refusal(StatusCodes.NOT_FOUND, "There is no broker " + id + ".");

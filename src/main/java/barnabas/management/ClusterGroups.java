@@ -37,7 +37,7 @@ final class ClusterGroups {
      * The first {@code limit} groups of the cluster after the name {@code after}, in order of their names. A broker
      * that does not answer in time is left out.
      */
-    CompletionStage<NamedPage<Views.GroupSummary>> groups(int limit, String after) {
+    CompletionStage<NamedPage<GroupViews.GroupSummary>> groups(int limit, String after) {
         boolean lacksCoordinator = cluster.lacksLeader(Topic.GROUP_METADATA_TOPIC_NAME);
         return service.<Listed>askAll(
                         cluster.online(), replyTo -> new GroupsResponder.ListGroups(limit, after, replyTo))
@@ -47,7 +47,7 @@ final class ClusterGroups {
                                 .map(page -> new NamedPage<>(page.groups(), page.incomplete(), page.next()))
                                 .toList(),
                         lacksCoordinator || !answers.silent().isEmpty(),
-                        Views.GroupSummary::name,
+                        GroupViews.GroupSummary::name,
                         limit));
     }
 
@@ -66,7 +66,7 @@ final class ClusterGroups {
     }
 
     private CompletionStage<GroupsReader.Found> measured(GroupsResponder.Described described) {
-        Views.Group group = described.group();
+        GroupViews.Group group = described.group();
         return group == null
                 ? CompletableFuture.completedFuture(new GroupsReader.Found(described.error(), null))
                 : measured(withUncommitted(group))
@@ -74,8 +74,8 @@ final class ClusterGroups {
     }
 
     /** The committed offsets, and -1 for the other partitions of the topics that the group has committed or reads. */
-    private List<Views.GroupOffset> withUncommitted(Views.Group group) {
-        Map<String, Map<Integer, Views.GroupOffset>> topics = new TreeMap<>();
+    private List<GroupViews.GroupOffset> withUncommitted(GroupViews.Group group) {
+        Map<String, Map<Integer, GroupViews.GroupOffset>> topics = new TreeMap<>();
         group.members().stream()
                 .flatMap(member -> member.partitions().stream())
                 .forEach(partition -> topics.putIfAbsent(partition.replaceFirst("-\\d+$", ""), new TreeMap<>()));
@@ -87,7 +87,7 @@ final class ClusterGroups {
             for (int partition = 0;
                     topic != null && partition < topic.partitions().size();
                     partition++) {
-                offsets.putIfAbsent(partition, new Views.GroupOffset(name, partition, -1, "", null, null, null));
+                offsets.putIfAbsent(partition, new GroupViews.GroupOffset(name, partition, -1, "", null, null, null));
             }
         });
         return topics.values().stream()
@@ -96,8 +96,8 @@ final class ClusterGroups {
     }
 
     /** Adds the lag to the offsets. The leaders of the partitions know it. */
-    private CompletionStage<List<Views.GroupOffset>> measured(List<Views.GroupOffset> offsets) {
-        Views.GroupOffset[] measured = offsets.toArray(Views.GroupOffset[]::new);
+    private CompletionStage<List<GroupViews.GroupOffset>> measured(List<GroupViews.GroupOffset> offsets) {
+        GroupViews.GroupOffset[] measured = offsets.toArray(GroupViews.GroupOffset[]::new);
         List<Integer> places = IntStream.range(0, measured.length).boxed().toList();
         return GroupResponders.askLeaders(
                         places,
@@ -107,7 +107,7 @@ final class ClusterGroups {
     }
 
     /** If the leader does not answer, its offsets stay without a lag. */
-    private CompletableFuture<?> measure(BrokerId leader, List<Integer> places, Views.GroupOffset[] offsets) {
+    private CompletableFuture<?> measure(BrokerId leader, List<Integer> places, GroupViews.GroupOffset[] offsets) {
         List<GroupsResponder.Position> positions = places.stream()
                 .map(place -> offsets[place])
                 .map(offset -> new GroupsResponder.Position(offset.topic(), offset.partition(), offset.committed()))

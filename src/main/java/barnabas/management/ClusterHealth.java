@@ -45,26 +45,26 @@ final class ClusterHealth {
         this.waitsFor = waitsFor;
     }
 
-    Views.Brokers brokers() {
+    ClusterViews.Brokers brokers() {
         MetadataImage image = cluster.image();
-        List<Views.Broker> brokers = image.brokers().values().stream()
-                .map(broker -> new Views.Broker(
+        List<ClusterViews.Broker> brokers = image.brokers().values().stream()
+                .map(broker -> new ClusterViews.Broker(
                         broker.id().value(),
                         broker.host(),
                         broker.port(),
                         broker.rack(),
                         cluster.leaders().isAlive(broker.id())))
-                .sorted(Comparator.comparingInt(Views.Broker::id))
+                .sorted(Comparator.comparingInt(ClusterViews.Broker::id))
                 .toList();
-        return new Views.Brokers(image.clusterId(), controller(), brokers);
+        return new ClusterViews.Brokers(image.clusterId(), controller(), brokers);
     }
 
-    Views.Cluster cluster() {
+    ClusterViews.Cluster cluster() {
         MetadataImage image = cluster.image();
         PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         Map<BrokerId, Load> loads = new TreeMap<>();
         image.brokers().keySet().forEach(id -> loads.put(id, new Load()));
-        List<Views.Troubled> troubled = new ArrayList<>();
+        List<ClusterViews.Troubled> troubled = new ArrayList<>();
         int partitions = 0;
         int underReplicated = 0;
         int leaderless = 0;
@@ -81,7 +81,7 @@ final class ClusterHealth {
                 }
             }
         }
-        return new Views.Cluster(
+        return new ClusterViews.Cluster(
                 image.clusterId(),
                 controller(),
                 cluster.self().value(),
@@ -107,8 +107,9 @@ final class ClusterHealth {
         }
     }
 
-    private static Views.Troubled troubled(TopicImage topic, PartitionImage partition, PartitionStatus standing) {
-        return new Views.Troubled(
+    private static ClusterViews.Troubled troubled(
+            TopicImage topic, PartitionImage partition, PartitionStatus standing) {
+        return new ClusterViews.Troubled(
                 topic.name(),
                 partition.partition(),
                 leader(standing),
@@ -121,7 +122,7 @@ final class ClusterHealth {
      * A broker and the first {@code limit} of its replicas behind {@code after}, in order of topic and partition.
      * {@code after} has the form {@code orders-3}. Null if the broker does not exist.
      */
-    Views.@Nullable BrokerDetail broker(BrokerId id, int limit, String after) {
+    ClusterViews.@Nullable BrokerDetail broker(BrokerId id, int limit, String after) {
         MetadataImage image = cluster.image();
         BrokerImage broker = image.brokers().get(id);
         if (broker == null) {
@@ -130,7 +131,7 @@ final class ClusterHealth {
         PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
         Place from = Place.parse(after);
         Map<BrokerId, Load> loads = new TreeMap<>();
-        List<Views.Hosted> hosted = new ArrayList<>();
+        List<ClusterViews.Hosted> hosted = new ArrayList<>();
         for (TopicImage topic : image.topics().values().stream().sorted(BY_NAME).toList()) {
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.replicas().contains(id)) {
@@ -143,13 +144,13 @@ final class ClusterHealth {
             }
         }
         boolean more = hosted.size() > limit;
-        List<Views.Hosted> page = more ? List.copyOf(hosted.subList(0, limit)) : hosted;
-        Views.Hosted last = more ? page.get(limit - 1) : null;
+        List<ClusterViews.Hosted> page = more ? List.copyOf(hosted.subList(0, limit)) : hosted;
+        ClusterViews.Hosted last = more ? page.get(limit - 1) : null;
         Map<String, String> listeners = new TreeMap<>();
         broker.listeners().forEach((name, place) -> listeners.put(name, place.host() + ":" + place.port()));
         listeners.remove(BrokerImage.AMONG_BROKERS);
         Integer controller = controller();
-        return new Views.BrokerDetail(
+        return new ClusterViews.BrokerDetail(
                 load(broker, loads.getOrDefault(id, new Load())),
                 controller != null && controller == id.value(),
                 listeners,
@@ -172,7 +173,7 @@ final class ClusterHealth {
         }
     }
 
-    private static Views.Hosted hosted(
+    private static ClusterViews.Hosted hosted(
             TopicImage topic, PartitionImage partition, PartitionStatus standing, BrokerId id) {
         Leader leader = standing.leader();
         String role;
@@ -183,11 +184,11 @@ final class ClusterHealth {
         } else {
             role = standing.inSync().contains(id) ? "in-sync" : "behind";
         }
-        return new Views.Hosted(topic.name(), partition.partition(), role, leader(standing));
+        return new ClusterViews.Hosted(topic.name(), partition.partition(), role, leader(standing));
     }
 
-    private Views.BrokerState load(BrokerImage broker, Load load) {
-        return new Views.BrokerState(
+    private ClusterViews.BrokerState load(BrokerImage broker, Load load) {
+        return new ClusterViews.BrokerState(
                 broker.id().value(),
                 broker.host(),
                 broker.port(),

@@ -69,11 +69,11 @@ final class ClusterMessages {
     }
 
     /** Adds to each message of a transaction how that has ended, if its partition's leader says so. Never fails. */
-    CompletionStage<List<Views.Message>> withOutcomes(TopicImage topic, List<Views.Message> messages) {
+    CompletionStage<List<MessageViews.Message>> withOutcomes(TopicImage topic, List<MessageViews.Message> messages) {
         boolean allAnswer = cluster.image().featureLevel() >= MessagesResponder.OUTCOMES_LEVEL;
         Map<BrokerId, Map<Integer, Transactional>> questions = new HashMap<>();
         for (int place = 0; place < messages.size(); place++) {
-            Views.Message message = messages.get(place);
+            MessageViews.Message message = messages.get(place);
             BrokerId broker = allAnswer ? reader(topic, message.partition()) : cluster.self();
             if (message.producerId() != null && broker != null) {
                 questions
@@ -92,7 +92,7 @@ final class ClusterMessages {
                                                 .values()),
                                         replyTo)))
                 .thenApply(answers -> {
-                    List<Views.Message> all = new ArrayList<>(messages);
+                    List<MessageViews.Message> all = new ArrayList<>(messages);
                     answers.told().forEach((broker, answer) -> {
                         Iterator<String> outcomes = answer.outcomes().iterator();
                         questions

@@ -49,7 +49,7 @@ final class ClusterTransactions {
      * The first {@code limit} matching ids of the cluster after {@code after}, in their order. A broker that does not
      * answer in time is left out.
      */
-    CompletionStage<NamedPage<Views.TransactionSummary>> transactions(
+    CompletionStage<NamedPage<TransactionViews.TransactionSummary>> transactions(
             TransactionFilter filter, int limit, String after) {
         if (cluster.image().topic(Topic.TRANSACTION_STATE_TOPIC_NAME) == null) {
             return CompletableFuture.completedFuture(new NamedPage<>(List.of(), false, null));
@@ -64,19 +64,19 @@ final class ClusterTransactions {
                                 .map(page -> new NamedPage<>(page.transactions(), page.incomplete(), page.next()))
                                 .toList(),
                         lacksCoordinator || !answers.silent().isEmpty(),
-                        Views.TransactionSummary::id,
+                        TransactionViews.TransactionSummary::id,
                         limit));
     }
 
     /** The id's transaction. Fails with a {@link Refusal} if there is none, or if it cannot be read now. */
-    CompletionStage<Views.Transaction> transaction(String id) {
+    CompletionStage<TransactionViews.Transaction> transaction(String id) {
         return service.<Described>ask(
                         coordinator(id), replyTo -> new TransactionsResponder.DescribeTransaction(id, replyTo))
                 .handle((described, late) -> {
                     if (described == null || described.error() != Errors.NONE) {
                         throw silent(id);
                     }
-                    Views.Transaction transaction = described.transaction();
+                    TransactionViews.Transaction transaction = described.transaction();
                     if (transaction == null) {
                         throw unknown(id);
                     }
@@ -85,13 +85,13 @@ final class ClusterTransactions {
     }
 
     /** Aborts the id's open transaction, and fences its producer. Fails with a {@link Refusal}. */
-    CompletionStage<Views.AbortedTransaction> abort(String id) {
+    CompletionStage<TransactionViews.AbortedTransaction> abort(String id) {
         return service.within(ABORT_MAX)
                 .<Outcome>ask(coordinator(id), replyTo -> new TransactionsResponder.AbortTransaction(id, replyTo))
                 .handle((outcome, late) -> {
                     switch (outcome == null ? Errors.REQUEST_TIMED_OUT : outcome.error()) {
                         case NONE -> {
-                            return new Views.AbortedTransaction(id);
+                            return new TransactionViews.AbortedTransaction(id);
                         }
                         case TRANSACTIONAL_ID_NOT_FOUND -> throw unknown(id);
                         case INVALID_TXN_STATE -> throw new Refusal(
@@ -132,7 +132,7 @@ final class ClusterTransactions {
     }
 
     /** The open transactions of a partition. Fails with a {@link Refusal} if its leader cannot be asked. */
-    CompletionStage<Views.PartitionTransactions> of(String topic, int partition) {
+    CompletionStage<TransactionViews.PartitionTransactions> of(String topic, int partition) {
         return open(topic, partition).thenCompose(first -> {
             if (first.transactions().isEmpty()) {
                 return CompletableFuture.completedFuture(view(first, Map.of(), false));
@@ -146,9 +146,9 @@ final class ClusterTransactions {
      * Adds what the coordinators know. If they do not know a transaction, it may have ended meanwhile, so the leader is
      * asked again.
      */
-    private CompletionStage<Views.PartitionTransactions> joined(
-            String topic, int partition, Open first, NamedPage<Views.TransactionSummary> page) {
-        Map<Long, Views.TransactionSummary> known = new HashMap<>();
+    private CompletionStage<TransactionViews.PartitionTransactions> joined(
+            String topic, int partition, Open first, NamedPage<TransactionViews.TransactionSummary> page) {
+        Map<Long, TransactionViews.TransactionSummary> known = new HashMap<>();
         page.items().forEach(transaction -> known.put(transaction.producerId(), transaction));
         boolean complete = !page.incomplete() && page.next() == null;
         return first.transactions().stream().allMatch(open -> known.containsKey(open.producerId()))
@@ -177,9 +177,9 @@ final class ClusterTransactions {
     }
 
     /** @param complete whether all coordinators have said what they know */
-    private static Views.PartitionTransactions view(
-            Open open, Map<Long, Views.TransactionSummary> known, boolean complete) {
-        return new Views.PartitionTransactions(
+    private static TransactionViews.PartitionTransactions view(
+            Open open, Map<Long, TransactionViews.TransactionSummary> known, boolean complete) {
+        return new TransactionViews.PartitionTransactions(
                 open.lastStableOffset(),
                 open.highWatermark(),
                 open.transactions().stream()
@@ -187,9 +187,9 @@ final class ClusterTransactions {
                         .toList());
     }
 
-    private static Views.PartitionTransaction view(
-            OpenTransaction open, Views.@Nullable TransactionSummary known, boolean complete) {
-        return new Views.PartitionTransaction(
+    private static TransactionViews.PartitionTransaction view(
+            OpenTransaction open, TransactionViews.@Nullable TransactionSummary known, boolean complete) {
+        return new TransactionViews.PartitionTransaction(
                 open.producerId(),
                 open.producerEpoch(),
                 open.firstOffset(),

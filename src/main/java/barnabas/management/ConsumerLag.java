@@ -27,15 +27,15 @@ final class ConsumerLag {
         return Math.max(0, log.latestOffset() - (committed < 0 ? log.earliestOffset() : committed));
     }
 
-    static Views.Lag of(Replica replica, long committed, long nowMs) {
+    static GroupViews.Lag of(Replica replica, long committed, long nowMs) {
         Replica.Snapshot log = replica.snapshot();
         try {
-            return new Views.Lag(
+            return new GroupViews.Lag(
                     log.latestOffset(),
                     records(log, committed),
                     seconds(replica, log, committed < 0 ? log.earliestOffset() : committed, nowMs));
         } catch (CorruptBatchException | IOException unreadable) {
-            return new Views.Lag(log.latestOffset(), records(log, committed), null);
+            return new GroupViews.Lag(log.latestOffset(), records(log, committed), null);
         }
     }
 

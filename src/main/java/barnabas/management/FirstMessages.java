@@ -21,7 +21,7 @@ final class FirstMessages implements Gathering {
     /** The partitions whose end is not reached. */
     private final Set<Integer> unread = new TreeSet<>();
 
-    private final List<Views.Message> found = new ArrayList<>();
+    private final List<MessageViews.Message> found = new ArrayList<>();
     private int scanned;
     private long scannedBytes;
     private long givenBytes;
@@ -50,10 +50,10 @@ final class FirstMessages implements Gathering {
         if (log != null && record.offset() < log.end()) { // otherwise it was written after the query began
             scanned++;
             scannedBytes += read.bytes();
-            if (MessageViews.matches(record, filter)) {
-                Views.Message message = MessageViews.of(read, query.bytes());
+            if (RecordViews.matches(record, filter)) {
+                MessageViews.Message message = RecordViews.of(read, query.bytes());
                 found.add(message);
-                givenBytes += MessageViews.size(message, query.bytes());
+                givenBytes += RecordViews.size(message, query.bytes());
             }
             isReadTo(record.partition(), record.offset() + 1);
         }
@@ -80,14 +80,15 @@ final class FirstMessages implements Gathering {
     }
 
     @Override
-    public Views.Messages result(List<Integer> leaderless) {
-        List<Views.Reach> reached = new ArrayList<>();
-        logs.forEach((partition, log) -> reached.add(new Views.Reach(
+    public MessageViews.Messages result(List<Integer> leaderless) {
+        List<MessageViews.Reach> reached = new ArrayList<>();
+        logs.forEach((partition, log) -> reached.add(new MessageViews.Reach(
                 partition,
                 log.start(),
                 log.end(),
                 log.nearest(query.from()),
                 next.getOrDefault(partition, log.end()))));
-        return new Views.Messages(found.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, ended());
+        return new MessageViews.Messages(
+                found.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, ended());
     }
 }

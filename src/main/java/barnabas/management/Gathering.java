@@ -15,9 +15,9 @@ interface Gathering {
     /** About how many bytes of keys, values and headers one response contains. */
     long GIVEN_BYTES_MAX = 4 << 20;
 
-    Comparator<Views.Message> BY_TIME = Comparator.comparingLong(Views.Message::timestampMs)
-            .thenComparingInt(Views.Message::partition)
-            .thenComparingLong(Views.Message::offset);
+    Comparator<MessageViews.Message> BY_TIME = Comparator.comparingLong(MessageViews.Message::timestampMs)
+            .thenComparingInt(MessageViews.Message::partition)
+            .thenComparingLong(MessageViews.Message::offset);
 
     /** The start and end offsets of a partition's log. */
     record Log(long start, long end) {
@@ -44,5 +44,5 @@ interface Gathering {
     boolean isReadTo(int partition, long offset);
 
     /** The messages in order of time, across all partitions. */
-    Views.Messages result(List<Integer> leaderless);
+    MessageViews.Messages result(List<Integer> leaderless);
 }

@@ -6,9 +6,9 @@ import java.util.List;
 final class GroupMetrics {
     private GroupMetrics() {}
 
-    static void add(Families families, List<Views.Group> groups) {
+    static void add(Families families, List<GroupViews.Group> groups) {
         families.gauge("barnabas_groups", "Groups that this broker coordinates.", groups.size());
-        for (Views.Group group : groups) {
+        for (GroupViews.Group group : groups) {
             families.gauge(
                     "kafka_consumergroup_members",
                     "Members of a group.",
@@ -19,7 +19,7 @@ final class GroupMetrics {
         }
     }
 
-    private static void add(Families families, String group, Views.GroupOffset offset) {
+    private static void add(Families families, String group, GroupViews.GroupOffset offset) {
         String[] labels = {
             "consumergroup", group, "topic", offset.topic(), "partition", Integer.toString(offset.partition())
         };

@@ -50,7 +50,7 @@ final class GroupSeeks {
      * Sets the offsets. If the order is a dry run, nothing is stored. The visitor needs what OffsetFetch and OffsetCommit
      * require, and does not see or change offsets in topics that it may not describe.
      */
-    CompletionStage<Views.Sought> seek(HttpRequest request, String group, SeekOrder order) {
+    CompletionStage<GroupViews.Sought> seek(HttpRequest request, String group, SeekOrder order) {
         // BEFORE anything is looked up, because an error would reveal what exists.
         if (order.toGroup() != null) {
             Visitor.require(request, AclOperation.DESCRIBE, ResourceType.GROUP, order.toGroup());
@@ -74,11 +74,11 @@ final class GroupSeeks {
     }
 
     /** Deletes the group and all its offsets. */
-    CompletionStage<Views.DeletedGroup> delete(String group) {
+    CompletionStage<GroupViews.DeletedGroup> delete(String group) {
         return service.<Outcome>ask(coordinator(group), replyTo -> new GroupsResponder.DeleteGroup(group, replyTo))
                 .handle((outcome, late) -> {
                     require(group, outcome);
-                    return new Views.DeletedGroup(group);
+                    return new GroupViews.DeletedGroup(group);
                 });
     }
 
@@ -89,8 +89,8 @@ final class GroupSeeks {
                         throw notNow(group);
                     }
                     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
-                    Views.Group found = described.group();
-                    (found == null ? List.<Views.GroupOffset>of() : found.offsets())
+                    GroupViews.Group found = described.group();
+                    (found == null ? List.<GroupViews.GroupOffset>of() : found.offsets())
                             .stream()
                                     .filter(offset -> offset.committed() >= 0) // a negative offset is no position
                                     .filter(offset -> visitor.mayDescribe(ResourceType.TOPIC, offset.topic()))
@@ -233,16 +233,16 @@ final class GroupSeeks {
                 StatusCodes.SERVICE_UNAVAILABLE, "The leader of '" + partition + "' does not respond. Try again.");
     }
 
-    private static Views.Sought sought(
+    private static GroupViews.Sought sought(
             String group,
             SortedMap<TopicPartition, Long> before,
             SortedMap<TopicPartition, Long> after,
             SeekOrder order) {
-        return new Views.Sought(
+        return new GroupViews.Sought(
                 group,
                 order.dryRun(),
                 after.entrySet().stream()
-                        .map(to -> new Views.OffsetMove(
+                        .map(to -> new GroupViews.OffsetMove(
                                 to.getKey().topic(), to.getKey().partition(), before.get(to.getKey()), to.getValue()))
                         .toList());
     }

@@ -58,12 +58,12 @@ public final class GroupsApi implements Subject {
 
     private Route list(HttpRequest request) {
         Visitor visitor = Visitor.of(request);
-        return respondLater(
-                new VisibleList<>(groups::groups, Views.GroupSummary::name, name -> visitor.mayDescribe(GROUP, name))
-                        .page(
-                                RequestLimits.pageSize(Parameters.of(request)),
-                                request.getUri().query().getOrElse("after", ""))
-                        .thenApply(page -> new Views.Groups(page.items(), page.incomplete(), page.next())));
+        return respondLater(new VisibleList<>(
+                        groups::groups, GroupViews.GroupSummary::name, name -> visitor.mayDescribe(GROUP, name))
+                .page(
+                        RequestLimits.pageSize(Parameters.of(request)),
+                        request.getUri().query().getOrElse("after", ""))
+                .thenApply(page -> new GroupViews.Groups(page.items(), page.incomplete(), page.next())));
     }
 
     private Route describe(HttpRequest request, String name) {

@@ -36,7 +36,7 @@ final class GroupsReader {
             .thenComparing(org.apache.kafka.common.TopicPartition::partition);
 
     /** A group, or the error that prevented reading it. If there is neither, the group does not exist. */
-    record Found(Errors error, Views.@Nullable Group group) {}
+    record Found(Errors error, GroupViews.@Nullable Group group) {}
 
     private final GroupCoordinators coordinators;
     private final MetadataCache metadata;
@@ -52,15 +52,15 @@ final class GroupsReader {
      * The first {@code limit} groups after the name {@code after} that this broker coordinates, in order of their
      * names.
      */
-    CompletionStage<Views.Groups> groups(int limit, String after) {
+    CompletionStage<GroupViews.Groups> groups(int limit, String after) {
         return coordinators.views().thenApply(views -> page(views, limit, after));
     }
 
-    private static Views.Groups page(GroupCoordinators.Views views, int limit, String after) {
+    private static GroupViews.Groups page(GroupCoordinators.Views views, int limit, String after) {
         NamedPage<GroupView> page = NamedPage.of(views.groups(), GroupView::id, limit, after);
-        return new Views.Groups(
+        return new GroupViews.Groups(
                 page.items().stream()
-                        .map(group -> new Views.GroupSummary(
+                        .map(group -> new GroupViews.GroupSummary(
                                 group.id(),
                                 group.type(),
                                 group.state(),
@@ -76,7 +76,7 @@ final class GroupsReader {
      *
      * @param blocking reads one record from each partition in which a group lags
      */
-    CompletionStage<List<Views.Group>> all(Executor blocking) {
+    CompletionStage<List<GroupViews.Group>> all(Executor blocking) {
         return coordinators
                 .views()
                 .thenApplyAsync(
@@ -88,7 +88,7 @@ final class GroupsReader {
     }
 
     /** Without a commit, a partition has no lag here: its old records would fire alerts for a group that skips them. */
-    private Views.Group measured(Views.Group group) {
+    private GroupViews.Group measured(GroupViews.Group group) {
         return group.with(group.offsets().stream()
                 .map(offset -> offset.committed() < 0
                         ? offset
@@ -109,8 +109,8 @@ final class GroupsReader {
         return new Found(view.error(), group == null ? null : view(group));
     }
 
-    private static Views.Group view(GroupView group) {
-        return new Views.Group(
+    private static GroupViews.Group view(GroupView group) {
+        return new GroupViews.Group(
                 group.id(),
                 group.type(),
                 group.state(),
@@ -126,7 +126,7 @@ final class GroupsReader {
                         .map(offset -> offset(offset.getKey(), offset.getValue()))
                         .toList(),
                 group.rebalances().stream()
-                        .map(rebalance -> new Views.GroupRebalance(
+                        .map(rebalance -> new GroupViews.GroupRebalance(
                                 rebalance.cause(),
                                 rebalance.by(),
                                 rebalance.startedMs(),
@@ -135,8 +135,8 @@ final class GroupsReader {
                         .toList());
     }
 
-    private static Views.GroupMember member(DescribedGroupMember member, String protocolType) {
-        return new Views.GroupMember(
+    private static GroupViews.GroupMember member(DescribedGroupMember member, String protocolType) {
+        return new GroupViews.GroupMember(
                 member.memberId(),
                 member.groupInstanceId(),
                 member.clientId(),
@@ -164,8 +164,8 @@ final class GroupsReader {
         }
     }
 
-    private static Views.GroupOffset offset(TopicPartition partition, CommittedOffset committed) {
-        return new Views.GroupOffset(
+    private static GroupViews.GroupOffset offset(TopicPartition partition, CommittedOffset committed) {
+        return new GroupViews.GroupOffset(
                 partition.topic(), partition.partition(), committed.offset(), committed.metadata(), null, null, null);
     }
 
@@ -194,9 +194,11 @@ final class GroupsReader {
     }
 
     /** The lag according to the replica on this broker, unknown if there is none. */
-    Views.Lag lag(String name, int partition, long committed) {
+    GroupViews.Lag lag(String name, int partition, long committed) {
         Replica replica = replica(name, partition);
-        return replica == null ? Views.Lag.UNKNOWN : ConsumerLag.of(replica, committed, System.currentTimeMillis());
+        return replica == null
+                ? GroupViews.Lag.UNKNOWN
+                : ConsumerLag.of(replica, committed, System.currentTimeMillis());
     }
 
     /**

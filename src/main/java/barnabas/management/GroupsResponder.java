@@ -37,13 +37,13 @@ public final class GroupsResponder {
     /** Requests a page of groups. The response is {@link Listed}. */
     record ListGroups(int limit, String after, ActorRef<Listed> replyTo) implements Command {}
 
-    record Listed(Views.Groups groups) implements Answer {}
+    record Listed(GroupViews.Groups groups) implements Answer {}
 
     /** Requests the description of a group. The response is {@link Described}. */
     record DescribeGroup(String group, ActorRef<Described> replyTo) implements Command {}
 
     /** The result of {@link GroupsReader#group}. */
-    record Described(Errors error, Views.@Nullable Group group) implements Answer {}
+    record Described(Errors error, GroupViews.@Nullable Group group) implements Answer {}
 
     /** An offset that a group has committed. */
     record Position(String topic, int partition, long committed) {}
@@ -52,7 +52,7 @@ public final class GroupsResponder {
     record MeasureLags(List<Position> positions, ActorRef<Measured> replyTo) implements Command {}
 
     /** The lags, in the order of the positions. */
-    record Measured(List<Views.Lag> lags) implements Answer {}
+    record Measured(List<GroupViews.Lag> lags) implements Answer {}
 
     /** A partition whose offsets are requested. */
     record At(String topic, int partition) {}

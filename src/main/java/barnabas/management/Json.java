@@ -21,6 +21,9 @@ import java.util.concurrent.CompletionStage;
 final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
+    /** {@code error} is a message for people. */
+    record Failure(String error) {}
+
     private Json() {}
 
     static HttpResponse ok(Object view) {
@@ -38,7 +41,7 @@ final class Json {
 
     /** @param sentence the error message for people */
     static HttpResponse failure(StatusCode status, String sentence) {
-        return response(status, new Views.Failure(sentence));
+        return response(status, new Failure(sentence));
     }
 
     /** An error response for a handler that returns a stage. */

@@ -53,7 +53,7 @@ record LeaderRoute(MetadataCache metadata, Transfers transfers) {
 
     private static HttpResponse response(Errors outcome, int to) {
         return switch (outcome) {
-            case NONE -> Json.ok(new Views.Moved(to));
+            case NONE -> Json.ok(new TopicViews.Moved(to));
             case PREFERRED_LEADER_NOT_AVAILABLE -> Json.failure(
                     StatusCodes.CONFLICT, "Broker " + to + " is not in sync, or did not catch up in time.");
             case REASSIGNMENT_IN_PROGRESS -> Json.failure(

@@ -81,7 +81,7 @@ public final class LoadApi implements Subject {
         long sinceMs = Parameters.number(Parameters.of(request), "since", 0, Long.MAX_VALUE, 0);
         return respondLater(traffic.<TrafficResponder.Answer>askAll(
                         cluster.registered(), replyTo -> new TrafficResponder.Ask(sinceMs, replyTo))
-                .thenApply(answers -> new Views.Traffic(
+                .thenApply(answers -> new LoadViews.Traffic(
                         answers.told().values().stream()
                                 .map(TrafficResponder.Answer::traffic)
                                 .toList(),
@@ -90,13 +90,13 @@ public final class LoadApi implements Subject {
 
     private Route load() {
         return respondLater(load.askEach(cluster.registered(), this::loadOf)
-                .thenApply(answers -> new Views.Load(
+                .thenApply(answers -> new LoadViews.Load(
                         System.currentTimeMillis(),
                         List.copyOf(answers.told().values()),
                         BrokerId.numbers(answers.silent()))));
     }
 
-    private CompletionStage<Views.BrokerLoad> loadOf(BrokerId broker) {
+    private CompletionStage<LoadViews.BrokerLoad> loadOf(BrokerId broker) {
         long askedNanos = System.nanoTime();
         return load.ask(broker, LoadResponder.Tell::new)
                 .thenApply(told -> timed(broker, told, System.nanoTime() - askedNanos));
@@ -106,7 +106,7 @@ public final class LoadApi implements Subject {
      * The other broker read its clock at some moment between the question and the answer. The middle is assumed, so the
      * error is at most half of that time.
      */
-    private Views.BrokerLoad timed(BrokerId broker, LoadResponder.Told told, long tookNanos) {
+    private LoadViews.BrokerLoad timed(BrokerId broker, LoadResponder.Told told, long tookNanos) {
         if (broker.equals(cluster.self())) {
             return told.load();
         }

@@ -50,14 +50,14 @@ final class LoadReader {
         this.clockDoubt = clockDoubt;
     }
 
-    CompletionStage<Views.BrokerLoad> read(Executor blocking) {
+    CompletionStage<LoadViews.BrokerLoad> read(Executor blocking) {
         return coordinators.views().thenApplyAsync(views -> read(views.groups()), blocking);
     }
 
-    private Views.BrokerLoad read(List<GroupView> coordinated) {
+    private LoadViews.BrokerLoad read(List<GroupView> coordinated) {
         Map<String, TopicMeter> topics = meters.topics();
         Led led = led();
-        return new Views.BrokerLoad(
+        return new LoadViews.BrokerLoad(
                 cluster.self().value(),
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos),
                 0,
@@ -81,9 +81,9 @@ final class LoadReader {
                 clockDoubt.get().orElse(null));
     }
 
-    private static Views.ProcessLoad process() {
+    private static LoadViews.ProcessLoad process() {
         Runtime java = Runtime.getRuntime();
-        return new Views.ProcessLoad(
+        return new LoadViews.ProcessLoad(
                 ProcessHandle.current()
                         .info()
                         .totalCpuDuration()
@@ -115,20 +115,20 @@ final class LoadReader {
         return new Led(led, underReplicated);
     }
 
-    private static Views.TopicLoad topic(String name, TopicMeter meter) {
-        return new Views.TopicLoad(name, meter.messagesIn(), meter.bytesIn(), meter.bytesOut());
+    private static LoadViews.TopicLoad topic(String name, TopicMeter meter) {
+        return new LoadViews.TopicLoad(name, meter.messagesIn(), meter.bytesIn(), meter.bytesOut());
     }
 
-    private static long bytes(Views.TopicLoad topic) {
+    private static long bytes(LoadViews.TopicLoad topic) {
         return topic.bytesIn() + topic.bytesOut();
     }
 
-    private Views.GroupLoad group(GroupView group) {
-        return new Views.GroupLoad(
+    private LoadViews.GroupLoad group(GroupView group) {
+        return new LoadViews.GroupLoad(
                 group.id(), group.state(), group.description().members().size(), groups.lagRecords(group.offsets()));
     }
 
-    private static long lag(Views.GroupLoad group) {
+    private static long lag(LoadViews.GroupLoad group) {
         return group.lagRecords() == null ? -1 : group.lagRecords();
     }
 }

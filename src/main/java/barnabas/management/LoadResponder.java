@@ -22,7 +22,7 @@ public final class LoadResponder {
     record Tell(ActorRef<Told> replyTo) implements Command {}
 
     /** @param timeMs this broker's time when it answered */
-    record Told(long timeMs, Views.BrokerLoad load) implements BrokerService.CompressedMessage {}
+    record Told(long timeMs, LoadViews.BrokerLoad load) implements BrokerService.CompressedMessage {}
 
     private LoadResponder() {}
 

@@ -27,7 +27,7 @@ final class LogLevels {
     private final LoggerLevels loggers = LoggerLevels.ofProcess();
 
     Route list() {
-        return respond(new Views.LogLevels(loggers.own()));
+        return respond(new ClusterViews.LogLevels(loggers.own()));
     }
 
     Route change(HttpRequest request) {
@@ -51,6 +51,6 @@ final class LogLevels {
                     StatusCodes.BAD_REQUEST, "Too many loggers have their own level. Limit: " + LEVELS_MAX + ".");
         }
         loggers.set(name, known ? wanted.asText() : null);
-        return CompletableFuture.completedFuture(Json.ok(new Views.LogLevels(loggers.own())));
+        return CompletableFuture.completedFuture(Json.ok(new ClusterViews.LogLevels(loggers.own())));
     }
 }

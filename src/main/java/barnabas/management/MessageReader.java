@@ -57,7 +57,7 @@ final class MessageReader {
         this.messages = new ClusterMessages(cluster);
     }
 
-    CompletionStage<Views.Messages> read(TopicImage topic, MessagesQuery query) {
+    CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query) {
         Chosen chosen = chosen(topic, query.partition());
         return extents(topic, chosen.led(), in(OFFSETS_WITHIN)).thenCompose(extents -> {
             Map<Integer, Gathering.Log> logs = new HashMap<>();
@@ -66,16 +66,16 @@ final class MessageReader {
             Gathering gathering = Gathering.of(query, logs);
             return gather(topic, gathering.nextRound(), gathering, in(READ_WITHIN))
                     .thenCompose(done -> {
-                        Views.Messages found = gathering.result(chosen.leaderless());
+                        MessageViews.Messages found = gathering.result(chosen.leaderless());
                         return withOutcomes(topic, found.messages())
-                                .thenApply(all -> new Views.Messages(
+                                .thenApply(all -> new MessageViews.Messages(
                                         all, found.reached(), found.leaderless(), found.scanned(), found.ended()));
                     });
         });
     }
 
     /** Adds to each message of a transaction how that has ended. */
-    CompletionStage<List<Views.Message>> withOutcomes(TopicImage topic, List<Views.Message> found) {
+    CompletionStage<List<MessageViews.Message>> withOutcomes(TopicImage topic, List<MessageViews.Message> found) {
         return messages.withOutcomes(topic, found);
     }
 
@@ -199,7 +199,7 @@ final class MessageReader {
     }
 
     /** Writes a record, and returns its position when it is acknowledged. */
-    CompletionStage<Views.Produced> write(TopicImage topic, ProducerRecord<byte[], byte[]> record) {
+    CompletionStage<MessageViews.Produced> write(TopicImage topic, ProducerRecord<byte[], byte[]> record) {
         return write(topic, partition(topic, record), record, in(WRITTEN_WITHIN));
     }
 
@@ -216,13 +216,14 @@ final class MessageReader {
         return led.isEmpty() ? 0 : led.get(ThreadLocalRandom.current().nextInt(led.size()));
     }
 
-    private CompletionStage<Views.Produced> write(
+    private CompletionStage<MessageViews.Produced> write(
             TopicImage topic, int partition, ProducerRecord<byte[], byte[]> record, long untilNanos) {
         return messages.write(topic, partition, batch(record))
                 .exceptionally(late -> new Written(Errors.REQUEST_TIMED_OUT, -1, "the record may have been written"))
                 .thenCompose(written -> {
                     if (written.error() == Errors.NONE) {
-                        return CompletableFuture.completedFuture(new Views.Produced(partition, written.offset()));
+                        return CompletableFuture.completedFuture(
+                                new MessageViews.Produced(partition, written.offset()));
                     }
                     if (isNotWritten(written.error()) && !isOver(untilNanos)) {
                         return after(AGAIN_AFTER, () -> write(topic, partition, record, untilNanos));

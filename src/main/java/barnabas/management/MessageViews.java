@@ -1,109 +1,57 @@
 package barnabas.management;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Converts records for {@code /api}. Keys, values and headers are cut to the requested length. */
+/** The responses on the records of topics. Renaming a component renames a JSON field, and breaks clients. */
 final class MessageViews {
-    /** The most headers that are shown of a record. */
-    static final int HEADERS_MAX = 50;
 
     private MessageViews() {}
 
-    static Views.Message of(ReadRecord read, int bytes) {
-        ConsumerRecord<byte[], byte[]> record = read.record();
-        List<Views.Header> headers = new ArrayList<>();
-        for (Header header : record.headers()) {
-            if (headers.size() < HEADERS_MAX) {
-                headers.add(new Views.Header(cut(header.key(), bytes), data(header.value(), bytes)));
-            }
+    /**
+     * {@code ended} says why there are no more messages: "end" (of the partitions), "limit", or "bytes" or "time" (the
+     * limits of one request). {@code scanned} is the number of records that were searched. {@code leaderless} lists
+     * partitions that could not be read because they have no leader.
+     */
+    record Messages(List<Message> messages, List<Reach> reached, List<Integer> leaderless, int scanned, String ended) {}
+
+    /**
+     * The part of a partition that was read. It begins at {@code from}, and {@code next} is the offset behind it.
+     * {@code start} and {@code end} are those of the log.
+     */
+    record Reach(int partition, long start, long end, long from, long next) {}
+
+    /**
+     * {@code producerId} and {@code transaction} are null unless the record belongs to a transaction. That is
+     * "committed", "aborted", "pending" (consumers with {@code read_committed} wait before the record) or "unknown".
+     */
+    record Message(
+            int partition,
+            long offset,
+            long timestampMs,
+            Data key,
+            Data value,
+            List<Header> headers,
+            @Nullable Long producerId,
+            @Nullable String transaction) {
+        Message in(String outcome) {
+            return new Message(partition, offset, timestampMs, key, value, headers, producerId, outcome);
         }
-        return new Views.Message(
-                record.partition(),
-                record.offset(),
-                record.timestamp(),
-                data(record.key(), bytes),
-                data(record.value(), bytes),
-                headers,
-                read.transactionalProducer(),
-                read.transactionalProducer() == null ? null : "unknown");
-    }
-
-    /** About how many bytes of keys, values and headers a message has, if each is cut to {@code bytes}. */
-    static long size(Views.Message message, int bytes) {
-        return Stream.concat(
-                        Stream.of(message.key(), message.value()),
-                        message.headers().stream().map(Views.Header::value))
-                .mapToLong(data -> Math.max(0, Math.min(data.size(), bytes)))
-                .sum();
-    }
-
-    private static String cut(String name, int chars) {
-        return name.length() <= chars ? name : name.substring(0, chars) + "…";
-    }
-
-    static Views.Data data(byte @Nullable [] all, int bytes) {
-        if (all == null) {
-            return new Views.Data(-1, false, null, null);
-        }
-        boolean cut = all.length > bytes;
-        ByteBuffer first = ByteBuffer.wrap(all, 0, Math.min(all.length, bytes));
-        String text = text(first.duplicate(), cut);
-        return new Views.Data(
-                all.length,
-                cut,
-                text,
-                text == null
-                        ? StandardCharsets.US_ASCII
-                                .decode(Base64.getEncoder().encode(first))
-                                .toString()
-                        : null);
-    }
-
-    /** Null if the bytes are not UTF-8. If the cut goes through a character, that character is left out. */
-    private static @Nullable String text(ByteBuffer bytes, boolean cut) {
-        CharsetDecoder decoder = StandardCharsets.UTF_8
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        CharBuffer text = CharBuffer.allocate(bytes.remaining());
-        CoderResult result = decoder.decode(bytes, text, !cut);
-        return result.isError() ? null : text.flip().toString();
     }
 
     /**
-     * Whether a key, a value or a header contains a text.
-     *
-     * @param lowerCase the text in lower case; every record contains the empty text
+     * The first bytes of a key, a value or a header: {@code text} if they are UTF-8, otherwise {@code base64}.
+     * {@code size} is the full length, or -1 for null. {@code cut} says whether there is more.
      */
-    static boolean matches(ConsumerRecord<byte[], byte[]> record, String lowerCase) {
-        if (lowerCase.isEmpty() || contains(record.key(), lowerCase) || contains(record.value(), lowerCase)) {
-            return true;
-        }
-        for (Header header : record.headers()) {
-            if (header.key().toLowerCase(Locale.ROOT).contains(lowerCase) || contains(header.value(), lowerCase)) {
-                return true;
-            }
-        }
-        return false;
-    }
+    record Data(int size, boolean cut, @Nullable String text, @Nullable String base64) {}
 
-    private static boolean contains(byte @Nullable [] bytes, String lowerCase) {
-        return bytes != null
-                && new String(bytes, StandardCharsets.UTF_8)
-                        .toLowerCase(Locale.ROOT)
-                        .contains(lowerCase);
-    }
+    record Header(String name, Data value) {}
+
+    /**
+     * One event in a stream of new messages. {@code passedOver} counts messages that were left out because too many
+     * arrived.
+     */
+    record Tailed(List<Message> messages, long passedOver) {}
+
+    record Produced(int partition, long offset) {}
 }

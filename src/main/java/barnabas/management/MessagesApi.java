@@ -146,26 +146,26 @@ public final class MessagesApi implements Subject {
     private Source<ServerSentEvent, NotUsed> told(TopicImage topic, MessagesQuery query) {
         String filter = query.filter().toLowerCase(Locale.ROOT);
         return reader.follow(topic, query.partition())
-                .filter(read -> MessageViews.matches(read.record(), filter))
-                .map(read -> MessageViews.of(read, query.bytes()))
+                .filter(read -> RecordViews.matches(read.record(), filter))
+                .map(read -> RecordViews.of(read, query.bytes()))
                 .conflateWithSeed(Said::new, Said::and)
                 .throttle(1, TAIL_EVERY)
                 .mapAsync(1, said -> reader.withOutcomes(topic, List.copyOf(said.messages))
-                        .thenApply(all -> new Views.Tailed(all, said.passedOver)))
+                        .thenApply(all -> new MessageViews.Tailed(all, said.passedOver)))
                 .map(tailed -> ServerSentEvent.create(Json.text(tailed), "messages"))
                 .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat);
     }
 
     /** The messages for the next event of a stream. If there are too many, the oldest are only counted. */
     private static final class Said {
-        private final ArrayList<Views.Message> messages = new ArrayList<>();
+        private final ArrayList<MessageViews.Message> messages = new ArrayList<>();
         private long passedOver;
 
-        Said(Views.Message first) {
+        Said(MessageViews.Message first) {
             messages.add(first);
         }
 
-        Said and(Views.Message message) {
+        Said and(MessageViews.Message message) {
             messages.add(message);
             if (messages.size() > TAILED_AT_ONCE) {
                 messages.remove(0);

@@ -79,7 +79,7 @@ public final class MessagesResponder {
     /** Asks how the transactions of some records have ended. The response is {@link Outcomes}. */
     record FindOutcomes(String topic, List<Transactional> records, ActorRef<Outcomes> replyTo) implements Command {}
 
-    /** In the order of the records, with the words of {@link Views.Message}. */
+    /** In the order of the records, with the words of {@link MessageViews.Message}. */
     record Outcomes(List<String> outcomes) implements Answer {}
 
     /** Appends a batch to a partition that this broker leads. The response is {@link Written}. */

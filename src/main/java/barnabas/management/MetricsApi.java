@@ -100,7 +100,7 @@ public final class MetricsApi implements Subject {
     }
 
     private HttpResponse response(
-            ExpositionFormatWriter writer, List<Views.Group> all, List<TransactionView> openTransactions) {
+            ExpositionFormatWriter writer, List<GroupViews.Group> all, List<TransactionView> openTransactions) {
         Families families = new Families();
         cluster.add(families);
         traffic.add(families);

@@ -30,9 +30,9 @@ final class NewestMessages implements Gathering {
         final Log log;
         final long end;
         /** The matches, the newest first. */
-        final List<Views.Message> matches = new ArrayList<>();
+        final List<MessageViews.Message> matches = new ArrayList<>();
         /** Those of the stretch under way, in the same order. They only count when all of it is read. */
-        final Deque<Views.Message> partial = new ArrayDeque<>();
+        final Deque<MessageViews.Message> partial = new ArrayDeque<>();
 
         long searchedFrom;
         long stretchFrom;
@@ -53,7 +53,7 @@ final class NewestMessages implements Gathering {
 
     /** The next match of a partition that a response could take. */
     private record Head(Search search, int index) {
-        Views.Message message() {
+        MessageViews.Message message() {
             return search.matches.get(index);
         }
     }
@@ -73,9 +73,9 @@ final class NewestMessages implements Gathering {
 
     @Override
     public Map<Integer, Long> nextRound() {
-        List<Views.Message> newest = newest();
+        List<MessageViews.Message> newest = newest();
         long newerThanMs = isFull(newest) ? newest.get(newest.size() - 1).timestampMs() : Long.MIN_VALUE;
-        Set<Views.Message> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<MessageViews.Message> taken = Collections.newSetFromMap(new IdentityHashMap<>());
         taken.addAll(newest);
         Map<Integer, Search> open = new TreeMap<>(searches);
         open.values()
@@ -116,8 +116,8 @@ final class NewestMessages implements Gathering {
             search.oldestOffset = record.offset();
             search.oldestMs = record.timestamp();
         }
-        if (MessageViews.matches(record, filter)) {
-            search.partial.addFirst(MessageViews.of(read, query.bytes()));
+        if (RecordViews.matches(record, filter)) {
+            search.partial.addFirst(RecordViews.of(read, query.bytes()));
             if (search.partial.size() > query.limit()) {
                 search.partial.removeLast();
                 search.dropped = true;
@@ -141,17 +141,17 @@ final class NewestMessages implements Gathering {
     }
 
     /** The newest of the matches so far, the newest first. */
-    private List<Views.Message> newest() {
+    private List<MessageViews.Message> newest() {
         PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::message, BY_TIME.reversed()));
         searches.values().stream()
                 .filter(search -> !search.matches.isEmpty())
                 .forEach(search -> heads.add(new Head(search, 0)));
-        List<Views.Message> newest = new ArrayList<>();
+        List<MessageViews.Message> newest = new ArrayList<>();
         long bytes = 0;
         while (!heads.isEmpty() && newest.size() < query.limit() && bytes < GIVEN_BYTES_MAX) {
             Head head = heads.remove();
             newest.add(head.message());
-            bytes += MessageViews.size(head.message(), query.bytes());
+            bytes += RecordViews.size(head.message(), query.bytes());
             if (head.index() + 1 < head.search().matches.size()) {
                 heads.add(new Head(head.search(), head.index() + 1));
             }
@@ -159,32 +159,32 @@ final class NewestMessages implements Gathering {
         return newest;
     }
 
-    private boolean isFull(List<Views.Message> newest) {
+    private boolean isFull(List<MessageViews.Message> newest) {
         return newest.size() == query.limit()
                 || newest.stream()
-                                .mapToLong(message -> MessageViews.size(message, query.bytes()))
+                                .mapToLong(message -> RecordViews.size(message, query.bytes()))
                                 .sum()
                         >= GIVEN_BYTES_MAX;
     }
 
     /** In each partition, the response has all matches from {@code from} on, so that the next one can end there. */
     @Override
-    public Views.Messages result(List<Integer> leaderless) {
-        List<Views.Message> newest = newest();
+    public MessageViews.Messages result(List<Integer> leaderless) {
+        List<MessageViews.Message> newest = newest();
         Map<Integer, Long> taken =
-                newest.stream().collect(Collectors.groupingBy(Views.Message::partition, Collectors.counting()));
-        List<Views.Reach> reached = new ArrayList<>();
+                newest.stream().collect(Collectors.groupingBy(MessageViews.Message::partition, Collectors.counting()));
+        List<MessageViews.Reach> reached = new ArrayList<>();
         searches.forEach((partition, search) -> {
             int count = taken.getOrDefault(partition, 0L).intValue();
             long from =
                     count < search.matches.size() ? search.matches.get(count).offset() + 1 : search.searchedFrom;
-            reached.add(new Views.Reach(partition, search.log.start(), search.log.end(), from, search.end));
+            reached.add(new MessageViews.Reach(partition, search.log.start(), search.log.end(), from, search.end));
         });
-        return new Views.Messages(
+        return new MessageViews.Messages(
                 newest.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, ended(newest, reached));
     }
 
-    private String ended(List<Views.Message> newest, List<Views.Reach> reached) {
+    private String ended(List<MessageViews.Message> newest, List<MessageViews.Reach> reached) {
         if (reached.stream().allMatch(reach -> reach.from() == reach.start())) {
             return "end";
         } else if (complete) {

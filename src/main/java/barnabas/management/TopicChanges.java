@@ -105,7 +105,7 @@ final class TopicChanges {
         return topic.outcome().succeeded()
                 ? Json.response(
                         StatusCodes.CREATED,
-                        new Views.TopicSummary(
+                        new TopicViews.TopicSummary(
                                 topic.name(),
                                 topic.topicId().toString(),
                                 topic.partitions(),
@@ -120,7 +120,7 @@ final class TopicChanges {
         }
         return asked(controller -> controller
                 .deleteTopics(List.of(topic.id()), TIMEOUT)
-                .thenApply(outcomes -> done(outcomes.get(0), new Views.Deleted(name))));
+                .thenApply(outcomes -> done(outcomes.get(0), new TopicViews.Deleted(name))));
     }
 
     private CompletionStage<HttpResponse> move(String name, int partition, JsonNode body) {
@@ -139,7 +139,7 @@ final class TopicChanges {
         }
         return asked(controller -> controller
                 .alterReassignments(List.of(new Reassignment(name, partition, replicas)), true, TIMEOUT)
-                .thenApply(outcomes -> done(outcomes.get(0), new Views.Moving(BrokerId.numbers(replicas)))));
+                .thenApply(outcomes -> done(outcomes.get(0), new TopicViews.Moving(BrokerId.numbers(replicas)))));
     }
 
     private CompletionStage<HttpResponse> asked(Function<ControllerApi, CompletionStage<HttpResponse>> what) {

@@ -79,7 +79,7 @@ public final class TopicsApi implements Subject {
     private Route describe(HttpRequest request, String name) {
         Map<String, String> parameters = Parameters.of(request);
         int limit = RequestLimits.pageSize(parameters);
-        Views.Topic topic =
+        TopicViews.Topic topic =
                 reader.topic(name, limit, (int) Parameters.number(parameters, "after", 0, Integer.MAX_VALUE, -1));
         if (topic == null) {
             throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");

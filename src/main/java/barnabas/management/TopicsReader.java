@@ -29,7 +29,7 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
     /**
      * The first {@code limit} wanted topics after the name {@code after}, in order of their names.
      */
-    Views.Topics topics(int limit, String after, Predicate<String> wanted) {
+    TopicViews.Topics topics(int limit, String after, Predicate<String> wanted) {
         MetadataImage image = cluster.image();
         Map<String, TopicImage> topics = image.topics();
         // Holds the smallest names so far, and one more that shows whether there is a next page.
@@ -47,7 +47,7 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
         boolean more = sorted.size() > limit;
         List<String> page = more ? sorted.subList(0, limit) : sorted;
         PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
-        return new Views.Topics(
+        return new TopicViews.Topics(
                 page.stream()
                         .map(topics::get)
                         .map(topic -> standing(standings, topic))
@@ -55,7 +55,7 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 more ? page.get(limit - 1) : null);
     }
 
-    private static Views.TopicStanding standing(PartitionStatuses standings, TopicImage topic) {
+    private static TopicViews.TopicStanding standing(PartitionStatuses standings, TopicImage topic) {
         int underReplicated = 0;
         int leaderless = 0;
         for (PartitionImage partition : topic.partitions()) {
@@ -63,7 +63,7 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
             leaderless += standing.leader() == null ? 1 : 0;
             underReplicated += standing.isUnderReplicated(partition) ? 1 : 0;
         }
-        return new Views.TopicStanding(
+        return new TopicViews.TopicStanding(
                 topic.name(),
                 topic.id().toString(),
                 topic.partitions().size(),
@@ -73,21 +73,21 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
     }
 
     /** The first {@code limit} partitions after {@code after}. Null if the topic does not exist. */
-    Views.@Nullable Topic topic(String name, int limit, int after) {
+    TopicViews.@Nullable Topic topic(String name, int limit, int after) {
         MetadataImage image = cluster.image();
         TopicImage topic = image.topic(name);
         if (topic == null) {
             return null;
         }
         PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
-        List<Views.Partition> partitions = topic.partitions().stream()
+        List<TopicViews.Partition> partitions = topic.partitions().stream()
                 .filter(partition -> partition.partition() > after)
                 .limit(limit + 1L)
                 .map(partition -> partition(standings, topic, partition))
                 .toList();
         boolean more = partitions.size() > limit;
-        List<Views.Partition> page = more ? partitions.subList(0, limit) : partitions;
-        return new Views.Topic(
+        List<TopicViews.Partition> page = more ? partitions.subList(0, limit) : partitions;
+        return new TopicViews.Topic(
                 topic.name(),
                 topic.id().toString(),
                 TopicConfigs.normalized(topic.configs()),
@@ -96,12 +96,12 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 more ? page.get(limit - 1).partition() : null);
     }
 
-    private Views.Partition partition(PartitionStatuses standings, TopicImage topic, PartitionImage partition) {
+    private TopicViews.Partition partition(PartitionStatuses standings, TopicImage topic, PartitionImage partition) {
         PartitionStatus standing = standings.of(topic, partition);
         Leader leader = standing.leader();
         Replica replica = replicas.find(new PartitionId(topic.name(), partition.partition(), topic.id()));
         Replica.Snapshot snapshot = replica == null ? null : replica.snapshot();
-        return new Views.Partition(
+        return new TopicViews.Partition(
                 partition.partition(),
                 leader == null ? null : leader.broker().value(),
                 leader == null ? null : leader.epoch(),

@@ -10,7 +10,7 @@ final class TrafficHistory {
     /** Ten minutes, with a sample every two seconds. */
     static final int SAMPLES_MAX = 300;
 
-    private final Deque<Views.TrafficSample> samples = new ArrayDeque<>();
+    private final Deque<LoadViews.TrafficSample> samples = new ArrayDeque<>();
     private long atMs;
     private Meters.Totals last;
 
@@ -28,7 +28,7 @@ final class TrafficHistory {
             return;
         }
         double seconds = (nowMs - atMs) / 1000.0;
-        samples.addLast(new Views.TrafficSample(
+        samples.addLast(new LoadViews.TrafficSample(
                 nowMs,
                 Math.max(0, now.messagesIn() - last.messagesIn()) / seconds,
                 Math.max(0, now.bytesIn() - last.bytesIn()) / seconds,
@@ -42,7 +42,7 @@ final class TrafficHistory {
     }
 
     /** The samples after a time, oldest first. */
-    List<Views.TrafficSample> since(long ms) {
+    List<LoadViews.TrafficSample> since(long ms) {
         return samples.stream().filter(sample -> sample.timeMs() > ms).toList();
     }
 }

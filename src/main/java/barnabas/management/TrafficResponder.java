@@ -28,7 +28,7 @@ public final class TrafficResponder extends AbstractBehavior<TrafficResponder.Co
     /** Requests the samples after a time. The response is {@link Answer}. */
     public record Ask(long sinceMs, ActorRef<Answer> replyTo) implements Command, BrokerService.Message {}
 
-    record Answer(Views.BrokerTraffic traffic) implements BrokerService.Message {}
+    record Answer(LoadViews.BrokerTraffic traffic) implements BrokerService.Message {}
 
     private record Look() implements Command {}
 
@@ -68,8 +68,8 @@ public final class TrafficResponder extends AbstractBehavior<TrafficResponder.Co
 
     private Behavior<Command> onAsk(Ask ask) {
         ask.replyTo()
-                .tell(new Answer(
-                        new Views.BrokerTraffic(self.value(), (int) EVERY.toMillis(), history.since(ask.sinceMs()))));
+                .tell(new Answer(new LoadViews.BrokerTraffic(
+                        self.value(), (int) EVERY.toMillis(), history.since(ask.sinceMs()))));
         return this;
     }
 }

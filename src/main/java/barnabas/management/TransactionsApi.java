@@ -65,12 +65,12 @@ public final class TransactionsApi implements Subject {
             Visitor.require(request, DESCRIBE, TOPIC, filter.topic());
         }
         Visitor visitor = Visitor.of(request);
-        VisibleList<Views.TransactionSummary> list = new VisibleList<>(
+        VisibleList<TransactionViews.TransactionSummary> list = new VisibleList<>(
                 (most, after) -> transactions.transactions(filter, most, after),
-                Views.TransactionSummary::id,
+                TransactionViews.TransactionSummary::id,
                 id -> mayDescribe(visitor, id));
         return respondLater(list.page(limit, parameters.getOrDefault("after", ""))
-                .thenApply(page -> new Views.Transactions(page.items(), page.incomplete(), page.next())));
+                .thenApply(page -> new TransactionViews.Transactions(page.items(), page.incomplete(), page.next())));
     }
 
     private Route describe(HttpRequest request, String id) {
@@ -91,14 +91,15 @@ public final class TransactionsApi implements Subject {
                 transactions.of(topic, partition).thenApply(found -> visibleTo(Visitor.of(request), found)));
     }
 
-    private static Views.Transaction visibleTo(Visitor visitor, Views.Transaction transaction) {
+    private static TransactionViews.Transaction visibleTo(Visitor visitor, TransactionViews.Transaction transaction) {
         return transaction.with(transaction.partitions().stream()
                 .filter(visitor::mayDescribePartition)
                 .toList());
     }
 
-    private static Views.PartitionTransactions visibleTo(Visitor visitor, Views.PartitionTransactions open) {
-        return new Views.PartitionTransactions(
+    private static TransactionViews.PartitionTransactions visibleTo(
+            Visitor visitor, TransactionViews.PartitionTransactions open) {
+        return new TransactionViews.PartitionTransactions(
                 open.lastStableOffset(),
                 open.highWatermark(),
                 open.transactions().stream()

@@ -42,22 +42,22 @@ final class TransactionsReader {
     }
 
     /** The first {@code limit} matching ids after {@code after} that this broker coordinates, in their order. */
-    CompletionStage<Views.Transactions> transactions(TransactionFilter filter, int limit, String after) {
+    CompletionStage<TransactionViews.Transactions> transactions(TransactionFilter filter, int limit, String after) {
         return coordinators.views().thenApply(views -> {
             long now = System.currentTimeMillis();
             List<TransactionView> admitted = views.transactions().stream()
                     .filter(transaction -> filter.admits(transaction, now))
                     .toList();
             NamedPage<TransactionView> page = NamedPage.of(admitted, TransactionView::transactionalId, limit, after);
-            return new Views.Transactions(
+            return new TransactionViews.Transactions(
                     page.items().stream().map(TransactionsReader::summary).toList(),
                     views.error() != Errors.NONE,
                     page.next());
         });
     }
 
-    private static Views.TransactionSummary summary(TransactionView transaction) {
-        return new Views.TransactionSummary(
+    private static TransactionViews.TransactionSummary summary(TransactionView transaction) {
+        return new TransactionViews.TransactionSummary(
                 transaction.transactionalId(),
                 transaction.state().status().toString(),
                 transaction.state().producerId(),
@@ -79,8 +79,8 @@ final class TransactionsReader {
         });
     }
 
-    private Views.Transaction described(TransactionView transaction) {
-        return new Views.Transaction(
+    private TransactionViews.Transaction described(TransactionView transaction) {
+        return new TransactionViews.Transaction(
                 transaction.transactionalId(),
                 transaction.state().status().toString(),
                 transaction.state().producerId(),

@@ -37,13 +37,13 @@ public final class TransactionsResponder {
     record ListTransactions(TransactionFilter filter, int limit, String after, ActorRef<Listed> replyTo)
             implements Command {}
 
-    record Listed(Views.Transactions transactions) implements Answer {}
+    record Listed(TransactionViews.Transactions transactions) implements Answer {}
 
     /** Requests the description of a transactional id. The response is {@link Described}. */
     record DescribeTransaction(String id, ActorRef<Described> replyTo) implements Command {}
 
     /** The transaction, or the error that prevented reading it. If there is neither, the id does not exist. */
-    record Described(Errors error, Views.@Nullable Transaction transaction) implements Answer {}
+    record Described(Errors error, TransactionViews.@Nullable Transaction transaction) implements Answer {}
 
     /** Aborts the open transaction of an id, and fences its producer. The response is {@link Outcome}. */
     record AbortTransaction(String id, ActorRef<Outcome> replyTo) implements Command {}

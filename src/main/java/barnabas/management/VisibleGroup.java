@@ -7,10 +7,10 @@ import org.apache.kafka.common.resource.ResourceType;
 final class VisibleGroup {
     private VisibleGroup() {}
 
-    static Views.Group of(Visitor visitor, Views.Group group) {
+    static GroupViews.Group of(Visitor visitor, GroupViews.Group group) {
         // Such a visitor finds the same causes in the events.
         boolean withReasons = visitor.mayDescribe(ResourceType.CLUSTER, Permissions.CLUSTER);
-        return new Views.Group(
+        return new GroupViews.Group(
                 group.name(),
                 group.type(),
                 group.state(),
@@ -27,8 +27,8 @@ final class VisibleGroup {
                                 .toList());
     }
 
-    private static Views.GroupMember of(Visitor visitor, Views.GroupMember member) {
-        return new Views.GroupMember(
+    private static GroupViews.GroupMember of(Visitor visitor, GroupViews.GroupMember member) {
+        return new GroupViews.GroupMember(
                 member.id(),
                 member.instanceId(),
                 member.clientId(),
@@ -39,8 +39,8 @@ final class VisibleGroup {
     }
 
     /** After a colon, a cause has the member's own reason (KIP-800). Java's consumers name their topics in it. */
-    private static Views.GroupRebalance withoutReason(Views.GroupRebalance rebalance) {
-        return new Views.GroupRebalance(
+    private static GroupViews.GroupRebalance withoutReason(GroupViews.GroupRebalance rebalance) {
+        return new GroupViews.GroupRebalance(
                 rebalance.cause().split(": ", 2)[0],
                 rebalance.by(),
                 rebalance.startedMs(),

@@ -42,14 +42,14 @@ final class VotersRoute {
     }
 
     Route list() {
-        return respond(new Views.Voters(voters()));
+        return respond(new ClusterViews.Voters(voters()));
     }
 
     Route change(HttpRequest request) {
         return new JsonPost("add", "remove").route(request, this::change);
     }
 
-    private List<Views.Voter> voters() {
+    private List<ClusterViews.Voter> voters() {
         Leader leader = cluster.leaders().leader(PartitionId.METADATA);
         Set<BrokerId> inStep = leader == null ? Set.of() : leader.inSync();
         List<BrokerId> shall = intendedVoters.get();
@@ -59,7 +59,7 @@ final class VotersRoute {
                 .map(broker -> {
                     boolean leads = leader != null && leader.broker().equals(broker);
                     boolean votes = inStep.contains(broker);
-                    return new Views.Voter(
+                    return new ClusterViews.Voter(
                             broker.value(),
                             shall.contains(broker),
                             state(broker, leads, votes, shall.contains(broker)));
@@ -102,7 +102,7 @@ final class VotersRoute {
 
     private HttpResponse response(Outcome outcome) {
         return switch (outcome.error()) {
-            case NONE -> Json.ok(new Views.Voters(voters()));
+            case NONE -> Json.ok(new ClusterViews.Voters(voters()));
             case BROKER_ID_NOT_REGISTERED, DUPLICATE_VOTER, VOTER_NOT_FOUND, INVALID_REQUEST -> Json.failure(
                     StatusCodes.CONFLICT, String.valueOf(outcome.message()));
             default -> Json.failure(StatusCodes.SERVICE_UNAVAILABLE, "The outcome is unknown: " + outcome.message());

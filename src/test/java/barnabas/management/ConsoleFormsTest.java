@@ -40,7 +40,7 @@ class ConsoleFormsTest extends ManagementTestBase {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final List<GroupsResponder.Position> COMMITTED = new CopyOnWriteArrayList<>();
 
-    private static volatile Views.Group kitchen;
+    private static volatile GroupViews.Group kitchen;
 
     @BeforeAll
     static void publishTwoTopics() {
@@ -67,7 +67,7 @@ class ConsoleFormsTest extends ManagementTestBase {
                 .onMessage(GroupsResponder.MeasureLags.class, measure -> {
                     measure.replyTo()
                             .tell(new GroupsResponder.Measured(measure.positions().stream()
-                                    .map(position -> Views.Lag.UNKNOWN)
+                                    .map(position -> GroupViews.Lag.UNKNOWN)
                                     .toList()));
                     return Behaviors.same();
                 })
@@ -95,15 +95,15 @@ class ConsoleFormsTest extends ManagementTestBase {
         kitchen = group(List.of());
     }
 
-    private static Views.Group group(List<Views.GroupMember> members) {
-        return new Views.Group(
+    private static GroupViews.Group group(List<GroupViews.GroupMember> members) {
+        return new GroupViews.Group(
                 "kitchen",
                 "classic",
                 members.isEmpty() ? "Empty" : "Stable",
                 3,
                 "",
                 members,
-                List.of(new Views.GroupOffset("orders", 0, 40, "", 90L, 50L, null)),
+                List.of(new GroupViews.GroupOffset("orders", 0, 40, "", 90L, 50L, null)),
                 List.of());
     }
 
@@ -169,7 +169,7 @@ class ConsoleFormsTest extends ManagementTestBase {
 
     @Test
     void offsetsOfAGroupWithMembersAreNotChanged() {
-        kitchen = group(List.of(new Views.GroupMember("m-1", null, "cook", "/127.0.0.1", List.of())));
+        kitchen = group(List.of(new GroupViews.GroupMember("m-1", null, "cook", "/127.0.0.1", List.of())));
 
         assertThat(page(seek("to=start"), 200).select(".notice.warn").text()).contains("Stop them first");
         assertThat(refusal(seek("to=start&step=seek"), 409)).isEqualTo("Group 'kitchen' has members: stop them first.");

@@ -173,15 +173,15 @@ class ConsolePagesTest extends ManagementTestBase {
 
     @Test
     void aGroupShowsItsStateMembersAndLag() {
-        serve(new Views.Group(
+        serve(new GroupViews.Group(
                 "kitchen",
                 "classic",
                 "Stable",
                 3,
                 "range",
-                List.of(new Views.GroupMember("m-1", "cook", HOSTILE, "/127.0.0.1", List.of("orders-0"))),
-                List.of(new Views.GroupOffset("orders", 0, 7, "", 12L, 5L, 90.5)),
-                List.of(new Views.GroupRebalance("a member joined", "m-1", 1000, 12, 3))));
+                List.of(new GroupViews.GroupMember("m-1", "cook", HOSTILE, "/127.0.0.1", List.of("orders-0"))),
+                List.of(new GroupViews.GroupOffset("orders", 0, 7, "", 12L, 5L, 90.5)),
+                List.of(new GroupViews.GroupRebalance("a member joined", "m-1", 1000, 12, 3))));
 
         assertThat(page("/groups").select("tbody tr").eachText()).containsExactly("kitchen ✓ Stable classic 1");
         Document page = page("/groups/kitchen");
@@ -194,15 +194,15 @@ class ConsolePagesTest extends ManagementTestBase {
     }
 
     /** Starts an actor on this broker that responds for all groups in the place of their coordinator. */
-    private void serve(Views.Group group) {
+    private void serve(GroupViews.Group group) {
         publish(List.of(new TopicCreated(
                 OFFSETS, "__consumer_offsets", List.of(new PartitionImage(0, List.of(ONE))), Map.of())));
         node.leaders.leads(new PartitionId("__consumer_offsets", 0, OFFSETS), 1, 1, 1);
         Behavior<GroupsResponder.Command> door = Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
                     list.replyTo()
-                            .tell(new GroupsResponder.Listed(new Views.Groups(
-                                    List.of(new Views.GroupSummary(group.name(), group.type(), group.state(), 1)),
+                            .tell(new GroupsResponder.Listed(new GroupViews.Groups(
+                                    List.of(new GroupViews.GroupSummary(group.name(), group.type(), group.state(), 1)),
                                     false,
                                     null)));
                     return Behaviors.same();
@@ -326,18 +326,18 @@ class ConsolePagesTest extends ManagementTestBase {
     }
 
     private void serveMany(int count) {
-        List<Views.GroupSummary> groups = IntStream.range(0, count)
-                .mapToObj(i -> new Views.GroupSummary("group-%03d".formatted(i), "classic", "Stable", 2))
+        List<GroupViews.GroupSummary> groups = IntStream.range(0, count)
+                .mapToObj(i -> new GroupViews.GroupSummary("group-%03d".formatted(i), "classic", "Stable", 2))
                 .toList();
         Behavior<GroupsResponder.Command> door = Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
-                    List<Views.GroupSummary> page = groups.stream()
+                    List<GroupViews.GroupSummary> page = groups.stream()
                             .filter(group -> group.name().compareTo(list.after()) > 0)
                             .limit(list.limit())
                             .toList();
                     boolean more = !page.get(page.size() - 1).equals(groups.get(count - 1));
                     list.replyTo()
-                            .tell(new GroupsResponder.Listed(new Views.Groups(
+                            .tell(new GroupsResponder.Listed(new GroupViews.Groups(
                                     page,
                                     false,
                                     more ? page.get(page.size() - 1).name() : null)));

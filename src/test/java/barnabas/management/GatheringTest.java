@@ -48,7 +48,7 @@ class GatheringTest {
     }
 
     /** Reads as {@link MessageReader} does. */
-    private Views.Messages read(String parameters) {
+    private MessageViews.Messages read(String parameters) {
         Map<String, String> asked = new HashMap<>();
         Stream.of(parameters.split("&", -1)).forEach(each -> asked.put(each.split("=", 2)[0], each.split("=", 2)[1]));
         Map<Integer, Gathering.Log> ends = new HashMap<>();
@@ -68,7 +68,7 @@ class GatheringTest {
         return gathering.result(List.of());
     }
 
-    private static List<String> values(Views.Messages found) {
+    private static List<String> values(MessageViews.Messages found) {
         return found.messages().stream().map(message -> message.value().text()).toList();
     }
 
@@ -81,7 +81,7 @@ class GatheringTest {
     @Test
     void theNewestMessagesMayAllBeInOnePartition() {
         oneBusyPartitionOfSixty();
-        Views.Messages found = read("limit=30");
+        MessageViews.Messages found = read("limit=30");
         assertThat(values(found)).hasSize(30).containsOnly("new");
         assertThat(found.ended()).isEqualTo("limit");
         assertThat(found.scanned()).isLessThan(100);
@@ -90,7 +90,7 @@ class GatheringTest {
     @Test
     void aSearchFindsTheOldestRecordOfABusyPartition() {
         oneBusyPartitionOfSixty();
-        Views.Messages found = read("filter=NEEDLE");
+        MessageViews.Messages found = read("filter=NEEDLE");
         assertThat(values(found)).containsExactly("needle");
         assertThat(found.ended()).isEqualTo("end");
         assertThat(found.scanned()).isEqualTo(3_061);
@@ -118,10 +118,10 @@ class GatheringTest {
     void aSearchThatIsCutShortGoesOnWithoutAGap() {
         write(0, 1, "needle");
         write(0, 50, "x".repeat(1 << 20));
-        Views.Messages first = read("filter=needle");
+        MessageViews.Messages first = read("filter=needle");
         assertThat(first.messages()).isEmpty();
         assertThat(first.ended()).isEqualTo("bytes");
-        Views.Messages second = read(
+        MessageViews.Messages second = read(
                 "filter=needle&partition=0&before=" + first.reached().get(0).from());
         assertThat(values(second)).containsExactly("needle");
         assertThat(first.scanned() + second.scanned()).isEqualTo(51);
@@ -130,18 +130,18 @@ class GatheringTest {
     @Test
     void matchesBeyondTheLimitAreLeftForTheNextResponse() {
         write(0, 20, "yes");
-        Views.Messages found = read("filter=yes&limit=3");
-        assertThat(found.messages()).extracting(Views.Message::offset).containsExactly(17L, 18L, 19L);
-        assertThat(found.reached()).containsExactly(new Views.Reach(0, 0, 20, 17, 20));
+        MessageViews.Messages found = read("filter=yes&limit=3");
+        assertThat(found.messages()).extracting(MessageViews.Message::offset).containsExactly(17L, 18L, 19L);
+        assertThat(found.reached()).containsExactly(new MessageViews.Reach(0, 0, 20, 17, 20));
     }
 
     @Test
     void aReadFromAnOffsetReturnsTheFirstMessagesAndTheNextOffset() {
         write(0, 10, "x");
-        Views.Messages found = read("partition=0&offset=4&limit=2");
+        MessageViews.Messages found = read("partition=0&offset=4&limit=2");
         assertThat(found.ended()).isEqualTo("limit");
-        assertThat(found.reached()).containsExactly(new Views.Reach(0, 0, 10, 4, 6));
-        assertThat(read("partition=0&offset=5000").reached()).containsExactly(new Views.Reach(0, 0, 10, 10, 10));
+        assertThat(found.reached()).containsExactly(new MessageViews.Reach(0, 0, 10, 4, 6));
+        assertThat(read("partition=0&offset=5000").reached()).containsExactly(new MessageViews.Reach(0, 0, 10, 10, 10));
     }
 
     @ParameterizedTest
@@ -149,18 +149,18 @@ class GatheringTest {
     void aRequestReadsAndReturnsALimitedNumberOfBytes(String offset) {
         write(0, 100, "x".repeat(1 << 20));
         assertThat(read("filter=never&offset=" + offset).scanned()).isEqualTo(32);
-        Views.Messages found = read("bytes=1048576&offset=" + offset);
+        MessageViews.Messages found = read("bytes=1048576&offset=" + offset);
         assertThat(found.messages()).hasSize(4);
         assertThat(found.ended()).isEqualTo("bytes");
     }
 
     @Test
     void otherDataIsEncodedInBase64AndTextIsCutBetweenCharacters() {
-        assertThat(MessageViews.data(new byte[] {(byte) 0xc3, 0x28}, 10))
-                .isEqualTo(new Views.Data(2, false, null, "wyg="));
-        assertThat(MessageViews.data("aä".getBytes(StandardCharsets.UTF_8), 2))
-                .isEqualTo(new Views.Data(3, true, "a", null));
-        assertThat(MessageViews.data(null, 10)).isEqualTo(new Views.Data(-1, false, null, null));
-        assertThat(MessageViews.data(new byte[0], 10)).isEqualTo(new Views.Data(0, false, "", null));
+        assertThat(RecordViews.data(new byte[] {(byte) 0xc3, 0x28}, 10))
+                .isEqualTo(new MessageViews.Data(2, false, null, "wyg="));
+        assertThat(RecordViews.data("aä".getBytes(StandardCharsets.UTF_8), 2))
+                .isEqualTo(new MessageViews.Data(3, true, "a", null));
+        assertThat(RecordViews.data(null, 10)).isEqualTo(new MessageViews.Data(-1, false, null, null));
+        assertThat(RecordViews.data(new byte[0], 10)).isEqualTo(new MessageViews.Data(0, false, "", null));
     }
 }

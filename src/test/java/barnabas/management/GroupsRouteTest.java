@@ -11,10 +11,10 @@ import barnabas.coordinator.CoordinatorRequests;
 import barnabas.coordinator.Origin;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
-import barnabas.management.Views.GroupMember;
-import barnabas.management.Views.GroupOffset;
-import barnabas.management.Views.GroupSummary;
-import barnabas.management.Views.Lag;
+import barnabas.management.GroupViews.GroupMember;
+import barnabas.management.GroupViews.GroupOffset;
+import barnabas.management.GroupViews.GroupSummary;
+import barnabas.management.GroupViews.Lag;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
@@ -66,7 +66,7 @@ class GroupsRouteTest {
     private static final PartitionId COORDINATED = new PartitionId("__consumer_offsets", 0, OFFSETS);
     private static final String OWN = groupOf(0);
     private static final String FOREIGN = groupOf(1);
-    private static final Views.Group DESCRIBED = new Views.Group(
+    private static final GroupViews.Group DESCRIBED = new GroupViews.Group(
             FOREIGN,
             "consumer",
             "Stable",
@@ -117,7 +117,7 @@ class GroupsRouteTest {
         return Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
                     list.replyTo()
-                            .tell(new GroupsResponder.Listed(new Views.Groups(
+                            .tell(new GroupsResponder.Listed(new GroupViews.Groups(
                                     List.of(new GroupSummary(FOREIGN, "consumer", "Stable", 1)), false, null)));
                     return Behaviors.same();
                 })
@@ -289,7 +289,8 @@ class GroupsRouteTest {
         List<Runnable> blocking = new CopyOnWriteArrayList<>();
         GroupsReader reader = new GroupsReader(node.coordinators, node.metadata, node.replicas);
 
-        CompletableFuture<List<Views.Group>> all = reader.all(blocking::add).toCompletableFuture();
+        CompletableFuture<List<GroupViews.Group>> all =
+                reader.all(blocking::add).toCompletableFuture();
 
         Awaitility.await("the coordinator has responded").until(() -> !blocking.isEmpty());
         assertThat(all).isNotDone();
@@ -321,8 +322,8 @@ class GroupsRouteTest {
                         List.of(new GroupsResponder.Position("orders", 0, 7)), node.system.deadLetters()),
                 true);
         wire.verifySerialization(
-                new GroupsResponder.Listed(
-                        new Views.Groups(List.of(new GroupSummary(FOREIGN, "consumer", "Stable", 1)), true, FOREIGN)),
+                new GroupsResponder.Listed(new GroupViews.Groups(
+                        List.of(new GroupSummary(FOREIGN, "consumer", "Stable", 1)), true, FOREIGN)),
                 true);
         wire.verifySerialization(new GroupsResponder.Described(Errors.NONE, DESCRIBED), true);
         wire.verifySerialization(new GroupsResponder.Described(Errors.NOT_COORDINATOR, null), true);

@@ -29,19 +29,21 @@ class LoadRouteTest {
     private static final PartitionId WHOLE = new PartitionId("orders", 0, new Uuid(2, 2));
     private static final PartitionId MISSING = new PartitionId("orders", 1, new Uuid(2, 2));
     private static final long HOUR_MS = 3_600_000;
-    private static final Views.BrokerLoad OF_TWO = new Views.BrokerLoad(
+    private static final LoadViews.BrokerLoad OF_TWO = new LoadViews.BrokerLoad(
             2,
             5,
             0,
             0,
-            new Views.ProcessLoad(null, 4, 1, 2),
+            new LoadViews.ProcessLoad(null, 4, 1, 2),
             0,
             0,
             0,
             7,
             8,
-            List.of(new Views.TopicLoad("orders", 1, 7, 8)),
-            List.of(new Views.GroupLoad("billing", "Stable", 2, null), new Views.GroupLoad("shipping", "Empty", 0, 5L)),
+            List.of(new LoadViews.TopicLoad("orders", 1, 7, 8)),
+            List.of(
+                    new LoadViews.GroupLoad("billing", "Stable", 2, null),
+                    new LoadViews.GroupLoad("shipping", "Empty", 0, 5L)),
             "its clock has jumped");
 
     private static TestNode node;

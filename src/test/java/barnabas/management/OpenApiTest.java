@@ -3,15 +3,12 @@ package barnabas.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class OpenApiTest extends ManagementTestBase {
@@ -62,22 +59,17 @@ class OpenApiTest extends ManagementTestBase {
                 .isTrue());
     }
 
-    /** The records in {@code Views} define the responses. The description must have each of their fields. */
+    /** Records define the responses. The description must have each of their fields. */
     @Test
-    void theSchemasHaveTheFieldsOfTheResponses() throws Exception {
+    void theSchemasHaveTheFieldsOfTheResponses() {
         JsonNode schemas = node.json(server, "/api/openapi.json").at("/components/schemas");
-        String views = Files.readString(Path.of("src/main/java/barnabas/management/Views.java"));
-        for (Iterator<String> names = schemas.fieldNames(); names.hasNext(); ) {
-            String name = names.next();
-            Matcher record = Pattern.compile("record " + name + "\\(([^)]*)\\)", Pattern.DOTALL)
-                    .matcher(views);
-            if (record.find()) {
-                List<String> fields = new ArrayList<>();
-                for (String component :
-                        record.group(1).replaceAll("<[^>]*>", "").split(",", -1)) {
-                    String[] words = component.strip().split("\\s+", -1);
-                    fields.add(words[words.length - 1]);
-                }
+        assertThat(ApiAnswers.all()).isNotEmpty();
+        for (Class<?> answer : ApiAnswers.all()) {
+            String name = answer.getSimpleName();
+            if (schemas.has(name)) {
+                List<String> fields = Arrays.stream(answer.getRecordComponents())
+                        .map(RecordComponent::getName)
+                        .toList();
                 List<String> described = new ArrayList<>();
                 schemas.at("/" + name + "/properties").fieldNames().forEachRemaining(described::add);
                 assertThat(described).as(name).containsExactlyElementsOf(fields);

@@ -12,7 +12,7 @@ class TrafficHistoryTest {
     void aSampleIsTheRateBetweenTwoMeasurements() {
         history.add(3000, new Meters.Totals(30, 300, 1000), 4);
 
-        assertThat(history.since(0)).containsExactly(new Views.TrafficSample(3000, 10, 100, 0, 4));
+        assertThat(history.since(0)).containsExactly(new LoadViews.TrafficSample(3000, 10, 100, 0, 4));
         assertThat(history.since(3000)).isEmpty();
     }
 
@@ -20,7 +20,7 @@ class TrafficHistoryTest {
     void aDeletedTopicDoesNotCauseNegativeTraffic() {
         history.add(2000, new Meters.Totals(0, 0, 0), 0);
 
-        assertThat(history.since(0)).containsExactly(new Views.TrafficSample(2000, 0, 0, 0, 0));
+        assertThat(history.since(0)).containsExactly(new LoadViews.TrafficSample(2000, 0, 0, 0, 0));
     }
 
     @Test
@@ -29,7 +29,7 @@ class TrafficHistoryTest {
         assertThat(history.since(0)).isEmpty();
 
         history.add(1500, new Meters.Totals(25, 200, 2000), 1);
-        assertThat(history.since(0)).containsExactly(new Views.TrafficSample(1500, 5, 0, 0, 1));
+        assertThat(history.since(0)).containsExactly(new LoadViews.TrafficSample(1500, 5, 0, 0, 1));
     }
 
     @Test

@@ -117,8 +117,8 @@ class TransactionsRouteTest {
         return Behaviors.receive(TransactionsResponder.Command.class)
                 .onMessage(TransactionsResponder.ListTransactions.class, list -> {
                     list.replyTo()
-                            .tell(new TransactionsResponder.Listed(new Views.Transactions(
-                                    List.of(new Views.TransactionSummary(
+                            .tell(new TransactionsResponder.Listed(new TransactionViews.Transactions(
+                                    List.of(new TransactionViews.TransactionSummary(
                                             FOREIGN, "Ongoing", FOREIGN_PRODUCER, "flink/10.0.0.7", 99L, 2, true)),
                                     false,
                                     null)));

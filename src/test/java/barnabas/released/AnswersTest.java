@@ -27,7 +27,7 @@ class AnswersTest {
                 today,
                 "Users' programs read this from /api. A component that was renamed needs its old name"
                         + " in @JsonProperty. New components are allowed. The first word is the name of a"
-                        + " class in Views, which users do not see: after renaming the class, change the list.");
+                        + " record, which users do not see: after renaming the class, change the list.");
     }
 
     @Test
