@@ -12,6 +12,10 @@ import akka.japi.function.Function;
 import akka.management.javadsl.AkkaManagement;
 import akka.management.javadsl.ManagementRouteProviderSettings;
 import barnabas.management.console.Console;
+import barnabas.management.http.Endpoint;
+import barnabas.management.http.Guarded;
+import barnabas.management.http.Subject;
+import barnabas.management.http.Visitor;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -50,7 +54,7 @@ final class ManagementRoutes extends AllDirectives {
      * the bootstrap provider keeps {@code contactPoint} for ever, as the address by which the other brokers know this
      * one.
      *
-     * <p>The route must be served behind a {@link AccessFilter}.
+     * <p>The route must be served behind a {@code AccessFilter}.
      */
     Route all(ActorSystem<?> system, Uri contactPoint) {
         Route akka = AkkaManagement.get(system)

@@ -1,11 +1,14 @@
 package barnabas.management;
 
 import static akka.http.javadsl.server.Directives.complete;
-import static barnabas.management.Endpoint.api;
-import static barnabas.management.Endpoint.get;
-import static barnabas.management.Guarded.unrestricted;
+import static barnabas.management.http.Endpoint.api;
+import static barnabas.management.http.Endpoint.get;
+import static barnabas.management.http.Guarded.unrestricted;
 
 import akka.http.javadsl.model.HttpResponse;
+import barnabas.management.http.Endpoint;
+import barnabas.management.http.Json;
+import barnabas.management.http.Subject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import barnabas.config.AccessRows;
 import barnabas.config.ManagementRows;
 import barnabas.config.Setting;
 import barnabas.config.TlsRows;
-import barnabas.management.Tls;
+import barnabas.management.access.Tls;
 import barnabas.tls.BrokerCertificates;
 import barnabas.tls.CertificateCache;
 import barnabas.tls.CertificateFiles;

@@ -1,7 +1,7 @@
 package barnabas.server;
 
 import barnabas.config.ConfigException;
-import barnabas.management.Tls;
+import barnabas.management.access.Tls;
 import barnabas.server.NodeConfig.Endpoint;
 import barnabas.server.NodeConfig.Protection;
 import barnabas.tls.BrokerCertificates;

@@ -44,7 +44,7 @@ import barnabas.gateway.transactions.TransactionContext;
 import barnabas.log.producer.ProducerLimits;
 import barnabas.log.producer.ProducerMemory;
 import barnabas.management.ManagementServer;
-import barnabas.management.Tls;
+import barnabas.management.access.Tls;
 import barnabas.metadata.MetadataImage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;

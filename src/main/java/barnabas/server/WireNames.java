@@ -22,11 +22,15 @@ public final class WireNames extends JacksonSerializer {
      * Remove none: brokers of an older release may still be in the cluster.
      */
     private static final Map<String, String> RENAMED = Map.ofEntries(
-            Map.entry("barnabas.broker.EventResponder", "barnabas.broker.EventDoor"),
+            Map.entry("barnabas.management.events.EventResponder", "barnabas.broker.EventDoor"),
             Map.entry("barnabas.broker.TransferResponder", "barnabas.broker.TransferDoor"),
-            Map.entry("barnabas.management.GroupsResponder", "barnabas.management.GroupsDoor"),
-            Map.entry("barnabas.management.LoadResponder", "barnabas.management.LoadDoor"),
-            Map.entry("barnabas.management.TrafficResponder", "barnabas.management.TrafficDoor"),
+            Map.entry("barnabas.management.groups.GroupsResponder", "barnabas.management.GroupsDoor"),
+            Map.entry("barnabas.management.load.LoadResponder", "barnabas.management.LoadDoor"),
+            Map.entry("barnabas.management.messages.MessagesResponder", "barnabas.management.MessagesResponder"),
+            Map.entry(
+                    "barnabas.management.transactions.TransactionsResponder",
+                    "barnabas.management.TransactionsResponder"),
+            Map.entry("barnabas.management.load.TrafficResponder", "barnabas.management.TrafficDoor"),
             Map.entry("barnabas.cluster.BootstrapPromiseResponder", "barnabas.server.PrecedenceDoor"),
             Map.entry("barnabas.cluster.ClusterFormationActor", "barnabas.server.Forming"));
 

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.management.http.Json;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -17,7 +17,7 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.jspecify.annotations.Nullable;
 
 /** A replica with fixed state. It cannot be written to or read from. The timestamp of each record equals its offset. */
-record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapshot, long sizeBytes)
+public record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapshot, long sizeBytes)
         implements FakeReplica {
     @Override
     public CompletionStage<ProduceResult> produce(
@@ -70,7 +70,7 @@ record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapsh
     }
 
     /** The state of a log without open transactions, and without control batches at its start and end. */
-    static Snapshot state(int leaderEpoch, boolean leading, long highWatermark, long start, long end) {
+    public static Snapshot state(int leaderEpoch, boolean leading, long highWatermark, long start, long end) {
         return new Snapshot(leaderEpoch, leading, highWatermark, start, end, start, highWatermark, highWatermark);
     }
 }

@@ -4,9 +4,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Serves one {@link TestNode} to all tests of a class. */
-abstract class ManagementTestBase {
-    static TestNode node;
-    static ManagementServer server;
+public abstract class ManagementTestBase {
+    public static TestNode node;
+    public static ManagementServer server;
 
     @BeforeAll
     static void startNode() throws Exception {

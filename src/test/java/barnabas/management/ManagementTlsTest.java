@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.http.javadsl.Http;
 import barnabas.it.Certificates;
+import barnabas.management.access.Access;
+import barnabas.management.access.Tls;
 import barnabas.tls.CertificateFiles;
 import barnabas.tls.ClientCertificates;
 import barnabas.tls.LiveCertificates;

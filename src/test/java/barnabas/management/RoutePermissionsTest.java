@@ -10,6 +10,8 @@ import barnabas.access.Credentials;
 import barnabas.access.KnownUsers;
 import barnabas.access.Users;
 import barnabas.events.Events;
+import barnabas.management.access.Access;
+import barnabas.management.access.Visitors;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;

@@ -16,13 +16,15 @@ import barnabas.access.Users;
 import barnabas.access.oauth.BearerTokens;
 import barnabas.access.oauth.OAuthRules;
 import barnabas.access.oauth.SigningKeys;
-import barnabas.broker.EventResponder;
 import barnabas.broker.MemoryCoordinator;
 import barnabas.broker.MemoryTransactions;
 import barnabas.coordinator.Origin;
 import barnabas.events.EventLog;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
+import barnabas.management.access.Access;
+import barnabas.management.access.Visitors;
+import barnabas.management.events.EventResponder;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
@@ -69,24 +71,24 @@ import org.awaitility.Awaitility;
  * A single broker with coordinators, events and a management port that checks ACLs. The test changes users and ACLs
  * while it runs. Root is a super user.
  */
-final class SecuredNode implements AutoCloseable {
+public final class SecuredNode implements AutoCloseable {
     static final String ANNA = TestNode.basic("anna:pears");
     static final String ROOT = TestNode.basic("root:pears");
 
     private static final BrokerId ONE = new BrokerId(1);
     private static final Secret PEARS = credential("pears");
 
-    final TestNode node = new TestNode("");
-    final SigningKeys provider = new SigningKeys();
+    public final TestNode node = new TestNode("");
+    public final SigningKeys provider = new SigningKeys();
     final List<Wanted> denied = new CopyOnWriteArrayList<>();
     final EventLog events;
     final ManagementServer server;
-    volatile Users users = Users.NONE;
+    public volatile Users users = Users.NONE;
     volatile Acls acls = Acls.NONE;
 
     private final PartitionId offsets;
 
-    SecuredNode(Path folder) throws Exception {
+    public SecuredNode(Path folder) throws Exception {
         this(folder, Authorizer.Mode.ON);
     }
 
@@ -122,7 +124,7 @@ final class SecuredNode implements AutoCloseable {
         server = node.start(new Access("admin", "no one knows", true), 0);
     }
 
-    static Secret credential(String password) {
+    public static Secret credential(String password) {
         return Credentials.write(Credentials.create(ScramMechanism.SCRAM_SHA_256, password));
     }
 
@@ -139,13 +141,13 @@ final class SecuredNode implements AutoCloseable {
     }
 
     /** Allows Anna an operation on a resource. */
-    void allow(AclOperation operation, ResourceType type, String name) {
+    public void allow(AclOperation operation, ResourceType type, String name) {
         acls = acls.with(
                 new Acl(type, PatternType.LITERAL, name, "User:anna", "*", operation, AclPermissionType.ALLOW));
     }
 
     /** Creates a topic with one empty partition. */
-    void topic(String name, Map<String, String> configs) {
+    public void topic(String name, Map<String, String> configs) {
         PartitionId partition = create(name, configs);
         node.replicas.opened(new MemoryReplica(new TopicPartition(name, 0), partition.topicId()));
     }
@@ -216,7 +218,7 @@ final class SecuredNode implements AutoCloseable {
         return TestNode.request(server, path).header("Authorization", authorization);
     }
 
-    HttpResponse<String> get(String authorization, String path) {
+    public HttpResponse<String> get(String authorization, String path) {
         return node.send(request(authorization, path));
     }
 

@@ -23,6 +23,10 @@ import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.Event;
 import barnabas.events.EventLog;
 import barnabas.log.FlushCounters;
+import barnabas.management.access.Access;
+import barnabas.management.access.Tls;
+import barnabas.management.access.Visitors;
+import barnabas.management.http.Subject;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.server.ManagementSubjects;
@@ -50,17 +54,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** A node with production settings on free ports, without a broker. The test sets the data that it serves. */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final BrokerId SELF = new BrokerId(1);
 
-    final ActorSystem<Void> system;
-    final MetadataCache metadata = new MetadataCache();
-    final ReplicaDirectory replicas = new ReplicaDirectory();
-    final RunningCoordinators running = new RunningCoordinators();
-    final GroupCoordinators coordinators = new GroupCoordinators(running);
-    final TransactionCoordinators transactionCoordinators = new TransactionCoordinators(running, metadata::image);
-    final Meters meters = new Meters();
+    public final ActorSystem<Void> system;
+    public final MetadataCache metadata = new MetadataCache();
+    public final ReplicaDirectory replicas = new ReplicaDirectory();
+    public final RunningCoordinators running = new RunningCoordinators();
+    public final GroupCoordinators coordinators = new GroupCoordinators(running);
+    public final TransactionCoordinators transactionCoordinators =
+            new TransactionCoordinators(running, metadata::image);
+    public final Meters meters = new Meters();
     volatile boolean serving = true;
     volatile @Nullable String waitsFor;
     volatile Transfers transfers = (moves, timeout) -> {
@@ -71,12 +76,12 @@ final class TestNode implements AutoCloseable {
 
     private final List<Subject> subjects;
 
-    volatile @Nullable ControllerApi controller;
-    final FakeLeaders leaders = new FakeLeaders(SELF, replicas);
+    public volatile @Nullable ControllerApi controller;
+    public final FakeLeaders leaders = new FakeLeaders(SELF, replicas);
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    TestNode(String overrides) {
+    public TestNode(String overrides) {
         Config node = ConfigFactory.parseResources("application.conf").resolve().getConfig("barnabas");
         Config own = ConfigFactory.parseString(
                 """
@@ -141,47 +146,47 @@ final class TestNode implements AutoCloseable {
     }
 
     /** Sets the actor that a broker has under a name. */
-    void responds(BrokerId broker, String name, ActorRef<?> responder) {
+    public void responds(BrokerId broker, String name, ActorRef<?> responder) {
         responders.put(Map.entry(broker, name), responder);
     }
 
-    <C> @Nullable ActorRef<C> responder(BrokerId broker, String name) {
+    public <C> @Nullable ActorRef<C> responder(BrokerId broker, String name) {
         ActorRef<?> responder = responders.get(Map.entry(broker, name));
         return responder == null ? null : responder.unsafeUpcast();
     }
 
-    final List<Event> refusals = new CopyOnWriteArrayList<>();
+    public final List<Event> refusals = new CopyOnWriteArrayList<>();
     /** The users besides the one of the port. */
-    Visitors visitors = new Visitors(
+    public Visitors visitors = new Visitors(
             new KnownUsers(Users.NONE, () -> Users.NONE),
             Authorizer.OFF,
             CertificateNames.DEFAULT,
             null,
             refusals::add);
 
-    ManagementServer start(int port) throws Exception {
+    public ManagementServer start(int port) throws Exception {
         return start(Access.OPEN, port);
     }
 
-    ManagementServer start(Access access, int port) throws Exception {
+    public ManagementServer start(Access access, int port) throws Exception {
         return start(access, null, port);
     }
 
-    ManagementServer start(Access access, @Nullable Tls tls, int port) throws Exception {
+    public ManagementServer start(Access access, @Nullable Tls tls, int port) throws Exception {
         return ManagementServer.start(system, subjects, () -> serving, access, visitors, tls, "127.0.0.1", port)
                 .toCompletableFuture()
                 .get(10, SECONDS);
     }
 
-    HttpResponse<String> get(ManagementServer server, String path) {
+    public HttpResponse<String> get(ManagementServer server, String path) {
         return send(server, "GET", path);
     }
 
-    JsonNode json(ManagementServer server, String path) {
+    public JsonNode json(ManagementServer server, String path) {
         return json(get(server, path));
     }
 
-    static JsonNode json(HttpResponse<String> response) {
+    public static JsonNode json(HttpResponse<String> response) {
         try {
             return JSON.readTree(response.body());
         } catch (IOException e) {
@@ -189,15 +194,15 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    HttpResponse<String> send(ManagementServer server, String method, String path) {
+    public HttpResponse<String> send(ManagementServer server, String method, String path) {
         return send(request(server, path).method(method, BodyPublishers.noBody()));
     }
 
-    HttpResponse<String> post(ManagementServer server, String path, String contentType, String body) {
+    public HttpResponse<String> post(ManagementServer server, String path, String contentType, String body) {
         return send(request(server, path).header("Content-Type", contentType).POST(BodyPublishers.ofString(body)));
     }
 
-    HttpResponse<String> post(
+    public HttpResponse<String> post(
             ManagementServer server, String path, String contentType, String body, Map<String, String> headers) {
         HttpRequest.Builder request =
                 request(server, path).header("Content-Type", contentType).POST(BodyPublishers.ofString(body));
@@ -226,7 +231,7 @@ final class TestNode implements AutoCloseable {
     }
 
     /** The value of the header {@code Authorization} for {@code USER:PASSWORD}. */
-    static String basic(String credentials) {
+    public static String basic(String credentials) {
         return "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -8,7 +8,7 @@ import barnabas.config.TopicSettings.Flush;
 import barnabas.group.ConsumerSettings;
 import barnabas.group.ConsumerSettings.MigrationPolicy;
 import barnabas.it.Certificates;
-import barnabas.management.PasswordHash;
+import barnabas.management.access.PasswordHash;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package barnabas.cli.access;
 import barnabas.access.Credentials;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
-import barnabas.management.PasswordHash;
+import barnabas.management.access.PasswordHash;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

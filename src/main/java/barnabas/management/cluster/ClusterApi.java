@@ -1,0 +1,80 @@
+package barnabas.management.cluster;
+
+import static akka.http.javadsl.server.PathMatchers.integerSegment;
+import static barnabas.management.http.Endpoint.api;
+import static barnabas.management.http.Endpoint.get;
+import static barnabas.management.http.Endpoint.post;
+import static barnabas.management.http.Guarded.requiresOnCluster;
+import static barnabas.management.http.Json.respond;
+import static org.apache.kafka.common.acl.AclOperation.ALTER;
+import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
+
+import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.server.Route;
+import barnabas.broker.ClusterView;
+import barnabas.controller.ControllerApi;
+import barnabas.management.http.Endpoint;
+import barnabas.management.http.Parameters;
+import barnabas.management.http.Refusal;
+import barnabas.management.http.RequestLimits;
+import barnabas.management.http.Subject;
+import barnabas.model.BrokerId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The state of the cluster and its brokers, the voters of its metadata, and this broker's log levels and warnings. */
+public final class ClusterApi implements Subject {
+
+    private final ClusterHealth health;
+    private final VotersRoute voters;
+    private final Supplier<List<String>> securityWarnings;
+
+    /**
+     * @param controller sends requests to the controller; null until this broker has registered
+     * @param voters the brokers that are to vote on the metadata (rule M2)
+     * @param waitsFor what this broker waits for before it serves; null if that is unknown or if it serves
+     * @param securityWarnings what makes this broker less safe than it could be, one sentence each
+     */
+    public ClusterApi(
+            ClusterView cluster,
+            Supplier<@Nullable ControllerApi> controller,
+            Supplier<List<BrokerId>> voters,
+            Supplier<@Nullable String> waitsFor,
+            Supplier<List<String>> securityWarnings) {
+        this.health = new ClusterHealth(cluster, waitsFor);
+        this.voters = new VotersRoute(cluster, controller, voters);
+        this.securityWarnings = securityWarnings;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        LogLevels levels = new LogLevels();
+        return List.of(
+                get(api("cluster"), requiresOnCluster(DESCRIBE, request -> respond(health.cluster()))),
+                get(api("brokers"), requiresOnCluster(DESCRIBE, request -> respond(health.brokers()))),
+                get(
+                        api("brokers").slash(integerSegment()),
+                        id -> requiresOnCluster(DESCRIBE, request -> broker(Parameters.of(request), id))),
+                get(api("cluster").slash("voters"), requiresOnCluster(DESCRIBE, request -> voters.list())),
+                post(api("cluster").slash("voters"), requiresOnCluster(ALTER, voters::change)),
+                get(
+                        api("security"),
+                        requiresOnCluster(
+                                DESCRIBE, request -> respond(new ClusterViews.Security(securityWarnings.get())))),
+                get(api("log-levels"), requiresOnCluster(DESCRIBE_CONFIGS, request -> levels.list())),
+                post(api("log-levels"), requiresOnCluster(ALTER_CONFIGS, levels::change)));
+    }
+
+    private Route broker(Map<String, String> parameters, int id) {
+        ClusterViews.BrokerDetail broker = health.broker(
+                new BrokerId(id), RequestLimits.pageSize(parameters), parameters.getOrDefault("after", ""));
+        if (broker == null) {
+            throw new Refusal(StatusCodes.NOT_FOUND, "There is no broker " + id + ".");
+        }
+        return respond(broker);
+    }
+}

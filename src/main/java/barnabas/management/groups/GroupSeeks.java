@@ -1,0 +1,251 @@
+package barnabas.management.groups;
+
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.StatusCode;
+import akka.http.javadsl.model.StatusCodes;
+import barnabas.broker.BrokerService;
+import barnabas.broker.ClusterView;
+import barnabas.broker.Leaders.Leader;
+import barnabas.management.groups.GroupsResponder.Described;
+import barnabas.management.groups.GroupsResponder.Outcome;
+import barnabas.management.http.Refusal;
+import barnabas.management.http.Visitor;
+import barnabas.metadata.TopicImage;
+import barnabas.model.BrokerId;
+import barnabas.model.StartPosition;
+import barnabas.model.TopicPartition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets the offsets of consumer groups, and deletes groups. It asks the leaders of the partitions for their offsets, and
+ * the group's coordinator to store the result. Errors are reported as a {@link Refusal}. Thread-safe.
+ */
+final class GroupSeeks {
+    /**
+     * The most partitions in one request. All of them are sent in one message and stored in one write, so either all
+     * change or none.
+     */
+    static final int PARTITIONS_MAX = 5000;
+
+    private final ClusterView cluster;
+    private final GroupResponders responders;
+    private final BrokerService<GroupsResponder.Command> service;
+
+    GroupSeeks(ClusterView cluster) {
+        this.cluster = cluster;
+        this.responders = new GroupResponders(cluster);
+        this.service = responders.service();
+    }
+
+    /**
+     * Sets the offsets. If the order is a dry run, nothing is stored. The visitor needs what OffsetFetch and OffsetCommit
+     * require, and does not see or change offsets in topics that it may not describe.
+     */
+    CompletionStage<GroupViews.Sought> seek(HttpRequest request, String group, SeekOrder order) {
+        // BEFORE anything is looked up, because an error would reveal what exists.
+        if (order.toGroup() != null) {
+            Visitor.require(request, AclOperation.DESCRIBE, ResourceType.GROUP, order.toGroup());
+        }
+        order.topics().forEach(topic -> requireRead(request, topic));
+        order.partitions().forEach(partition -> requireRead(request, partition.topic()));
+        Visitor visitor = Visitor.of(request);
+        return committed(visitor, group).thenCompose(before -> target(visitor, group, before, order)
+                .thenCompose(after -> {
+                    after.keySet().stream()
+                            .map(TopicPartition::topic)
+                            .distinct()
+                            .forEach(topic -> requireRead(request, topic));
+                    return stored(group, after, order);
+                })
+                .thenApply(after -> sought(group, before, after, order)));
+    }
+
+    private static void requireRead(HttpRequest request, String topic) {
+        Visitor.require(request, AclOperation.READ, ResourceType.TOPIC, topic);
+    }
+
+    /** Deletes the group and all its offsets. */
+    CompletionStage<GroupViews.DeletedGroup> delete(String group) {
+        return service.<Outcome>ask(coordinator(group), replyTo -> new GroupsResponder.DeleteGroup(group, replyTo))
+                .handle((outcome, late) -> {
+                    require(group, outcome);
+                    return new GroupViews.DeletedGroup(group);
+                });
+    }
+
+    private CompletionStage<SortedMap<TopicPartition, Long>> committed(Visitor visitor, String group) {
+        return service.<Described>ask(coordinator(group), replyTo -> new GroupsResponder.DescribeGroup(group, replyTo))
+                .handle((described, late) -> {
+                    if (described == null || described.error() != Errors.NONE) {
+                        throw notNow(group);
+                    }
+                    SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
+                    GroupViews.Group found = described.group();
+                    (found == null ? List.<GroupViews.GroupOffset>of() : found.offsets())
+                            .stream()
+                                    .filter(offset -> offset.committed() >= 0) // a negative offset is no position
+                                    .filter(offset -> visitor.mayDescribe(ResourceType.TOPIC, offset.topic()))
+                                    .forEach(offset -> offsets.put(
+                                            new TopicPartition(offset.topic(), offset.partition()),
+                                            offset.committed()));
+                    return offsets;
+                });
+    }
+
+    private CompletionStage<SortedMap<TopicPartition, Long>> target(
+            Visitor visitor, String group, SortedMap<TopicPartition, Long> before, SeekOrder order) {
+        StartPosition to = order.to();
+        if (to == null) {
+            String other = String.valueOf(order.toGroup());
+            return committed(visitor, other).thenApply(offsets -> {
+                offsets.keySet().removeIf(partition -> !order.isOf(partition));
+                requireSome(other, offsets.keySet());
+                return offsets;
+            });
+        }
+        Set<TopicPartition> partitions = order.isOfAll() ? before.keySet() : named(order);
+        requireSome(group, partitions);
+        return located(partitions, to);
+    }
+
+    private Set<TopicPartition> named(SeekOrder order) {
+        Set<TopicPartition> named = new TreeSet<>();
+        for (String name : order.topics()) {
+            TopicImage topic = cluster.image().topic(name);
+            if (topic == null) {
+                throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            }
+            topic.partitions().forEach(partition -> named.add(new TopicPartition(name, partition.partition())));
+        }
+        for (TopicPartition at : order.partitions()) {
+            TopicImage topic = cluster.image().topic(at.topic());
+            if (topic == null || topic.partition(at.partition()) == null) {
+                throw new Refusal(StatusCodes.NOT_FOUND, "There is no partition '" + at + "'.");
+            }
+            named.add(at);
+        }
+        return named;
+    }
+
+    private static void requireSome(String group, Set<TopicPartition> partitions) {
+        if (partitions.isEmpty()) {
+            throw new Refusal(StatusCodes.NOT_FOUND, "Group '" + group + "' has no matching committed offsets.");
+        }
+        if (partitions.size() > PARTITIONS_MAX) {
+            throw new Refusal(
+                    StatusCodes.BAD_REQUEST,
+                    "The request covers " + partitions.size() + " partitions. The limit is " + PARTITIONS_MAX
+                            + ". Name fewer topics.");
+        }
+    }
+
+    private CompletionStage<SortedMap<TopicPartition, Long>> located(Set<TopicPartition> partitions, StartPosition to) {
+        for (TopicPartition partition : partitions) {
+            if (cluster.leader(partition.topic(), partition.partition()) == null) {
+                throw unknownExtent(partition);
+            }
+        }
+        Long timestamp = to instanceof StartPosition.AtTimestamp at ? at.epochMs() : null;
+        return responders.extents(partitions, timestamp).thenApply(extents -> {
+            SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
+            for (TopicPartition partition : partitions) {
+                GroupsResponder.Extent extent = extents.get(partition);
+                if (extent == null) {
+                    throw unknownExtent(partition);
+                }
+                offsets.put(partition, to.resolve(extent.start(), extent.end(), extent.atTimestamp()));
+            }
+            return offsets;
+        });
+    }
+
+    private CompletionStage<SortedMap<TopicPartition, Long>> stored(
+            String group, SortedMap<TopicPartition, Long> offsets, SeekOrder order) {
+        if (order.dryRun()) {
+            return CompletableFuture.completedFuture(offsets);
+        }
+        List<GroupsResponder.Position> positions = new ArrayList<>();
+        offsets.forEach(
+                (at, offset) -> positions.add(new GroupsResponder.Position(at.topic(), at.partition(), offset)));
+        return service.<Outcome>ask(
+                        coordinator(group), replyTo -> new GroupsResponder.CommitOffsets(group, positions, replyTo))
+                .handle((outcome, late) -> {
+                    require(group, outcome);
+                    return offsets;
+                });
+    }
+
+    private BrokerId coordinator(String group) {
+        Leader coordinator = responders.coordinator(group);
+        if (coordinator == null) {
+            throw notNow(group);
+        }
+        return coordinator.broker();
+    }
+
+    /** @param outcome null if there was no answer */
+    private static void require(String group, GroupsResponder.@Nullable Outcome outcome) {
+        Errors error = outcome == null ? Errors.REQUEST_TIMED_OUT : outcome.error();
+        StatusCode status =
+                switch (error) {
+                    case NONE -> StatusCodes.OK;
+                    case UNKNOWN_MEMBER_ID, NON_EMPTY_GROUP, REBALANCE_IN_PROGRESS -> StatusCodes.CONFLICT;
+                    case GROUP_ID_NOT_FOUND, UNKNOWN_TOPIC_OR_PARTITION -> StatusCodes.NOT_FOUND;
+                    case INVALID_GROUP_ID, INVALID_COMMIT_OFFSET_SIZE -> StatusCodes.BAD_REQUEST;
+                    default -> StatusCodes.SERVICE_UNAVAILABLE;
+                };
+        if (error != Errors.NONE) {
+            throw new Refusal(status, sentence(group, error));
+        }
+    }
+
+    private static String sentence(String group, Errors error) {
+        return switch (error) {
+            case UNKNOWN_MEMBER_ID, NON_EMPTY_GROUP, REBALANCE_IN_PROGRESS -> "Group '" + group
+                    + "' has members: stop them first.";
+            case GROUP_ID_NOT_FOUND -> "There is no group '" + group + "'.";
+            case INVALID_COMMIT_OFFSET_SIZE -> "The request is too large for one write. Name fewer topics.";
+            case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE -> silent(group);
+            case REQUEST_TIMED_OUT -> "The outcome is unknown: " + error.message();
+            default -> error.message();
+        };
+    }
+
+    private static Refusal notNow(String group) {
+        return new Refusal(StatusCodes.SERVICE_UNAVAILABLE, silent(group));
+    }
+
+    private static String silent(String group) {
+        return "The coordinator of '" + group + "' does not respond. Try again.";
+    }
+
+    private static Refusal unknownExtent(TopicPartition partition) {
+        return new Refusal(
+                StatusCodes.SERVICE_UNAVAILABLE, "The leader of '" + partition + "' does not respond. Try again.");
+    }
+
+    private static GroupViews.Sought sought(
+            String group,
+            SortedMap<TopicPartition, Long> before,
+            SortedMap<TopicPartition, Long> after,
+            SeekOrder order) {
+        return new GroupViews.Sought(
+                group,
+                order.dryRun(),
+                after.entrySet().stream()
+                        .map(to -> new GroupViews.OffsetMove(
+                                to.getKey().topic(), to.getKey().partition(), before.get(to.getKey()), to.getValue()))
+                        .toList());
+    }
+}

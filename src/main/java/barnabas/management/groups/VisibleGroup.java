@@ -1,0 +1,51 @@
+package barnabas.management.groups;
+
+import barnabas.access.Permissions;
+import barnabas.management.http.Visitor;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Removes the topics that a visitor may not describe from a consumer group. */
+final class VisibleGroup {
+    private VisibleGroup() {}
+
+    static GroupViews.Group of(Visitor visitor, GroupViews.Group group) {
+        // Such a visitor finds the same causes in the events.
+        boolean withReasons = visitor.mayDescribe(ResourceType.CLUSTER, Permissions.CLUSTER);
+        return new GroupViews.Group(
+                group.name(),
+                group.type(),
+                group.state(),
+                group.generation(),
+                group.protocol(),
+                group.members().stream().map(member -> of(visitor, member)).toList(),
+                group.offsets().stream()
+                        .filter(offset -> visitor.mayDescribe(ResourceType.TOPIC, offset.topic()))
+                        .toList(),
+                withReasons
+                        ? group.rebalances()
+                        : group.rebalances().stream()
+                                .map(VisibleGroup::withoutReason)
+                                .toList());
+    }
+
+    private static GroupViews.GroupMember of(Visitor visitor, GroupViews.GroupMember member) {
+        return new GroupViews.GroupMember(
+                member.id(),
+                member.instanceId(),
+                member.clientId(),
+                member.host(),
+                member.partitions().stream()
+                        .filter(visitor::mayDescribePartition)
+                        .toList());
+    }
+
+    /** After a colon, a cause has the member's own reason (KIP-800). Java's consumers name their topics in it. */
+    private static GroupViews.GroupRebalance withoutReason(GroupViews.GroupRebalance rebalance) {
+        return new GroupViews.GroupRebalance(
+                rebalance.cause().split(": ", 2)[0],
+                rebalance.by(),
+                rebalance.startedMs(),
+                rebalance.tookMs(),
+                rebalance.generation());
+    }
+}

@@ -1,0 +1,26 @@
+package barnabas.management.http;
+
+import akka.http.javadsl.model.HttpRequest;
+import java.util.Map;
+
+/** Reads the query parameters of a request. */
+public final class Parameters {
+    private Parameters() {}
+
+    public static Map<String, String> of(HttpRequest request) {
+        return request.getUri().query().toMap();
+    }
+
+    /** A whole number within the bounds. Anything else is a {@link Refusal} whose message names them. */
+    public static long number(Map<String, String> parameters, String name, long least, long most, long otherwise) {
+        String text = parameters.get(name);
+        if (text == null) {
+            return otherwise;
+        }
+        if (text.matches("\\d{1,18}") && Long.parseLong(text) >= least && Long.parseLong(text) <= most) {
+            return Long.parseLong(text);
+        }
+        String bounds = most == Long.MAX_VALUE ? "of at least " + least : "from " + least + " to " + most;
+        throw Refusal.badRequest(name + "=" + text + ": it must be a whole number " + bounds + ".");
+    }
+}

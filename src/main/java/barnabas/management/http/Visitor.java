@@ -1,0 +1,59 @@
+package barnabas.management.http;
+
+import akka.http.javadsl.model.AttributeKey;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.StatusCodes;
+import barnabas.access.Permissions;
+import barnabas.access.Permissions.Wanted;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+
+/**
+ * Who has sent a request to the management port. The {@code AccessFilter} notes it on the request.
+ *
+ * @param authenticated whether the password, token or certificate is still valid; does not block
+ */
+public record Visitor(Permissions may, BooleanSupplier authenticated) {
+    private static final AttributeKey<Visitor> KEY = AttributeKey.create("barnabas-visitor", Visitor.class);
+
+    public static Visitor of(HttpRequest request) {
+        return request.getAttribute(KEY)
+                .orElseThrow(() -> new IllegalStateException("the request has not passed the access check"));
+    }
+
+    public HttpRequest noteOn(HttpRequest request) {
+        return request.addAttribute(KEY, this);
+    }
+
+    public boolean mayDescribe(ResourceType type, String name) {
+        return may.mayKnowOf(AclOperation.DESCRIBE, type, name);
+    }
+
+    /** Whether the visitor may describe the topic of a partition such as {@code orders-3}. */
+    public boolean mayDescribePartition(String partition) {
+        return mayDescribe(ResourceType.TOPIC, partition.substring(0, partition.lastIndexOf('-')));
+    }
+
+    /** Whether the request's visitor has a permission. If not, that is reported. */
+    static boolean isAllowed(HttpRequest request, Wanted wanted) {
+        String name = request.method().name() + " /"
+                + String.join("/", request.getUri().pathSegments());
+        return of(request).may().allow(name, wanted.operation(), wanted.type(), wanted.name());
+    }
+
+    /** Throws a {@link Refusal} if the request's visitor lacks the permission. */
+    public static void require(HttpRequest request, AclOperation operation, ResourceType type, String name) {
+        Wanted wanted = new Wanted(operation, type, name);
+        if (!isAllowed(request, wanted)) {
+            throw new Refusal(StatusCodes.FORBIDDEN, of(request).lacks(wanted));
+        }
+    }
+
+    /** The message of a refusal. */
+    private String lacks(Wanted wanted) {
+        return may.client().principal().getName() + " needs an ACL for " + wanted.operation() + " on "
+                + (wanted.type() == ResourceType.CLUSTER ? "the cluster" : wanted.type() + " '" + wanted.name() + "'")
+                + ".";
+    }
+}

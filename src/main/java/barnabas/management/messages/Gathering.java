@@ -1,0 +1,48 @@
+package barnabas.management.messages;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Collects the messages for one response, and decides what is read for it. Its caller reads, and limits the time. Used
+ * by one thread at a time.
+ */
+interface Gathering {
+    /** How many bytes of records are read for one response. */
+    long SCANNED_BYTES_MAX = 32 << 20;
+
+    /** About how many bytes of keys, values and headers one response contains. */
+    long GIVEN_BYTES_MAX = 4 << 20;
+
+    Comparator<MessageViews.Message> BY_TIME = Comparator.comparingLong(MessageViews.Message::timestampMs)
+            .thenComparingInt(MessageViews.Message::partition)
+            .thenComparingLong(MessageViews.Message::offset);
+
+    /** The start and end offsets of a partition's log. */
+    record Log(long start, long end) {
+        long nearest(long offset) {
+            return Math.min(Math.max(offset, start), end);
+        }
+    }
+
+    /** For these logs, by partition number. */
+    static Gathering of(MessagesQuery query, Map<Integer, Log> logs) {
+        return query.from() == MessagesQuery.LATEST ? new NewestMessages(query, logs) : new FirstMessages(query, logs);
+    }
+
+    /** Where to begin in each partition that has to be read next. Empty if the response is complete. */
+    Map<Integer, Long> nextRound();
+
+    /** Adds the next record of its partition. Returns whether to continue. */
+    boolean add(ReadRecord read);
+
+    /**
+     * Everything before this offset was read. Returns whether that is all of the partition in this round. The last
+     * offsets may have no record, because of a marker, a compaction or an election.
+     */
+    boolean isReadTo(int partition, long offset);
+
+    /** The messages in order of time, across all partitions. */
+    MessageViews.Messages result(List<Integer> leaderless);
+}

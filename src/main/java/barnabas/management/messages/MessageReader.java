@@ -1,0 +1,278 @@
+package barnabas.management.messages;
+
+import akka.Done;
+import akka.NotUsed;
+import akka.actor.typed.ActorSystem;
+import akka.http.javadsl.model.StatusCodes;
+import akka.japi.Pair;
+import akka.stream.javadsl.Source;
+import barnabas.broker.ClusterView;
+import barnabas.management.groups.GroupResponders;
+import barnabas.management.groups.GroupsResponder.Extent;
+import barnabas.management.http.Refusal;
+import barnabas.management.messages.MessagesResponder.Part;
+import barnabas.management.messages.MessagesResponder.Written;
+import barnabas.metadata.PartitionImage;
+import barnabas.metadata.TopicImage;
+import barnabas.model.TopicPartition;
+import barnabas.records.BatchBuilder;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Reads and writes the records of topics for {@code /api}, whichever brokers lead the partitions. Errors are reported as
+ * a {@link Refusal}. Thread-safe.
+ */
+final class MessageReader {
+    private static final Duration OFFSETS_WITHIN = Duration.ofSeconds(4);
+    private static final Duration READ_WITHIN = Duration.ofSeconds(5);
+    private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(10);
+
+    /** The pause before a leader is asked again that had no answer or nothing new. */
+    private static final Duration AGAIN_AFTER = Duration.ofMillis(100);
+
+    private static final Duration FOLLOWED_EVERY = Duration.ofMillis(500);
+
+    private final ClusterView cluster;
+    private final ActorSystem<?> system;
+    private final GroupResponders offsets;
+    private final ClusterMessages messages;
+
+    MessageReader(ClusterView cluster, ActorSystem<?> system) {
+        this.cluster = cluster;
+        this.system = system;
+        this.offsets = new GroupResponders(cluster);
+        this.messages = new ClusterMessages(cluster);
+    }
+
+    CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query) {
+        Chosen chosen = chosen(topic, query.partition());
+        return extents(topic, chosen.led(), in(OFFSETS_WITHIN)).thenCompose(extents -> {
+            Map<Integer, Gathering.Log> logs = new HashMap<>();
+            extents.forEach(
+                    (partition, extent) -> logs.put(partition, new Gathering.Log(extent.start(), extent.end())));
+            Gathering gathering = Gathering.of(query, logs);
+            return gather(topic, gathering.nextRound(), gathering, in(READ_WITHIN))
+                    .thenCompose(done -> {
+                        MessageViews.Messages found = gathering.result(chosen.leaderless());
+                        return withOutcomes(topic, found.messages())
+                                .thenApply(all -> new MessageViews.Messages(
+                                        all, found.reached(), found.leaderless(), found.scanned(), found.ended()));
+                    });
+        });
+    }
+
+    /** Adds to each message of a transaction how that has ended. */
+    CompletionStage<List<MessageViews.Message>> withOutcomes(TopicImage topic, List<MessageViews.Message> found) {
+        return messages.withOutcomes(topic, found);
+    }
+
+    /** The requested partitions. Only those with a leader can be read. */
+    private record Chosen(List<Integer> led, List<Integer> leaderless) {}
+
+    private Chosen chosen(TopicImage topic, int only) {
+        Chosen chosen = new Chosen(new ArrayList<>(), new ArrayList<>());
+        for (PartitionImage partition : topic.partitions()) {
+            int number = partition.partition();
+            if (only < 0 || only == number) {
+                boolean isLed = cluster.leaders().leader(topic, number) != null;
+                (isLed ? chosen.led() : chosen.leaderless()).add(number);
+            }
+        }
+        return chosen;
+    }
+
+    /** The start and end offsets of partitions. A leader that was just elected does not know them at once. */
+    private CompletionStage<Map<Integer, Extent>> extents(TopicImage topic, List<Integer> partitions, long untilNanos) {
+        List<TopicPartition> asked = partitions.stream()
+                .map(partition -> new TopicPartition(topic.name(), partition))
+                .toList();
+        return offsets.extents(asked, null).thenCompose(answered -> {
+            Map<Integer, Extent> known = new HashMap<>();
+            answered.forEach((partition, extent) -> known.put(partition.partition(), extent));
+            List<Integer> left = partitions.stream()
+                    .filter(partition -> !known.containsKey(partition))
+                    .toList();
+            if (left.isEmpty()) {
+                return CompletableFuture.completedFuture(known);
+            }
+            if (isOver(untilNanos)) {
+                throw unreadable(topic, left.get(0));
+            }
+            return after(AGAIN_AFTER, () -> extents(topic, left, untilNanos)).thenApply(more -> {
+                known.putAll(more);
+                return known;
+            });
+        });
+    }
+
+    private static Refusal unreadable(TopicImage topic, int partition) {
+        return new Refusal(
+                StatusCodes.SERVICE_UNAVAILABLE,
+                "The leader of '" + topic.name() + "-" + partition + "' does not respond. Try again.");
+    }
+
+    /** Reads until there is enough, the end is reached, or the time is over. */
+    private CompletionStage<Done> gather(
+            TopicImage topic, Map<Integer, Long> from, Gathering gathering, long untilNanos) {
+        if (from.isEmpty() || isOver(untilNanos)) {
+            return CompletableFuture.completedFuture(Done.getInstance());
+        }
+        return messages.read(topic, from).thenCompose(parts -> {
+            Map<Integer, Long> next = next(from, parts);
+            for (Part part : parts) {
+                PartRecords records = new PartRecords(topic.name(), part, from.getOrDefault(part.partition(), 0L));
+                boolean isRead = false;
+                while (!isRead && records.hasNext()) {
+                    ReadRecord read = records.next();
+                    if (!gathering.add(read)) {
+                        return CompletableFuture.completedFuture(Done.getInstance());
+                    }
+                    isRead = gathering.isReadTo(part.partition(), read.record().offset() + 1);
+                }
+            }
+            next.entrySet().removeIf(position -> gathering.isReadTo(position.getKey(), position.getValue()));
+            if (next.isEmpty()) {
+                return gather(topic, gathering.nextRound(), gathering, untilNanos);
+            }
+            return next.equals(from)
+                    ? after(AGAIN_AFTER, () -> gather(topic, next, gathering, untilNanos))
+                    : gather(topic, next, gathering, untilNanos);
+        });
+    }
+
+    /** Where to continue. What was read now comes last, so that each partition has its turn. */
+    private static Map<Integer, Long> next(Map<Integer, Long> from, List<Part> parts) {
+        Map<Integer, Long> next = new LinkedHashMap<>(from);
+        for (Part part : parts) {
+            long before = from.getOrDefault(part.partition(), 0L);
+            next.remove(part.partition());
+            // What was deleted meanwhile is passed over.
+            next.put(
+                    part.partition(),
+                    part.error() == Errors.OFFSET_OUT_OF_RANGE
+                            ? Math.max(before, part.start())
+                            : PartRecords.end(part, before));
+        }
+        return next;
+    }
+
+    /** New records, from now on. The stream ends when it is cancelled or the topic is deleted. */
+    Source<ReadRecord, NotUsed> follow(TopicImage topic, int partition) {
+        return Source.completionStageSource(
+                        extents(topic, chosen(topic, partition).led(), in(OFFSETS_WITHIN))
+                                .thenApply(extents -> {
+                                    Map<Integer, Long> ends = new LinkedHashMap<>();
+                                    extents.forEach((number, extent) -> ends.put(number, extent.end()));
+                                    return Source.unfoldAsync(ends, from -> follow(topic, from))
+                                            .flatMapConcat(found -> found);
+                                }))
+                .mapMaterializedValue(later -> NotUsed.getInstance());
+    }
+
+    /** The records at these offsets, and where to continue. Empty if the topic does not exist any more. */
+    private CompletionStage<Optional<Pair<Map<Integer, Long>, Source<ReadRecord, NotUsed>>>> follow(
+            TopicImage topic, Map<Integer, Long> from) {
+        if (cluster.image().topic(topic.id()) == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return messages.read(topic, from).thenCompose(parts -> {
+            Map<Integer, Long> next = next(from, parts);
+            Source<ReadRecord, NotUsed> records = Source.from(parts)
+                    .flatMapConcat(part -> Source.fromIterator(
+                            () -> new PartRecords(topic.name(), part, from.getOrDefault(part.partition(), 0L))));
+            var found = CompletableFuture.completedFuture(Optional.of(Pair.create(next, records)));
+            return next.equals(from) ? after(FOLLOWED_EVERY, () -> found) : found;
+        });
+    }
+
+    /** Writes a record, and returns its position when it is acknowledged. */
+    CompletionStage<MessageViews.Produced> write(TopicImage topic, ProducerRecord<byte[], byte[]> record) {
+        return write(topic, partition(topic, record), record, in(WRITTEN_WITHIN));
+    }
+
+    /** Chooses the same partition for a key as Kafka's clients do. */
+    private int partition(TopicImage topic, ProducerRecord<byte[], byte[]> record) {
+        if (record.partition() != null) {
+            return record.partition();
+        }
+        if (record.key() != null) {
+            return Utils.toPositive(Utils.murmur2(record.key()))
+                    % topic.partitions().size();
+        }
+        List<Integer> led = chosen(topic, -1).led();
+        return led.isEmpty() ? 0 : led.get(ThreadLocalRandom.current().nextInt(led.size()));
+    }
+
+    private CompletionStage<MessageViews.Produced> write(
+            TopicImage topic, int partition, ProducerRecord<byte[], byte[]> record, long untilNanos) {
+        return messages.write(topic, partition, batch(record))
+                .exceptionally(late -> new Written(Errors.REQUEST_TIMED_OUT, -1, "the record may have been written"))
+                .thenCompose(written -> {
+                    if (written.error() == Errors.NONE) {
+                        return CompletableFuture.completedFuture(
+                                new MessageViews.Produced(partition, written.offset()));
+                    }
+                    if (isNotWritten(written.error()) && !isOver(untilNanos)) {
+                        return after(AGAIN_AFTER, () -> write(topic, partition, record, untilNanos));
+                    }
+                    throw refused(topic, partition, written);
+                });
+    }
+
+    /** Whether another attempt cannot write the record twice, and may succeed. */
+    private static boolean isNotWritten(Errors error) {
+        return error == Errors.LEADER_NOT_AVAILABLE
+                || error == Errors.NOT_LEADER_OR_FOLLOWER
+                || error == Errors.NOT_ENOUGH_REPLICAS;
+    }
+
+    private static Refusal refused(TopicImage topic, int partition, Written written) {
+        String why = written.message() == null ? written.error().message() : written.message();
+        return new Refusal(
+                StatusCodes.SERVICE_UNAVAILABLE,
+                "Cannot write to '" + topic.name() + "-" + partition + "': " + written.error() + ", " + why);
+    }
+
+    private static ByteBuffer batch(ProducerRecord<byte[], byte[]> record) {
+        int size = BatchBuilder.sizeAtMost(
+                record.key(), record.value(), record.headers().toArray());
+        BatchBuilder builder = BatchBuilder.create("none", size, size);
+        builder.append(
+                System.currentTimeMillis(),
+                record.key(),
+                record.value(),
+                record.headers().toArray());
+        return builder.build().slice();
+    }
+
+    private static long in(Duration time) {
+        return System.nanoTime() + time.toNanos();
+    }
+
+    private static boolean isOver(long untilNanos) {
+        return System.nanoTime() - untilNanos >= 0;
+    }
+
+    private <T> CompletionStage<T> after(Duration pause, Supplier<CompletionStage<T>> step) {
+        return CompletableFuture.supplyAsync(
+                        step,
+                        CompletableFuture.delayedExecutor(
+                                pause.toMillis(), TimeUnit.MILLISECONDS, system.executionContext()))
+                .thenCompose(later -> later);
+    }
+}

@@ -1,0 +1,57 @@
+package barnabas.management.messages;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The responses on the records of topics. Renaming a component renames a JSON field, and breaks clients. */
+final class MessageViews {
+
+    private MessageViews() {}
+
+    /**
+     * {@code ended} says why there are no more messages: "end" (of the partitions), "limit", or "bytes" or "time" (the
+     * limits of one request). {@code scanned} is the number of records that were searched. {@code leaderless} lists
+     * partitions that could not be read because they have no leader.
+     */
+    record Messages(List<Message> messages, List<Reach> reached, List<Integer> leaderless, int scanned, String ended) {}
+
+    /**
+     * The part of a partition that was read. It begins at {@code from}, and {@code next} is the offset behind it.
+     * {@code start} and {@code end} are those of the log.
+     */
+    record Reach(int partition, long start, long end, long from, long next) {}
+
+    /**
+     * {@code producerId} and {@code transaction} are null unless the record belongs to a transaction. That is
+     * "committed", "aborted", "pending" (consumers with {@code read_committed} wait before the record) or "unknown".
+     */
+    record Message(
+            int partition,
+            long offset,
+            long timestampMs,
+            Data key,
+            Data value,
+            List<Header> headers,
+            @Nullable Long producerId,
+            @Nullable String transaction) {
+        Message in(String outcome) {
+            return new Message(partition, offset, timestampMs, key, value, headers, producerId, outcome);
+        }
+    }
+
+    /**
+     * The first bytes of a key, a value or a header: {@code text} if they are UTF-8, otherwise {@code base64}.
+     * {@code size} is the full length, or -1 for null. {@code cut} says whether there is more.
+     */
+    record Data(int size, boolean cut, @Nullable String text, @Nullable String base64) {}
+
+    record Header(String name, Data value) {}
+
+    /**
+     * One event in a stream of new messages. {@code passedOver} counts messages that were left out because too many
+     * arrived.
+     */
+    record Tailed(List<Message> messages, long passedOver) {}
+
+    record Produced(int partition, long offset) {}
+}

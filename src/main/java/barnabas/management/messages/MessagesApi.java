@@ -1,0 +1,238 @@
+package barnabas.management.messages;
+
+import static akka.http.javadsl.server.Directives.complete;
+import static akka.http.javadsl.server.Directives.completeOK;
+import static akka.http.javadsl.server.Directives.completeWithFuture;
+import static barnabas.management.http.Endpoint.TOPIC_PATH;
+import static barnabas.management.http.Endpoint.get;
+import static barnabas.management.http.Endpoint.post;
+import static barnabas.management.http.Guarded.requires;
+import static org.apache.kafka.common.acl.AclOperation.READ;
+import static org.apache.kafka.common.acl.AclOperation.WRITE;
+import static org.apache.kafka.common.resource.ResourceType.TOPIC;
+
+import akka.NotUsed;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.model.sse.ServerSentEvent;
+import akka.http.javadsl.server.PathMatcher1;
+import akka.http.javadsl.server.Route;
+import akka.stream.javadsl.Source;
+import barnabas.broker.ClusterView;
+import barnabas.broker.ProduceGate;
+import barnabas.broker.ReplicaDirectory;
+import barnabas.management.http.Endpoint;
+import barnabas.management.http.Json;
+import barnabas.management.http.JsonPost;
+import barnabas.management.http.Parameters;
+import barnabas.management.http.StreamPlaces;
+import barnabas.management.http.Subject;
+import barnabas.metadata.TopicImage;
+import barnabas.metrics.Meters;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code GET /api/topics/TOPIC/messages} returns records of a topic. {@code GET .../messages/stream} sends new records
+ * as server-sent events. {@code POST} writes one: {@code {"key":"k","value":"v","headers":{"a":"b"},"partition":0}}.
+ */
+public final class MessagesApi implements Subject {
+    /** The most requests that read at once. Each has its own connections and buffers. */
+    static final int READERS_MAX = 4;
+
+    static final int TAILS_MAX = 8;
+
+    /**
+     * The most messages in one event of a stream. If more arrive between two events, the last ones are sent and the
+     * others only counted.
+     */
+    static final int TAILED_AT_ONCE = 20;
+
+    private static final Duration TAIL_EVERY = Duration.ofMillis(500);
+    private static final Duration SAY_SOMETHING_AFTER = Duration.ofSeconds(10);
+    private static final String SHAPE =
+            "Expected a body like {\"key\":\"k\",\"value\":\"v\",\"headers\":{\"a\":\"b\"},\"partition\":0}."
+                    + " Only the value is required, and it may be null.";
+
+    private final ClusterView cluster;
+    private final MessageReader reader;
+    private final Semaphore readers = new Semaphore(READERS_MAX);
+    private final StreamPlaces tails;
+    private final MessagesResponder.Parts local;
+
+    /** @param blocking threads that may read from the disk */
+    public MessagesApi(
+            ClusterView cluster,
+            ReplicaDirectory replicas,
+            ProduceGate gate,
+            Meters meters,
+            ActorSystem<?> system,
+            Executor blocking) {
+        this.cluster = cluster;
+        this.reader = new MessageReader(cluster, system);
+        this.tails = new StreamPlaces(TAILS_MAX, system);
+        this.local = new MessagesResponder.Parts(cluster.metadata(), replicas, gate, meters, blocking);
+    }
+
+    @Override
+    public Map<String, Behavior<?>> responders() {
+        return Map.of(MessagesResponder.NAME, MessagesResponder.create(local));
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        PathMatcher1<String> messages = TOPIC_PATH.slash("messages");
+        return List.of(
+                get(messages, topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::read))),
+                post(messages, topic -> requires(WRITE, TOPIC, topic, request -> write(request, topic))),
+                get(
+                        messages.slash("stream"),
+                        topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::tail))));
+    }
+
+    private Route query(HttpRequest request, String name, BiFunction<TopicImage, MessagesQuery, Route> answer) {
+        MessagesQuery query = MessagesQuery.parse(Parameters.of(request));
+        TopicImage topic = cluster.image().topic(name);
+        HttpResponse missing = missing(topic, name, query.partition());
+        return topic == null || missing != null ? complete(missing) : answer.apply(topic, query);
+    }
+
+    /** An error response, or null if topic and partition exist. */
+    private static @Nullable HttpResponse missing(@Nullable TopicImage topic, String name, int partition) {
+        if (topic == null) {
+            return Json.failure(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+        }
+        return partition >= 0 && topic.partition(partition) == null
+                ? Json.failure(StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.")
+                : null;
+    }
+
+    // reading
+
+    private Route read(TopicImage topic, MessagesQuery query) {
+        if (!readers.tryAcquire()) {
+            return complete(Json.failure(
+                    StatusCodes.TOO_MANY_REQUESTS,
+                    "Too many requests are reading messages. Limit: " + READERS_MAX + ". Try again."));
+        }
+        return completeWithFuture(CompletableFuture.completedFuture(topic)
+                .thenCompose(asked -> reader.read(asked, query))
+                .thenApply(Json::ok)
+                .whenComplete((answer, failure) -> readers.release()));
+    }
+
+    // following
+
+    private Route tail(TopicImage topic, MessagesQuery query) {
+        return tails.hold(() -> told(topic, query))
+                .<Route>map(told -> completeOK(told, EventStreamMarshalling.toEventStream()))
+                .orElseGet(() -> complete(Json.failure(
+                        StatusCodes.TOO_MANY_REQUESTS,
+                        "Too many message streams are open. Limit: " + TAILS_MAX + ".")));
+    }
+
+    private Source<ServerSentEvent, NotUsed> told(TopicImage topic, MessagesQuery query) {
+        String filter = query.filter().toLowerCase(Locale.ROOT);
+        return reader.follow(topic, query.partition())
+                .filter(read -> RecordViews.matches(read.record(), filter))
+                .map(read -> RecordViews.of(read, query.bytes()))
+                .conflateWithSeed(Said::new, Said::and)
+                .throttle(1, TAIL_EVERY)
+                .mapAsync(1, said -> reader.withOutcomes(topic, List.copyOf(said.messages))
+                        .thenApply(all -> new MessageViews.Tailed(all, said.passedOver)))
+                .map(tailed -> ServerSentEvent.create(Json.text(tailed), "messages"))
+                .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat);
+    }
+
+    /** The messages for the next event of a stream. If there are too many, the oldest are only counted. */
+    private static final class Said {
+        private final ArrayList<MessageViews.Message> messages = new ArrayList<>();
+        private long passedOver;
+
+        Said(MessageViews.Message first) {
+            messages.add(first);
+        }
+
+        Said and(MessageViews.Message message) {
+            messages.add(message);
+            if (messages.size() > TAILED_AT_ONCE) {
+                messages.remove(0);
+                passedOver++;
+            }
+            return this;
+        }
+    }
+
+    // writing
+
+    private Route write(HttpRequest request, String topic) {
+        return new JsonPost("key", "value", "headers", "partition").route(request, body -> write(topic, body));
+    }
+
+    private CompletionStage<HttpResponse> write(String name, JsonNode body) {
+        JsonNode partition = body.path("partition");
+        boolean anywhere = partition.isMissingNode() || partition.isNull();
+        if (!isText(body.path("key"), true)
+                || !isText(body.path("value"), false)
+                || !(anywhere || (partition.isInt() && partition.asInt() >= 0))
+                || !areHeaders(body.path("headers"))) {
+            return Json.refuse(StatusCodes.BAD_REQUEST, SHAPE);
+        }
+        TopicImage topic = cluster.image().topic(name);
+        HttpResponse missing = missing(topic, name, anywhere ? -1 : partition.asInt());
+        if (topic == null || missing != null) {
+            return CompletableFuture.completedFuture(missing);
+        }
+        List<Header> headers = new ArrayList<>();
+        body.path("headers")
+                .properties()
+                .forEach(header -> headers.add(new RecordHeader(header.getKey(), bytes(header.getValue()))));
+        return reader.write(
+                        topic,
+                        new ProducerRecord<>(
+                                name,
+                                anywhere ? null : partition.asInt(),
+                                bytes(body.path("key")),
+                                bytes(body.path("value")),
+                                headers))
+                .thenApply(Json::ok);
+    }
+
+    private static boolean isText(JsonNode node, boolean mayBeMissing) {
+        return node.isTextual() || node.isNull() || (mayBeMissing && node.isMissingNode());
+    }
+
+    private static boolean areHeaders(JsonNode headers) {
+        if (!headers.isObject() && !headers.isMissingNode()) {
+            return false;
+        }
+        for (JsonNode header : headers) {
+            if (!isText(header, false)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static byte @Nullable [] bytes(JsonNode text) {
+        return text.isTextual() ? text.asText().getBytes(StandardCharsets.UTF_8) : null;
+    }
+}

@@ -1,0 +1,66 @@
+package barnabas.management.topics;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The responses on topics and their partitions. Renaming a component renames a JSON field, and breaks clients. */
+final class TopicViews {
+
+    private TopicViews() {}
+
+    /** The next page begins after {@code next}, which is null on the last page. */
+    record Topics(List<TopicStanding> topics, @Nullable String next) {}
+
+    /** {@code underReplicated} and {@code leaderless} are numbers of partitions. */
+    record TopicStanding(
+            String name, String id, int partitions, int replicationFactor, int underReplicated, int leaderless) {}
+
+    record TopicSummary(String name, String id, int partitions, int replicationFactor) {}
+
+    /**
+     * {@code configs} contains only the settings that were made for the topic. It is empty if {@code configsHidden},
+     * because the visitor may not see them. {@code next} is as in {@link Topics}.
+     */
+    record Topic(
+            String name,
+            String id,
+            Map<String, String> configs,
+            boolean configsHidden,
+            List<Partition> partitions,
+            @Nullable Integer next) {
+        Topic withoutConfigs() {
+            return new Topic(name, id, Map.of(), true, partitions, next);
+        }
+    }
+
+    /**
+     * {@code leader} and {@code leaderEpoch} are null while no leader is known. {@code inSync} is what the leader
+     * announced last, also if it no longer leads, and {@code offline} contains the replicas on brokers that are
+     * offline.
+     *
+     * <p>The offsets and {@code sizeBytes} are those of the replica on the broker that answers. They are null if it has
+     * none. If it is a follower, they can be behind the leader's. {@code lastStableOffset} is null unless it is below
+     * the high watermark, because a transaction is open.
+     */
+    record Partition(
+            int partition,
+            @Nullable Integer leader,
+            @Nullable Integer leaderEpoch,
+            List<Integer> replicas,
+            List<Integer> inSync,
+            List<Integer> offline,
+            @Nullable Long logStartOffset,
+            @Nullable Long highWatermark,
+            @Nullable Long logEndOffset,
+            @Nullable Long sizeBytes,
+            @Nullable Long lastStableOffset) {}
+
+    /** The partition's new leader. */
+    record Moved(int leader) {}
+
+    record Deleted(String topic) {}
+
+    /** The partition's target replicas. */
+    record Moving(List<Integer> replicas) {}
+}

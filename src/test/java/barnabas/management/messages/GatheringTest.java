@@ -1,0 +1,166 @@
+package barnabas.management.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GatheringTest {
+    /** A log that begins at offset 0. Null stands for an offset without a record, such as that of a marker. */
+    private final Map<Integer, List<ReadRecord>> logs = new TreeMap<>();
+
+    private long nowMs;
+
+    private void write(int partition, int count, String value) {
+        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        List<ReadRecord> log = logs.computeIfAbsent(partition, first -> new ArrayList<>());
+        for (int i = 0; i < count; i++) {
+            log.add(new ReadRecord(
+                    new ConsumerRecord<>(
+                            "orders",
+                            partition,
+                            log.size(),
+                            nowMs++,
+                            TimestampType.CREATE_TIME,
+                            -1,
+                            bytes.length,
+                            null,
+                            bytes,
+                            new RecordHeaders(),
+                            Optional.empty()),
+                    null));
+        }
+    }
+
+    /** Reads as {@link MessageReader} does. */
+    private MessageViews.Messages read(String parameters) {
+        Map<String, String> asked = new HashMap<>();
+        Stream.of(parameters.split("&", -1)).forEach(each -> asked.put(each.split("=", 2)[0], each.split("=", 2)[1]));
+        Map<Integer, Gathering.Log> ends = new HashMap<>();
+        logs.forEach((partition, log) -> ends.put(partition, new Gathering.Log(0, log.size())));
+        Gathering gathering = Gathering.of(MessagesQuery.parse(asked), ends);
+        for (Map<Integer, Long> round = gathering.nextRound(); !round.isEmpty(); round = gathering.nextRound()) {
+            for (Map.Entry<Integer, Long> from : round.entrySet()) {
+                long offset = from.getValue();
+                do {
+                    ReadRecord record = logs.get(from.getKey()).get((int) offset++);
+                    if (record != null && !gathering.add(record)) {
+                        return gathering.result(List.of());
+                    }
+                } while (!gathering.isReadTo(from.getKey(), offset));
+            }
+        }
+        return gathering.result(List.of());
+    }
+
+    private static List<String> values(MessageViews.Messages found) {
+        return found.messages().stream().map(message -> message.value().text()).toList();
+    }
+
+    private void oneBusyPartitionOfSixty() {
+        IntStream.range(0, 60).forEach(partition -> write(partition, 1, "old"));
+        write(7, 1, "needle");
+        write(7, 3_000, "new");
+    }
+
+    @Test
+    void theNewestMessagesMayAllBeInOnePartition() {
+        oneBusyPartitionOfSixty();
+        MessageViews.Messages found = read("limit=30");
+        assertThat(values(found)).hasSize(30).containsOnly("new");
+        assertThat(found.ended()).isEqualTo("limit");
+        assertThat(found.scanned()).isLessThan(100);
+    }
+
+    @Test
+    void aSearchFindsTheOldestRecordOfABusyPartition() {
+        oneBusyPartitionOfSixty();
+        MessageViews.Messages found = read("filter=NEEDLE");
+        assertThat(values(found)).containsExactly("needle");
+        assertThat(found.ended()).isEqualTo("end");
+        assertThat(found.scanned()).isEqualTo(3_061);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void theNewestAreThoseThatWereWrittenLast(int seed) {
+        Random random = new Random(seed);
+        for (int i = 0; i < 2_000; i++) {
+            write(random.nextInt(1 + random.nextInt(20)), 1, "v" + i);
+        }
+        assertThat(values(read("limit=100")))
+                .isEqualTo(IntStream.range(1_900, 2_000).mapToObj(i -> "v" + i).toList());
+    }
+
+    @Test
+    void offsetsWithoutARecordDoNotCount() {
+        write(0, 1, "last");
+        logs.get(0).addAll(Collections.nCopies(100, null));
+        assertThat(values(read("limit=1"))).containsExactly("last");
+    }
+
+    @Test
+    void aSearchThatIsCutShortGoesOnWithoutAGap() {
+        write(0, 1, "needle");
+        write(0, 50, "x".repeat(1 << 20));
+        MessageViews.Messages first = read("filter=needle");
+        assertThat(first.messages()).isEmpty();
+        assertThat(first.ended()).isEqualTo("bytes");
+        MessageViews.Messages second = read(
+                "filter=needle&partition=0&before=" + first.reached().get(0).from());
+        assertThat(values(second)).containsExactly("needle");
+        assertThat(first.scanned() + second.scanned()).isEqualTo(51);
+    }
+
+    @Test
+    void matchesBeyondTheLimitAreLeftForTheNextResponse() {
+        write(0, 20, "yes");
+        MessageViews.Messages found = read("filter=yes&limit=3");
+        assertThat(found.messages()).extracting(MessageViews.Message::offset).containsExactly(17L, 18L, 19L);
+        assertThat(found.reached()).containsExactly(new MessageViews.Reach(0, 0, 20, 17, 20));
+    }
+
+    @Test
+    void aReadFromAnOffsetReturnsTheFirstMessagesAndTheNextOffset() {
+        write(0, 10, "x");
+        MessageViews.Messages found = read("partition=0&offset=4&limit=2");
+        assertThat(found.ended()).isEqualTo("limit");
+        assertThat(found.reached()).containsExactly(new MessageViews.Reach(0, 0, 10, 4, 6));
+        assertThat(read("partition=0&offset=5000").reached()).containsExactly(new MessageViews.Reach(0, 0, 10, 10, 10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"earliest", "latest"})
+    void aRequestReadsAndReturnsALimitedNumberOfBytes(String offset) {
+        write(0, 100, "x".repeat(1 << 20));
+        assertThat(read("filter=never&offset=" + offset).scanned()).isEqualTo(32);
+        MessageViews.Messages found = read("bytes=1048576&offset=" + offset);
+        assertThat(found.messages()).hasSize(4);
+        assertThat(found.ended()).isEqualTo("bytes");
+    }
+
+    @Test
+    void otherDataIsEncodedInBase64AndTextIsCutBetweenCharacters() {
+        assertThat(RecordViews.data(new byte[] {(byte) 0xc3, 0x28}, 10))
+                .isEqualTo(new MessageViews.Data(2, false, null, "wyg="));
+        assertThat(RecordViews.data("aä".getBytes(StandardCharsets.UTF_8), 2))
+                .isEqualTo(new MessageViews.Data(3, true, "a", null));
+        assertThat(RecordViews.data(null, 10)).isEqualTo(new MessageViews.Data(-1, false, null, null));
+        assertThat(RecordViews.data(new byte[0], 10)).isEqualTo(new MessageViews.Data(0, false, "", null));
+    }
+}
