@@ -18,8 +18,8 @@ final class EventFolder {
     }
 
     /**
-     * The folder of a persistence id. Throws {@link barnabas.log.file.DataDirectoryException} if another plugin or process
-     * has locked {@code dir/events}.
+     * The folder of a persistence id. Throws {@link barnabas.log.file.DataDirectoryException} if another plugin or
+     * process has locked {@code dir/events}.
      */
     synchronized Path of(String persistenceId) throws IOException {
         if (lock == null) {

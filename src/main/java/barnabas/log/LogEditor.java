@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes the changes of a {@link PartitionLog} that remove batches: truncation, a higher start, the swap of compacted
- * segments, and a reset. Each holds the flush lock, and leaves the flush log BEFORE it changes a segment (rule B5). Used
- * by the thread that changes the log.
+ * segments, and a reset. Each holds the flush lock, and leaves the flush log BEFORE it changes a segment (rule B5).
+ * Used by the thread that changes the log.
  */
 record LogEditor(
         LogSegments log,

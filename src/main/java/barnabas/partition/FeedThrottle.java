@@ -9,10 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how fast this broker sends batches to replicas that do not vote yet, so that moving replicas leaves bandwidth for
- * clients (KIP-73). The limits are in bytes per second over all partitions. There is one for this broker as a leader,
- * and one for each other broker as a follower, which every leader applies on its own. Voters are never limited, because
- * producers wait for them. Thread-safe.
+ * Limits how fast this broker sends batches to replicas that do not vote yet, so that moving replicas leaves bandwidth
+ * for clients (KIP-73). The limits are in bytes per second over all partitions. There is one for this broker as a
+ * leader, and one for each other broker as a follower, which every leader applies on its own. Voters are never limited,
+ * because producers wait for them. Thread-safe.
  */
 public final class FeedThrottle {
     public static final long UNLIMITED = Long.MAX_VALUE;
