@@ -26,18 +26,19 @@ final class CompletedMoves {
     static final int AT_ONCE = 1000;
 
     /** A partition that is being reassigned, as one image describes it. */
-    record Move(PartitionId partition, PartitionImage places) {
+    record Move(PartitionId partition, PartitionImage assignment) {
         TopicPartition name() {
             return partition.topicPartition();
         }
 
         /** Whether the voters are exactly the target replicas. */
         boolean isComplete(Set<BrokerId> voters) {
-            return new HashSet<>(places.target()).equals(voters);
+            return new HashSet<>(assignment.target()).equals(voters);
         }
 
         ReplicasMoved toReport(Set<BrokerId> voters) {
-            return new ReplicasMoved(partition.topicId(), partition.partition(), places.epoch(), List.copyOf(voters));
+            return new ReplicasMoved(
+                    partition.topicId(), partition.partition(), assignment.epoch(), List.copyOf(voters));
         }
     }
 

@@ -84,7 +84,7 @@ public final class ReplicaMoves {
         return Behaviors.receive(Command.class)
                 .onMessage(Wake.class, check -> check())
                 .onMessage(Completed.class, arrived -> onCompleted(arrived.moved()))
-                .onMessage(Reported.class, told -> onReported(told.outcomes()))
+                .onMessage(Reported.class, reported -> onReported(reported.outcomes()))
                 .build();
     }
 

@@ -152,7 +152,7 @@ public final class Controller {
 
     /** The controller returns here after each failure, and discards what it had planned. */
     private Behavior<Command> following() {
-        Replica current = watch.look();
+        Replica current = watch.refresh();
         if (current != null) {
             Replica.Snapshot snapshot = current.snapshot();
             if (snapshot.leading()) {
@@ -170,7 +170,7 @@ public final class Controller {
      * and of failed appends.
      */
     private Behavior<Command> catchingUp(Leadership leadership, long logEndOffset) {
-        if (!leadership.isCurrent(watch.look())) {
+        if (!leadership.isCurrent(watch.refresh())) {
             return following();
         }
         if (appliedOffset < logEndOffset) {
@@ -181,7 +181,7 @@ public final class Controller {
     }
 
     private Behavior<Command> deciding(Leadership leadership) {
-        if (!leadership.isCurrent(watch.look())) {
+        if (!leadership.isCurrent(watch.refresh())) {
             return following();
         }
         if (snapshotDue) {
@@ -268,7 +268,7 @@ public final class Controller {
     }
 
     private Behavior<Command> writing(Leadership leadership, AppendPlan plan) {
-        if (watch.look() != leadership.replica()) {
+        if (watch.refresh() != leadership.replica()) {
             // The former replica may never answer. If its write arrives late, the log rejects it (rule L6).
             plan.failAnswers(refused(Errors.REQUEST_TIMED_OUT, "The metadata partition was restarted."), appliedOffset);
             return following();
@@ -368,7 +368,7 @@ public final class Controller {
                         watch.rearm();
                     }
                     Behavior<Command> next = recheck.get();
-                    timers.startSingleTimer(Wake.CHECK, watch.lookAgain());
+                    timers.startSingleTimer(Wake.CHECK, watch.checkInterval());
                     return next;
                 })
                 .onSignal(PostStop.class, stopped -> {

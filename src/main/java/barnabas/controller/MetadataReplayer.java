@@ -112,8 +112,8 @@ public final class MetadataReplayer {
     }
 
     private void replay() {
-        Replica replica = watch.look();
-        timers.startSingleTimer(Wake.CHECK, watch.lookAgain());
+        Replica replica = watch.refresh();
+        timers.startSingleTimer(Wake.CHECK, watch.checkInterval());
         if (replica == null || replica.snapshot().highWatermark() <= appliedOffset) {
             return;
         }

@@ -99,7 +99,7 @@ public final class PartitionCoordinator {
      * request.
      */
     private Behavior<Command> following() {
-        Replica replica = watch.look();
+        Replica replica = watch.refresh();
         if (replica != null && replica.snapshot().leading()) {
             return new Leader(replica, replica.snapshot()).loading();
         }
@@ -130,7 +130,7 @@ public final class PartitionCoordinator {
         }
 
         Behavior<Command> loading() {
-            if (lead.isOver(watch.look())) {
+            if (lead.isOver(watch.refresh())) {
                 return following();
             }
             if (loading.isComplete()) {
@@ -198,7 +198,7 @@ public final class PartitionCoordinator {
         }
 
         private Behavior<Command> checkReplicaAndTime() {
-            if (lead.isOver(watch.look())) {
+            if (lead.isOver(watch.refresh())) {
                 return resign();
             }
             runtime.onTime();

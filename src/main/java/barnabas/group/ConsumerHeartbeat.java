@@ -71,7 +71,7 @@ final class ConsumerHeartbeat {
                 .setMemberEpoch(now.epoch())
                 .setHeartbeatIntervalMs((int)
                         group.consumerSettings.get().heartbeatInterval(members).toMillis());
-        if (HeartbeatValidation.isFull(body) || !now.assigned().keySet().equals(hadBefore)) {
+        if (HeartbeatValidation.isFullRequest(body) || !now.assigned().keySet().equals(hadBefore)) {
             response.setAssignment(new ConsumerGroupHeartbeatResponseData.Assignment()
                     .setTopicPartitions(TopicIdPartition.byTopic(
                             now.assigned().keySet(),

@@ -20,9 +20,9 @@ final class HeartbeatValidation {
     /** Null if the request is valid. */
     static @Nullable Refusal validate(
             ConsumerGroupHeartbeatRequestData body, short version, ConsumerSettings settings) {
-        String wrong = validate(body, version);
-        if (!wrong.isEmpty()) {
-            return new Refusal(Errors.INVALID_REQUEST, wrong);
+        String problem = validate(body, version);
+        if (!problem.isEmpty()) {
+            return new Refusal(Errors.INVALID_REQUEST, problem);
         }
         String assignor = body.serverAssignor();
         if (assignor != null && !settings.assignors().contains(assignor)) {
@@ -81,7 +81,7 @@ final class HeartbeatValidation {
     }
 
     /** Whether the request has all fields. Members send them all if they are not sure what the coordinator knows. */
-    static boolean isFull(ConsumerGroupHeartbeatRequestData body) {
+    static boolean isFullRequest(ConsumerGroupHeartbeatRequestData body) {
         return body.memberEpoch() == JOINS
                 || (body.rebalanceTimeoutMs() != NOT_SET
                         && (body.subscribedTopicNames() != null || body.subscribedTopicRegex() != null)

@@ -72,11 +72,11 @@ final class SnapshotFiles {
     }
 
     void delete(String persistenceId, Predicate<SnapshotMetadata> which) throws IOException {
-        List<Found> doomed = find(persistenceId, which);
-        for (Found found : doomed) {
+        List<Found> toDelete = find(persistenceId, which);
+        for (Found found : toDelete) {
             Files.deleteIfExists(found.file());
         }
-        if (!doomed.isEmpty()) {
+        if (!toDelete.isEmpty()) {
             DurableFiles.syncFolder(folder(persistenceId));
         }
     }

@@ -31,7 +31,7 @@ final class AbortedIndex {
     record Written(int rows, int crc, long lastOffset) {
         static final Written NONE = new Written(0, 0, -1);
 
-        Written and(ByteBuffer row) {
+        Written plus(ByteBuffer row) {
             CRC32C next = new CRC32C();
             next.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, crc));
             next.update(row.duplicate());
@@ -156,7 +156,7 @@ final class AbortedIndex {
         for (AbortedTransaction row : due) {
             int at = rows.position();
             encode(row, rows);
-            next = next.and(rows.slice(at, ROW_BYTES));
+            next = next.plus(rows.slice(at, ROW_BYTES));
         }
         ByteBuffer[] all = {rows.flip()};
         try (OpenFile lease = writing.lease()) {
@@ -179,7 +179,7 @@ final class AbortedIndex {
         while (read.rows() < expected.rows()) {
             ByteBuffer some = read(read.rows(), Math.min(ROWS_PER_READ, expected.rows() - read.rows()));
             for (int at = 0; at < some.limit(); at += ROW_BYTES) {
-                read = read.and(some.slice(at, ROW_BYTES));
+                read = read.plus(some.slice(at, ROW_BYTES));
             }
         }
         return read.equals(expected);
@@ -212,7 +212,7 @@ final class AbortedIndex {
         while (more && read.rows() < rows) {
             ByteBuffer some = read(read.rows(), (int) Math.min(ROWS_PER_READ, rows - read.rows()));
             while (more && some.hasRemaining()) {
-                read = read.and(some.slice(some.position(), ROW_BYTES));
+                read = read.plus(some.slice(some.position(), ROW_BYTES));
                 AbortedTransaction row = decode(some);
                 if (row.lastOffset() < upTo) {
                     kept = read;

@@ -57,12 +57,12 @@ final class Cleaning {
     }
 
     /** Runs the pass. Returns {@link LogCleaner.Result#NOTHING} if none is due. */
-    LogCleaner.Result run(long nowMs, int mapBytesMax, boolean goesOn) throws IOException {
+    LogCleaner.Result run(long nowMs, int mapBytesMax, boolean continues) throws IOException {
         List<Cleanable.Closed> facts = facts();
         long known = Math.min(log.cleaner().checkpoint().firstDirtyOffset(), view.endOffset());
         long firstDirty = facts.isEmpty() ? known : Math.max(known, facts.get(0).baseOffset());
         Cleanable cleanable = Cleanable.of(facts, firstDirty, task.lastStableOffset(), nowMs, task.options());
-        if (goesOn ? cleanable.endOffset() <= firstDirty : !cleanable.isDue(task.options())) {
+        if (continues ? cleanable.endOffset() <= firstDirty : !cleanable.isDue(task.options())) {
             return LogCleaner.Result.NOTHING;
         }
         long wanted = Math.max(MAP_BYTES_MIN, cleanable.dirtyBytes() * MAP_BYTES_PER_BYTE);

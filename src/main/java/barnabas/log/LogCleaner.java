@@ -129,9 +129,9 @@ public final class LogCleaner implements AutoCloseable {
             Result all = Result.NOTHING;
             boolean more = true;
             OptionalLong now = task.clock().trustedMillis();
-            for (boolean goesOn = false; more && now.isPresent(); goesOn = true) {
+            for (boolean continues = false; more && now.isPresent(); continues = true) {
                 Result next = new Cleaning(task, pass.get(), paced(), replacement -> await(swapping, replacement))
-                        .run(now.getAsLong(), settings.dedupeBufferBytes(), goesOn);
+                        .run(now.getAsLong(), settings.dedupeBufferBytes(), continues);
                 all = new Result(
                         all.bytesBefore() + next.bytesBefore(),
                         all.bytesAfter() + next.bytesAfter(),

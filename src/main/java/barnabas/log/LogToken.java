@@ -113,16 +113,16 @@ final class LogToken {
 
     /** Call this only AFTER the log has flushed its own files. Needs the flush lock. */
     void deleteFile() throws IOException {
-        TokenFile there = file;
-        if (there != null) {
-            there.delete();
+        TokenFile existing = file;
+        if (existing != null) {
+            existing.delete();
             file = null;
         }
     }
 
     /** Whether the token file is still there. A replay or the deletion of the folder may have removed it. Blocks. */
     boolean hasFile() throws IOException {
-        TokenFile there = file;
-        return there != null && there.exists();
+        TokenFile existing = file;
+        return existing != null && existing.exists();
     }
 }

@@ -329,9 +329,9 @@ final class Segment {
         while (batches.next()) {
             BatchHeader header = batches.header();
             if (header.lastOffset() >= newestTime.value() + baseOffset) {
-                boolean there = header.lastOffset() == newestTime.value() + baseOffset
+                boolean existing = header.lastOffset() == newestTime.value() + baseOffset
                         && header.newestRecordTime() == newestTime.key();
-                return there ? from : -1;
+                return existing ? from : -1;
             }
         }
         return -1;

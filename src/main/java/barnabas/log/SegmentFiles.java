@@ -79,9 +79,9 @@ public final class SegmentFiles {
 
     /** Opens a file, with one lease for the caller. */
     synchronized OpenFile open(CachedFile cached) throws IOException {
-        OpenFile there = cached.current();
-        if (there != null && there.tryLease()) {
-            return there;
+        OpenFile existing = cached.current();
+        if (existing != null && existing.tryLease()) {
+            return existing;
         }
         OpenFile opened = new OpenFile(disk.open(cached.path(), cached.writable()));
         cached.opened(opened);

@@ -30,7 +30,7 @@ final class LeadershipTransfers {
 
     /** Chooses the replica on this broker. The reply completes when the other replica leads, or will not. */
     @Nullable Input to(BrokerId broker, CompletableFuture<Errors> reply) {
-        Optional<FollowerStatus> target = followersInTouch().stream()
+        Optional<FollowerStatus> target = connectedFollowers().stream()
                 .filter(follower -> follower.replica().broker().equals(broker))
                 .findFirst();
         if (!outputs.status().leads()) {
@@ -70,10 +70,10 @@ final class LeadershipTransfers {
     }
 
     private Optional<FollowerStatus> mostComplete() {
-        return followersInTouch().stream().max(Comparator.comparingLong(FollowerStatus::match));
+        return connectedFollowers().stream().max(Comparator.comparingLong(FollowerStatus::match));
     }
 
-    private List<FollowerStatus> followersInTouch() {
+    private List<FollowerStatus> connectedFollowers() {
         return replica.followers(outputs.context()).stream()
                 .filter(FollowerStatus::connected)
                 .toList();

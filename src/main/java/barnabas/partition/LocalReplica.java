@@ -302,9 +302,9 @@ final class LocalReplica implements Replica {
     }
 
     private FetchResult fetch(Published now, VisibleRange visible, Read reading, long offset, int currentLeaderEpoch) {
-        Errors wrong = check(now, currentLeaderEpoch);
-        if (wrong != Errors.NONE) {
-            return FetchResult.refused(wrong);
+        Errors error = check(now, currentLeaderEpoch);
+        if (error != Errors.NONE) {
+            return FetchResult.refused(error);
         }
         if (offset >= visible.end() && offset >= visible.start() && !serves(now)) {
             // Rule T2: a client must not wait at a replica that may never learn of new records.
@@ -356,14 +356,14 @@ final class LocalReplica implements Replica {
     @Override
     public void scrub(LogScrub.Progress progress) {
         LogScrub.Progress whileOpen = bytes -> progress.read(bytes) && !closed;
-        boolean goesOn = true;
+        boolean continues = true;
         long end = published.highWatermark();
         long next = published.log().startOffset();
-        while (goesOn && !closed && next < end) {
+        while (continues && !closed && next < end) {
             // Read the newest state each time. A pass can take hours, and retention and compaction continue meanwhile.
             Published now = published;
             long from = Math.max(next, now.log().startOffset());
-            goesOn = from >= now.highWatermark() || scrub(now, from, whileOpen);
+            continues = from >= now.highWatermark() || scrub(now, from, whileOpen);
             next = Math.max(next + 1, LogScrub.endOfSegment(now.log(), from));
         }
     }
@@ -400,9 +400,9 @@ final class LocalReplica implements Replica {
     public CompletionStage<OffsetAndTimestamp> listOffset(
             long timestamp, int currentLeaderEpoch, IsolationLevel isolation) {
         Published now = published;
-        Errors wrong = check(now, currentLeaderEpoch);
-        if (wrong != Errors.NONE) {
-            return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(wrong));
+        Errors error = check(now, currentLeaderEpoch);
+        if (error != Errors.NONE) {
+            return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(error));
         }
         if (!now.leads()) {
             return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(Errors.NOT_LEADER_OR_FOLLOWER));
@@ -442,9 +442,9 @@ final class LocalReplica implements Replica {
     @Override
     public EpochEnd endOfEpoch(int currentLeaderEpoch, int leaderEpoch) {
         Published now = published;
-        Errors wrong = check(now, currentLeaderEpoch);
-        if (wrong != Errors.NONE) {
-            return new EpochEnd(wrong, -1, -1);
+        Errors error = check(now, currentLeaderEpoch);
+        if (error != Errors.NONE) {
+            return new EpochEnd(error, -1, -1);
         }
         // A leader without a lease may have been replaced, and must not deny the epoch of its successor.
         if (!now.leads() || (leaderEpoch > now.leaderEpoch() && !serves(now))) {

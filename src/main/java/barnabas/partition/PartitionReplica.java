@@ -338,9 +338,9 @@ public final class PartitionReplica {
         return stash.unstashAll(serving(driver));
     }
 
-    private Behavior<ReplicaCommand> goOffline(String why) {
-        Duration pause = outage.failed(why, damaged);
-        presence.endDriverForNow(why);
+    private Behavior<ReplicaCommand> goOffline(String reason) {
+        Duration pause = outage.failed(reason, damaged);
+        presence.endDriverForNow(reason);
         writer.stop();
         return release(pause);
     }
@@ -429,16 +429,16 @@ public final class PartitionReplica {
         return phase == Phase.DRAINING && driver.isIdle() ? close(driver) : Behaviors.same();
     }
 
-    private Behavior<ReplicaCommand> failed(RaftDriver driver, String why) {
+    private Behavior<ReplicaCommand> failed(RaftDriver driver, String reason) {
         contradicted |= driver.isContradicted();
         if (phase == Phase.SERVING && contradicted) {
-            presence.endDriver(Errors.KAFKA_STORAGE_ERROR, why);
+            presence.endDriver(Errors.KAFKA_STORAGE_ERROR, reason);
             writer.stop();
             return release(Duration.ZERO);
         } else if (phase == Phase.SERVING) {
-            return goOffline(why);
+            return goOffline(reason);
         }
-        context.getLog().error("partition={} stopped without marking its log as clean: {}", id, why);
+        context.getLog().error("partition={} stopped without marking its log as clean: {}", id, reason);
         return Behaviors.stopped();
     }
 

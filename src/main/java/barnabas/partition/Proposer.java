@@ -41,17 +41,15 @@ final class Proposer {
         this.appender = appender;
         this.requests = requests;
         this.leaderBatches = leaderBatches;
-        this.joins = new TransactionJoins(storage.id(), requests, (question, ticket) -> ask(mailbox, question, ticket));
+        this.joins = new TransactionJoins(storage.id(), requests, (join, ticket) -> ask(mailbox, join, ticket));
         this.selection = new RequestSelection(requests, joins);
     }
 
-    private void ask(ReplicaMailbox mailbox, JoinRequest question, long ticket) {
+    private void ask(ReplicaMailbox mailbox, JoinRequest join, long ticket) {
         mailbox.whenDone(
-                shared.transactions().join(question),
+                shared.transactions().join(join),
                 (answer, failure) -> new RaftCommand.Joined(
-                        question,
-                        ticket,
-                        answer == null ? JoinResult.refused(Errors.COORDINATOR_NOT_AVAILABLE) : answer));
+                        join, ticket, answer == null ? JoinResult.refused(Errors.COORDINATOR_NOT_AVAILABLE) : answer));
     }
 
     /** Proposes, refuses or keeps the waiting requests, as the replica's state demands. */

@@ -131,7 +131,7 @@ final class RaftDriver {
     }
 
     /** Whether this replica leads and is the only voter, so that nobody else can lead while its log is not open. */
-    boolean leadsAlone() {
+    boolean leadsAsOnlyVoter() {
         return leads() && voters() == 1;
     }
 
@@ -401,7 +401,7 @@ final class RaftDriver {
      * of the three steps of consensus for each batch.
      */
     private void afterWrite(Input input) {
-        if (input instanceof Input.Written && leadsAlone()) {
+        if (input instanceof Input.Written && leadsAsOnlyVoter()) {
             outputs.answer();
             settle();
         } else {
@@ -439,7 +439,7 @@ final class RaftDriver {
     /** Sets the replicas that the partition is to have (rule M4). */
     void retarget(ReplicaCommand.Retarget wanted) {
         Input.Target target = new Input.Target(wanted.voters(), wanted.learners());
-        outputs.concerned().retarget(target);
+        outputs.watchedBrokers().retarget(target);
         input(target);
     }
 

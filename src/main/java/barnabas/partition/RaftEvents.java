@@ -101,9 +101,9 @@ final class RaftEvents {
     }
 
     private void follows(BrokerId broker, RaftNode node, Links links, long nowMs) {
-        String why = broker.equals(lastLeader) ? "it was elected again" : lost(links);
+        String reason = broker.equals(lastLeader) ? "it was elected again" : lost(links);
         Event changed =
-                event(EventKind.LEADER_CHANGED, why).with("leader", broker).with("epoch", node.term());
+                event(EventKind.LEADER_CHANGED, reason).with("leader", broker).with("epoch", node.term());
         events.tell(leaderlessSinceMs == NEVER ? changed : changed.took(nowMs - leaderlessSinceMs));
         leaderKnown(broker);
     }

@@ -55,7 +55,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     private final InSyncAnnouncer inSync;
     private final RaftEvents events;
     private final ReaderView readers;
-    private final ConcernedBrokers concerned;
+    private final WatchedBrokers watchedBrokers;
 
     private boolean led;
     private long ackedThrough;
@@ -90,7 +90,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         this.events = new RaftEvents(shared.events(), id, shared.brokerId(), shared.clock());
         this.inSync = new InSyncAnnouncer(shared.brokerId(), link, events, mailbox);
         this.readers = new ReaderView(appender, mailbox, ReplicaStatus.opened(replica, highWatermark), settings);
-        this.concerned = new ConcernedBrokers(shared.brokerId(), link);
+        this.watchedBrokers = new WatchedBrokers(shared.brokerId(), link);
     }
 
     ReplicaStatus status() {
@@ -109,8 +109,8 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         return readers;
     }
 
-    ConcernedBrokers concerned() {
-        return concerned;
+    WatchedBrokers watchedBrokers() {
+        return watchedBrokers;
     }
 
     /** The replica ends. */
@@ -119,8 +119,8 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     }
 
     /** The replica cannot go on, and has to be opened again. */
-    void fail(String why) {
-        failure = why;
+    void fail(String reason) {
+        failure = reason;
     }
 
     /** Why the replica cannot go on; null if it can. */
@@ -288,7 +288,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         recent.committed(output.highWatermark());
         upkeep.moveStart(appender.open(), output.logStart(), replica);
         appender.committed(output.highWatermark());
-        concerned.membership(status().membership());
+        watchedBrokers.membership(status().membership());
         answer();
         wake(output.wakeAtMs());
     }

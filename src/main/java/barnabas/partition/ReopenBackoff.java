@@ -40,8 +40,8 @@ final class ReopenBackoff {
      * @param damaged whether the log can no longer be used as it is (rule L8)
      * @return the pause before the next attempt
      */
-    Duration failed(String why, boolean damaged) {
-        if (!why.equals(reason)) {
+    Duration failed(String reason, boolean damaged) {
+        if (!reason.equals(this.reason)) {
             context.getLog()
                     .error(
                             damaged
@@ -49,13 +49,13 @@ final class ReopenBackoff {
                                             + " until it has copied the log from a leader: {}"
                                     : "partition={} is offline. The broker keeps trying to open its log: {}",
                             id,
-                            why);
-            tell(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), why));
+                            reason);
+            tell(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), reason));
         }
-        if (reason == null) {
+        if (this.reason == null) {
             sinceMs = clock.millis();
         }
-        reason = why;
+        this.reason = reason;
         return backoff.next();
     }
 
@@ -64,10 +64,10 @@ final class ReopenBackoff {
      * records are right.
      */
     void undecided() {
-        String why = "the leader's log contradicts records that were committed here. Nothing is changed until an"
+        String reason = "the leader's log contradicts records that were committed here. Nothing is changed until an"
                 + " operator stops the broker and decides with `barnabas cluster recover` which records are right";
-        context.getLog().error("partition={} stays offline: {}", id, why);
-        tell(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), why));
+        context.getLog().error("partition={} stays offline: {}", id, reason);
+        tell(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), reason));
     }
 
     /** The log is open, for the first time or again. */

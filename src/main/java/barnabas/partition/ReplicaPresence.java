@@ -56,15 +56,15 @@ final class ReplicaPresence {
      * Ends the driver while the log is opened again. A single voter continues to serve its committed records, because
      * nobody else can lead or change them.
      */
-    void endDriverForNow(String why) {
+    void endDriverForNow(String reason) {
         RaftDriver ending = driver;
-        if (ending != null && local != null && ending.leadsAlone()) {
+        if (ending != null && local != null && ending.leadsAsOnlyVoter()) {
             driver = null;
-            ending.end(Errors.KAFKA_STORAGE_ERROR, why);
+            ending.end(Errors.KAFKA_STORAGE_ERROR, reason);
             local.publish(ending.published());
             keptLink = ending.link();
         } else {
-            endDriver(Errors.KAFKA_STORAGE_ERROR, why);
+            endDriver(Errors.KAFKA_STORAGE_ERROR, reason);
         }
     }
 

@@ -26,29 +26,31 @@ public final class ReplicaWatch {
         this.changed = changed;
     }
 
-    /** Must be called after {@code changed} has run, so that the next {@link #look} registers for the next change. */
+    /**
+     * Must be called after {@code changed} has run, so that the next {@link #refresh} registers for the next change.
+     */
     public void rearm() {
         waiting = null;
     }
 
     /** Returns the current replica, or null. Changes after this call are reported. */
-    public @Nullable Replica look() {
-        Replica living = find.get();
-        if (living != watched) {
+    public @Nullable Replica refresh() {
+        Replica current = find.get();
+        if (current != watched) {
             close();
-            watched = living;
+            watched = current;
         }
-        if (living != null && waiting == null) {
-            waiting = living.awaitChange(changed);
+        if (current != null && waiting == null) {
+            waiting = current.awaitChange(changed);
         }
-        return living;
+        return current;
     }
 
     /**
-     * When to call {@link #look} without a report. A new replica is not reported, and neither is the end of a lease
+     * When to call {@link #refresh} without a report. A new replica is not reported, and neither is the end of a lease
      * (rule T2).
      */
-    public Duration lookAgain() {
+    public Duration checkInterval() {
         return watched == null ? WHILE_NONE_LIVES : WHILE_ONE_LIVES;
     }
 

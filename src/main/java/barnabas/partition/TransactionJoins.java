@@ -21,7 +21,7 @@ final class TransactionJoins {
     /** Asks a coordinator. Its answer goes to {@link #joined}, with the ticket. */
     @FunctionalInterface
     interface Questions {
-        void ask(JoinRequest question, long ticket);
+        void ask(JoinRequest join, long ticket);
     }
 
     private final PartitionId partition;
@@ -67,32 +67,32 @@ final class TransactionJoins {
 
     private void ask(BatchHeader header, TransactionalSender by) {
         long ticket = permissions.ask(header.producerId(), header.producerEpoch());
-        JoinRequest question = new JoinRequest(
+        JoinRequest join = new JoinRequest(
                 by.transactionalId(),
                 header.producerId(),
                 header.producerEpoch(),
                 partition.topicPartition(),
                 partition.topicId(),
                 by.addsPartitions());
-        questions.ask(question, ticket);
+        questions.ask(join, ticket);
     }
 
     /** A coordinator has answered. The producer's batches are judged again, because its state may have changed. */
     void joined(RaftCommand.Joined joined) {
-        JoinRequest question = joined.request();
-        Outcome outcome = permissions.answered(question.producerId(), joined.ticket(), joined.answer());
+        JoinRequest join = joined.request();
+        Outcome outcome = permissions.answered(join.producerId(), joined.ticket(), joined.answer());
         if (outcome == Outcome.IGNORED) {
             return;
         }
         if (outcome == Outcome.REFUSED) {
             requests.refuseTransaction(
-                    question.producerId(),
-                    question.producerEpoch(),
+                    join.producerId(),
+                    join.producerEpoch(),
                     joined.answer().error(),
-                    "the coordinator of transactional.id=" + question.transactionalId()
+                    "the coordinator of transactional.id=" + join.transactionalId()
                             + " has not confirmed that the partition belongs to the transaction");
         } else {
-            requests.release(question.producerId());
+            requests.release(join.producerId());
         }
     }
 }

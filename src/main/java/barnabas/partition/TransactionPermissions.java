@@ -40,19 +40,19 @@ final class TransactionPermissions {
     record Granted(short epoch, long transaction) {}
 
     /** A request to a coordinator. */
-    private static final class Question {
+    private static final class PendingJoin {
         private final long ticket;
         private final short epoch;
         /** The highest number of a transaction that has ended since the request was sent. */
         private long endedMeanwhile = EndRequest.UNKNOWN;
 
-        Question(long ticket, short epoch) {
+        PendingJoin(long ticket, short epoch) {
             this.ticket = ticket;
             this.epoch = epoch;
         }
     }
 
-    private final Map<Long, Question> asking = new HashMap<>();
+    private final Map<Long, PendingJoin> asking = new HashMap<>();
     private final Map<Long, Granted> granted = new HashMap<>();
     private long tickets;
 
@@ -76,23 +76,23 @@ final class TransactionPermissions {
     /** A request for this producer is being sent. Returns the ticket that belongs to its answer. */
     long ask(long producerId, short epoch) {
         tickets++;
-        asking.put(producerId, new Question(tickets, epoch));
+        asking.put(producerId, new PendingJoin(tickets, epoch));
         return tickets;
     }
 
     Outcome answered(long producerId, long ticket, JoinResult answer) {
-        Question question = asking.get(producerId);
-        if (question == null || question.ticket != ticket) {
+        PendingJoin pending = asking.get(producerId);
+        if (pending == null || pending.ticket != ticket) {
             return Outcome.IGNORED;
         }
         asking.remove(producerId);
         if (answer.error() != Errors.NONE) {
             return Outcome.REFUSED;
         }
-        if (answer.transaction() <= question.endedMeanwhile) {
+        if (answer.transaction() <= pending.endedMeanwhile) {
             return Outcome.VOID;
         }
-        granted.put(producerId, new Granted(question.epoch, answer.transaction()));
+        granted.put(producerId, new Granted(pending.epoch, answer.transaction()));
         return Outcome.GRANTED;
     }
 
@@ -103,9 +103,9 @@ final class TransactionPermissions {
      */
     void ended(long producerId, long transaction) {
         long upTo = transaction == EndRequest.UNKNOWN ? Long.MAX_VALUE : transaction;
-        Question question = asking.get(producerId);
-        if (question != null) {
-            question.endedMeanwhile = Math.max(question.endedMeanwhile, upTo);
+        PendingJoin pending = asking.get(producerId);
+        if (pending != null) {
+            pending.endedMeanwhile = Math.max(pending.endedMeanwhile, upTo);
         }
         Granted found = granted.get(producerId);
         if (found != null && found.transaction() <= upTo) {

@@ -42,8 +42,8 @@ final class ExposedPorts {
     }
 
     private void check(String section, Endpoint bound, Setting<Boolean> insecure) {
-        boolean said = node.hasPath(insecure.name()) && insecure.read(node);
-        if (!said && !Hosts.isLoopback(bound.host())) {
+        boolean declaredInsecure = node.hasPath(insecure.name()) && insecure.read(node);
+        if (!declaredInsecure && !Hosts.isLoopback(bound.host())) {
             found.add("everyone who can reach the " + section + " port at " + bound
                     + " can use it: create certificates with `barnabas certs`, or set " + insecure.name()
                     + " = true if only trusted machines can reach it");

@@ -130,8 +130,8 @@ final class KafkaListeners {
                 access.usage());
     }
 
-    private void reportRefusedCertificate(InetAddress from, SSLException why) {
-        String reason = RefusedCertificate.reason(why);
+    private void reportRefusedCertificate(InetAddress from, SSLException failure) {
+        String reason = RefusedCertificate.reason(failure);
         if (reason != null) {
             events.tell(FailedLogin.event("kafka", from, reason));
         }

@@ -42,9 +42,9 @@ final class NodeGuardian {
     record Stop(ActorRef<Done> replyTo) implements Command {}
 
     /** The broker is no longer part of its cluster (rule F3), or its actor system is ending. */
-    private record Removed(String why) implements Command {}
+    private record Removed(String reason) implements Command {}
 
-    private record StateLogLost(String why) implements Command {}
+    private record StateLogLost(String reason) implements Command {}
 
     private record WatchStateLog() implements Command {}
 
@@ -88,7 +88,7 @@ final class NodeGuardian {
     private static final Duration HAND_OVER_MAX = Duration.ofSeconds(1);
 
     /** For this long, clients still get responses that name the new leaders. */
-    private static final Duration FAREWELL = Duration.ofMillis(200);
+    private static final Duration LINGER_AFTER_HAND_OVER = Duration.ofMillis(200);
 
     /** Long polls may take their time to end. A stop does not wait for all of it. */
     private static final Duration DRAIN_MAX = Duration.ofMillis(1500);
@@ -185,7 +185,7 @@ final class NodeGuardian {
                 .onMessage(CannotServe.class, this::onCannotServe)
                 .onMessage(Stop.class, stop -> onStop(stop, null))
                 .onMessage(Removed.class, gone -> onRemoved(gone, null))
-                .onMessage(StateLogLost.class, lost -> onRemoved(new Removed(lost.why()), null))
+                .onMessage(StateLogLost.class, lost -> onRemoved(new Removed(lost.reason()), null))
                 .build();
     }
 
@@ -222,7 +222,7 @@ final class NodeGuardian {
      */
     private Behavior<Command> onStateLogLost(StateLogLost lost, BoundListeners servers) {
         if (!parts.isOnlyBroker()) {
-            return onRemoved(new Removed(lost.why()), servers);
+            return onRemoved(new Removed(lost.reason()), servers);
         }
         timers.startSingleTimer(new WatchStateLog(), CLUSTER_CHECK_INTERVAL);
         return Behaviors.same();
@@ -355,9 +355,9 @@ final class NodeGuardian {
     }
 
     private Behavior<Command> onRemoved(Removed gone, @Nullable BoundListeners servers) {
-        context.getLog().warn("broker={} is closing: {}", config.brokerId(), gone.why());
-        restartReason = gone.why();
-        parts.reportStopping(gone.why());
+        context.getLog().warn("broker={} is closing: {}", config.brokerId(), gone.reason());
+        restartReason = gone.reason();
+        parts.reportStopping(gone.reason());
         return servers == null ? close() : drain(servers);
     }
 
@@ -388,7 +388,7 @@ final class NodeGuardian {
             return drain(servers);
         }
         context.getLog().info("leaderships={} handed over", done.leaderships());
-        timers.startSingleTimer(new Drain(), FAREWELL);
+        timers.startSingleTimer(new Drain(), LINGER_AFTER_HAND_OVER);
         return Behaviors.same();
     }
 

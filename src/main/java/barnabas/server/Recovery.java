@@ -81,7 +81,7 @@ public final class Recovery implements AutoCloseable {
      * @param end the end of this replica's log
      */
     public record PartitionPlan(
-            PartitionId partition, Verdict verdict, List<BrokerId> voters, Position end, String why) {
+            PartitionId partition, Verdict verdict, List<BrokerId> voters, Position end, String reason) {
         public PartitionPlan {
             voters = List.copyOf(voters);
         }

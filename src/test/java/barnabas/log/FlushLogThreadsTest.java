@@ -109,11 +109,11 @@ class FlushLogThreadsTest extends FlushLogFixture {
     void aLateFlushThatHangsDoesNotHoldUpTheFramesOfItsLog() throws Exception {
         PartitionLog log = openWithThreads(0);
         CompletableFuture<Void> hangs = new CompletableFuture<>();
-        CompletableFuture<Void> goesOn = new CompletableFuture<>();
+        CompletableFuture<Void> continues = new CompletableFuture<>();
         disk.before = call -> {
             if (call.kind() == Kind.FLUSH && Thread.currentThread().getName().startsWith("barnabas-late-flush")) {
                 hangs.complete(null);
-                goesOn.join();
+                continues.join();
             }
         };
         try {
@@ -126,7 +126,7 @@ class FlushLogThreadsTest extends FlushLogFixture {
             assertThat(flushLog.counters().frames()).isEqualTo(before + 1);
             assertThat(log.flushedOffset()).isEqualTo(JOINED);
         } finally {
-            goesOn.complete(null);
+            continues.complete(null);
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Rule A1: a majority has lost committed records, as after old backups were restored, and one replica still has them.
  */
-class ContradictedReplicaTest extends GroupOfThree {
+class ContradictedReplicaTest extends ThreeReplicas {
     private ReplicaHost leader;
     private ReplicaHost left;
     private byte[] committed;

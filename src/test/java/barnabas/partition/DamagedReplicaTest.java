@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** Rule L8: a replica with a damaged log neither votes nor leads until it has copied the log from its leader. */
-class DamagedReplicaTest extends GroupOfThree {
+class DamagedReplicaTest extends ThreeReplicas {
     private static final Duration REPAIRED_MAX = Duration.ofSeconds(20);
 
     private ReplicaHost serving() {

@@ -10,7 +10,7 @@ import barnabas.log.producer.ProducerStates.Active;
 import org.junit.jupiter.api.Test;
 
 /** Rule L9 on a follower, which deletes segments when it learns of the leader's log start. */
-class FollowerDeletionTest extends GroupOfThree {
+class FollowerDeletionTest extends ThreeReplicas {
     @Override
     void start(ReplicaHost host) {
         actors.put(host, host.start(ReplicaHost.settings(Flush.ACKED, Cleanup.DELETE, 2, 100)));

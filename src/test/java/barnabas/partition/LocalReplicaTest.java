@@ -68,7 +68,7 @@ class LocalReplicaTest {
     /** The lease of a single voter that has elected itself. */
     private LeaseCondition leading(int epoch) {
         ReplicaId self = host.shared.self();
-        var group = new barnabas.consensus.RaftNode(
+        var node = new barnabas.consensus.RaftNode(
                 new RestoredState(
                         self,
                         new HardState(epoch - 1, null, 0),
@@ -83,9 +83,9 @@ class LocalReplicaTest {
         StepContext step = new StepContext(
                 0, 0, new MemoryLinks().of(self.broker()).join(ORDERS.topicIdPartition(), new LinkMember(actor)));
         Output.Store vote =
-                Objects.requireNonNull(group.on(new Input.Tick(), step).store());
-        group.on(new Input.StateStored(vote.sequence()), step);
-        return group.leaseCondition().orElseThrow();
+                Objects.requireNonNull(node.on(new Input.Tick(), step).store());
+        node.on(new Input.StateStored(vote.sequence()), step);
+        return node.leaseCondition().orElseThrow();
     }
 
     private Published at(long highWatermark) {

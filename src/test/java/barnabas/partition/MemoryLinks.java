@@ -34,7 +34,7 @@ final class MemoryLinks {
     private long sessions = 1;
 
     synchronized ReplicationLinks of(BrokerId broker) {
-        return new Door(broker);
+        return new Endpoint(broker);
     }
 
     /** Cuts a broker off in both directions, and notifies all replicas. */
@@ -89,10 +89,10 @@ final class MemoryLinks {
         return ends.containsKey(one) && ends.containsKey(other) && !cutOff.contains(one) && !cutOff.contains(other);
     }
 
-    private final class Door extends NoReplicationLinks {
+    private final class Endpoint extends NoReplicationLinks {
         private final BrokerId self;
 
-        Door(BrokerId self) {
+        Endpoint(BrokerId self) {
             this.self = self;
         }
 

@@ -214,13 +214,13 @@ public class MemoryReplica implements FakeReplica {
     @Override
     public synchronized FetchResult fetch(long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch) {
         fetches++;
-        Errors wrong = check(currentLeaderEpoch);
-        if (wrong == Errors.NONE && offset >= log.highWatermark() && !leading) {
-            wrong = Errors.NOT_LEADER_OR_FOLLOWER;
+        Errors error = check(currentLeaderEpoch);
+        if (error == Errors.NONE && offset >= log.highWatermark() && !leading) {
+            error = Errors.NOT_LEADER_OR_FOLLOWER;
         }
-        return wrong == Errors.NONE
+        return error == Errors.NONE
                 ? log.read(offset, Long.MAX_VALUE, maxBytes, minOneBatch)
-                : FetchResult.refused(wrong);
+                : FetchResult.refused(error);
     }
 
     private Errors check(int currentLeaderEpoch) {
@@ -336,9 +336,9 @@ public class MemoryReplica implements FakeReplica {
     @Override
     public synchronized CompletionStage<OffsetAndTimestamp> listOffset(
             long timestamp, int currentLeaderEpoch, IsolationLevel isolation) {
-        Errors wrong = leading ? check(currentLeaderEpoch) : Errors.NOT_LEADER_OR_FOLLOWER;
+        Errors error = leading ? check(currentLeaderEpoch) : Errors.NOT_LEADER_OR_FOLLOWER;
         return CompletableFuture.completedFuture(
-                wrong == Errors.NONE ? offsetAt(timestamp, isolation) : OffsetAndTimestamp.refused(wrong));
+                error == Errors.NONE ? offsetAt(timestamp, isolation) : OffsetAndTimestamp.refused(error));
     }
 
     private OffsetAndTimestamp offsetAt(long timestamp, IsolationLevel isolation) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * Rule M5: each replica records whether it acknowledged from the page cache. It cannot rely on the topic's settings
  * that it knows, because these may be outdated.
  */
-class PageCacheAcksTest extends GroupOfThree {
+class PageCacheAcksTest extends ThreeReplicas {
     private static TopicSettings flushing(Flush flush) {
         return ReplicaHost.settings(flush, Cleanup.DELETE, 2, 1 << 20);
     }

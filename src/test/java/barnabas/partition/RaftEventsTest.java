@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** The events that the three replicas of a partition report. */
-class RaftEventsTest extends GroupOfThree {
+class RaftEventsTest extends ThreeReplicas {
     @Test
     void afterAFailoverEveryBrokerReportsWhatItDidAndWhy() {
         ReplicaHost first = leader();
@@ -47,17 +47,18 @@ class RaftEventsTest extends GroupOfThree {
     void aHandOverIsReportedAsTheReasonForANewLeader() {
         ReplicaHost first = leader();
         commit(first, "first");
-        ReplicaHost heir = followers(first).get(0);
+        ReplicaHost successor = followers(first).get(0);
         await("it has taken over").until(() -> {
             Errors outcome = ReplicaHost.result(
-                    replicas.get(first).transfer(heir.self().broker()).toCompletableFuture());
+                    replicas.get(first).transfer(successor.self().broker()).toCompletableFuture());
             return outcome == Errors.NONE || outcome == Errors.NOT_LEADER_OR_FOLLOWER;
         });
 
         await("both have reported it").untilAsserted(() -> {
             assertThat(told(first, EventKind.LEADER_RESIGNED).cause())
-                    .isEqualTo("it is handing over to broker " + heir.self().broker());
-            assertThat(told(heir, EventKind.LEADER_ELECTED).cause())
+                    .isEqualTo(
+                            "it is handing over to broker " + successor.self().broker());
+            assertThat(told(successor, EventKind.LEADER_ELECTED).cause())
                     .isEqualTo("broker " + first.self().broker() + " handed over the leadership");
         });
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Transactions in a partition with three replicas. The coordinator agrees to every batch. */
-class ReplicatedTransactionsTest extends GroupOfThree {
+class ReplicatedTransactionsTest extends ThreeReplicas {
     private static final long PRODUCER = 7;
     private static final long TRANSACTION = 70;
     private static final TransactionalSender SENDER = new TransactionalSender("copy-1", true);

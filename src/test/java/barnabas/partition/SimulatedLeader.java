@@ -41,7 +41,7 @@ public final class SimulatedLeader {
         /** Runs {@code then} when everything is written. */
         void whenWritten(Runnable then);
 
-        void ask(JoinRequest question, Consumer<JoinResult> then);
+        void ask(JoinRequest join, Consumer<JoinResult> then);
     }
 
     private static final LeaderBatches NO_BATCHES =
@@ -59,15 +59,13 @@ public final class SimulatedLeader {
         this.epoch = epoch;
         this.host = host;
         this.joins = new TransactionJoins(
-                partition,
-                requests,
-                (question, ticket) -> host.ask(question, answer -> joined(question, ticket, answer)));
+                partition, requests, (join, ticket) -> host.ask(join, answer -> joined(join, ticket, answer)));
         this.selection = new RequestSelection(requests, joins);
     }
 
-    private void joined(JoinRequest question, long ticket, JoinResult answer) {
+    private void joined(JoinRequest join, long ticket, JoinResult answer) {
         if (!isOver) {
-            joins.joined(new RaftCommand.Joined(question, ticket, answer));
+            joins.joined(new RaftCommand.Joined(join, ticket, answer));
             propose();
         }
     }

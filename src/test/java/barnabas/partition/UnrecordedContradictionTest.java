@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rule A1: a replica keeps running while the others lose committed records, and dies before it has recorded that. */
-class UnrecordedContradictionTest extends GroupOfThree {
+class UnrecordedContradictionTest extends ThreeReplicas {
     @Test
     void aReplicaFindsTheContradictionAgainAfterACrash() {
         ReplicaHost first = leader();

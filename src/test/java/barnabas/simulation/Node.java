@@ -20,7 +20,7 @@ import java.util.Map;
  * and announcements. {@link Driver} carries out what the replica decides.
  */
 final class Node implements Links {
-    static final String PARTITION = "group";
+    static final String PARTITION = "partition";
     private static final long BEAT_MS = 100;
     private static final long LATE_MS = 200;
     private static final long PROBE_MS = 300;

@@ -163,7 +163,7 @@ final class ClusterRecoverCommand extends Subcommand {
                 BrokerId.numbers(plan.voters()),
                 plan.end().epoch(),
                 plan.end().endOffset(),
-                plan.why());
+                plan.reason());
     }
 
     static String text(List<PartitionPlan> plans) {

@@ -132,8 +132,8 @@ public final class ConsumeCommand extends KafkaCommand {
     }
 
     private int readInGroup() throws InterruptedException {
-        boolean anywhere = start() instanceof StartPosition.Beginning || start() instanceof StartPosition.End;
-        if (partition != null || !anywhere) {
+        boolean fromBeginningOrEnd = start() instanceof StartPosition.Beginning || start() instanceof StartPosition.End;
+        if (partition != null || !fromBeginningOrEnd) {
             throw CommandFailure.usage("With --group, the group determines the partitions and offsets: leave out"
                     + " --partition, and use `barnabas group seek` in place of --from OFFSET.");
         }

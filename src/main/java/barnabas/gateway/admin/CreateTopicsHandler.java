@@ -82,7 +82,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                         .createTopics(topics, body.validateOnly(), timeout)
                         .thenApply(quota::onOutcome)
                         .thenCompose(created -> context.firstLeaders().await(created, timeout)),
-                created -> with(response, created, request.version()).setThrottleTimeMs(quota.throttleMs()),
+                created -> addResults(response, created, request.version()).setThrottleTimeMs(quota.throttleMs()),
                 reply);
     }
 
@@ -129,7 +129,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         return new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor(), assignment, configs);
     }
 
-    private CreateTopicsResponseData with(
+    private CreateTopicsResponseData addResults(
             CreateTopicsResponseData response, List<CreatedTopic> created, short version) {
         BrokerConfigLayers broker = context.brokerConfigs(context.metadata().image());
         for (CreatedTopic topic : created) {

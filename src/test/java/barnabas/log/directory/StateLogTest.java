@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StateLogTest {
     private static final Uuid TOPIC = Uuid.randomUuid();
-    private static final TopicIdPartition GROUP = group(0);
+    private static final TopicIdPartition PARTITION = partition(0);
     private static final Vote VOTE = new Vote(new BrokerId(2), Uuid.randomUuid());
 
     @TempDir
@@ -49,12 +49,12 @@ class StateLogTest {
     void aChangeIsNeitherAcknowledgedNorVisibleBeforeItsFlush() {
         try (StateLog log = open()) {
             CompletableFuture<ReplicaRecord> answer =
-                    log.update(GROUP, state -> state.withVote(3, VOTE)).toCompletableFuture();
+                    log.update(PARTITION, state -> state.withVote(3, VOTE)).toCompletableFuture();
             assertThat(answer).isNotDone();
-            assertThat(log.state(GROUP)).isEqualTo(ReplicaRecord.NEW);
+            assertThat(log.state(PARTITION)).isEqualTo(ReplicaRecord.NEW);
             runFlushes();
-            assertThat(answer).isCompletedWithValue(log.state(GROUP));
-            assertThat(log.state(GROUP).vote()).isEqualTo(VOTE);
+            assertThat(answer).isCompletedWithValue(log.state(PARTITION));
+            assertThat(log.state(PARTITION).vote()).isEqualTo(VOTE);
         }
     }
 
@@ -62,21 +62,21 @@ class StateLogTest {
     void aReopenedFileHasAllChanges() {
         ReplicaRecord closed;
         try (StateLog log = open()) {
-            log.update(GROUP, state -> state.withVote(3, VOTE));
-            log.update(GROUP, state -> state.withLogStart(7).opened(BootId.current(), AckedFrom.DISK));
-            log.update(GROUP, state -> state.closed(20, 19));
-            log.update(group(1), state -> state.withTerm(9));
+            log.update(PARTITION, state -> state.withVote(3, VOTE));
+            log.update(PARTITION, state -> state.withLogStart(7).opened(BootId.current(), AckedFrom.DISK));
+            log.update(PARTITION, state -> state.closed(20, 19));
+            log.update(partition(1), state -> state.withTerm(9));
             runFlushes();
-            closed = log.state(GROUP);
+            closed = log.state(PARTITION);
         }
         try (StateLog log = open()) {
             assertThat(log.damage()).isEmpty();
-            assertThat(log.state(GROUP))
+            assertThat(log.state(PARTITION))
                     .isEqualTo(closed)
                     .isEqualTo(new ReplicaRecord(
                             3, VOTE, 7, 20, 19, true, false, false, AckedFrom.DISK, BootId.current()));
-            assertThat(log.state(group(1)).term()).isEqualTo(9);
-            assertThat(log.partitions()).containsExactlyInAnyOrder(GROUP, group(1));
+            assertThat(log.state(partition(1)).term()).isEqualTo(9);
+            assertThat(log.partitions()).containsExactlyInAnyOrder(PARTITION, partition(1));
         }
     }
 
@@ -86,8 +86,8 @@ class StateLogTest {
         try (StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step))) {
             List<CompletableFuture<ReplicaRecord>> answers = new ArrayList<>();
             for (int i = 0; i < 10_000; i++) {
-                answers.add(
-                        log.update(group(i), state -> state.withVote(1, VOTE)).toCompletableFuture());
+                answers.add(log.update(partition(i), state -> state.withVote(1, VOTE))
+                        .toCompletableFuture());
             }
             int before = disk.forces();
             runFlushes();
@@ -102,12 +102,12 @@ class StateLogTest {
     @Test
     void aRefusedChangeDoesNotAffectOthers() {
         try (StateLog log = open()) {
-            log.update(GROUP, state -> state.withVote(3, VOTE));
+            log.update(PARTITION, state -> state.withVote(3, VOTE));
             Vote other = new Vote(new BrokerId(4), Uuid.randomUuid());
             CompletableFuture<ReplicaRecord> second =
-                    log.update(GROUP, state -> state.withVote(3, other)).toCompletableFuture();
+                    log.update(PARTITION, state -> state.withVote(3, other)).toCompletableFuture();
             CompletableFuture<ReplicaRecord> third =
-                    log.update(GROUP, state -> state.withLogStart(5)).toCompletableFuture();
+                    log.update(PARTITION, state -> state.withLogStart(5)).toCompletableFuture();
             runFlushes();
             assertThat(second).isCompletedExceptionally();
             assertThat(third.join())
@@ -116,15 +116,15 @@ class StateLogTest {
     }
 
     @Test
-    void aRemovedGroupIsForgotten() {
+    void aRemovedPartitionIsForgotten() {
         try (StateLog log = open()) {
-            log.update(GROUP, state -> state.withTerm(3));
-            log.remove(GROUP);
+            log.update(PARTITION, state -> state.withTerm(3));
+            log.remove(PARTITION);
             runFlushes();
         }
         try (StateLog log = open()) {
             assertThat(log.partitions()).isEmpty();
-            assertThat(log.state(GROUP)).isEqualTo(ReplicaRecord.NEW);
+            assertThat(log.state(PARTITION)).isEqualTo(ReplicaRecord.NEW);
         }
     }
 
@@ -133,25 +133,25 @@ class StateLogTest {
         FlakyChannel.Disk disk = new FlakyChannel.Disk();
         try (StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step))) {
             disk.failForces();
-            var lost = log.update(GROUP, state -> state.withTerm(1)).toCompletableFuture();
+            var lost = log.update(PARTITION, state -> state.withTerm(1)).toCompletableFuture();
             runFlushes();
             assertThat(lost).isCompletedExceptionally();
-            assertThat(log.update(GROUP, state -> state.withTerm(2)).toCompletableFuture())
+            assertThat(log.update(PARTITION, state -> state.withTerm(2)).toCompletableFuture())
                     .isCompletedExceptionally();
             retries.remove().run();
-            assertThat(log.update(GROUP, state -> state.withTerm(3)).toCompletableFuture())
+            assertThat(log.update(PARTITION, state -> state.withTerm(3)).toCompletableFuture())
                     .as("the disk still fails")
                     .isCompletedExceptionally();
             disk.heal();
             retries.remove().run();
-            var kept = log.update(GROUP, state -> state.withVote(4, VOTE)).toCompletableFuture();
+            var kept = log.update(PARTITION, state -> state.withVote(4, VOTE)).toCompletableFuture();
             runFlushes();
             assertThat(kept.join().vote()).isEqualTo(VOTE);
             assertThat(log.lost().toCompletableFuture()).isNotDone();
         }
         try (StateLog log = open()) {
             assertThat(log.damage()).isEmpty();
-            assertThat(log.state(GROUP).vote()).isEqualTo(VOTE);
+            assertThat(log.state(PARTITION).vote()).isEqualTo(VOTE);
         }
     }
 
@@ -160,7 +160,7 @@ class StateLogTest {
         FlakyChannel.Disk disk = new FlakyChannel.Disk();
         StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step));
         disk.failForces();
-        log.update(GROUP, state -> state.withTerm(1));
+        log.update(PARTITION, state -> state.withTerm(1));
         runFlushes();
         disk.heal();
         disk.failCloses();
@@ -168,7 +168,7 @@ class StateLogTest {
         retries.remove().run();
 
         assertThat(retries).isEmpty();
-        var kept = log.update(GROUP, state -> state.withTerm(2)).toCompletableFuture();
+        var kept = log.update(PARTITION, state -> state.withTerm(2)).toCompletableFuture();
         runFlushes();
         assertThat(kept).isCompleted();
     }
@@ -178,7 +178,7 @@ class StateLogTest {
         FlakyChannel.Disk disk = new FlakyChannel.Disk();
         try (StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step))) {
             disk.failForces();
-            log.update(GROUP, state -> state.withTerm(1));
+            log.update(PARTITION, state -> state.withTerm(1));
             runFlushes();
             for (int tries = 0; tries < 5; tries++) {
                 assertThat(log.lost().toCompletableFuture()).isNotDone();
@@ -190,7 +190,7 @@ class StateLogTest {
             retries.remove().run();
             assertThat(retries).isEmpty();
             assertThat(log.lost().toCompletableFuture()).isNotDone();
-            var written = log.update(GROUP, state -> state.withTerm(2)).toCompletableFuture();
+            var written = log.update(PARTITION, state -> state.withTerm(2)).toCompletableFuture();
             runFlushes();
             assertThat(written).isCompleted();
         }
@@ -205,7 +205,7 @@ class StateLogTest {
         writeTerm(root, 5);
         FlakyChannel.Disk disk = new FlakyChannel.Disk();
         try (StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step))) {
-            assertThat(log.state(GROUP).term()).isEqualTo(5);
+            assertThat(log.state(PARTITION).term()).isEqualTo(5);
             assertThat(disk.flushedBytes()).isEqualTo(Files.size(root.resolve("state.log")));
         }
     }
@@ -215,15 +215,15 @@ class StateLogTest {
     void aLogStartCanBeRecordedOnAFullDisk() {
         FlakyChannel.Disk disk = new FlakyChannel.Disk();
         try (StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step))) {
-            log.update(GROUP, state -> state.withTerm(1));
+            log.update(PARTITION, state -> state.withTerm(1));
             runFlushes();
             disk.fillBut(root.resolve("state.log.spare"));
-            log.update(GROUP, state -> state.withLogStart(50));
+            log.update(PARTITION, state -> state.withLogStart(50));
             runFlushes();
-            assertThat(log.state(GROUP).logStartOffset()).isEqualTo(50);
+            assertThat(log.state(PARTITION).logStartOffset()).isEqualTo(50);
         }
         try (StateLog log = open()) {
-            assertThat(log.state(GROUP).logStartOffset()).isEqualTo(50);
+            assertThat(log.state(PARTITION).logStartOffset()).isEqualTo(50);
         }
     }
 
@@ -232,11 +232,11 @@ class StateLogTest {
         FlakyChannel.Disk disk = new FlakyChannel.Disk();
         try (StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step))) {
             disk.findNoRoomWhenFlushed();
-            var refused = log.update(GROUP, state -> state.withTerm(1)).toCompletableFuture();
+            var refused = log.update(PARTITION, state -> state.withTerm(1)).toCompletableFuture();
             runFlushes();
             assertThat(refused).isCompletedExceptionally();
             disk.heal();
-            var kept = log.update(GROUP, state -> state.withTerm(2)).toCompletableFuture();
+            var kept = log.update(PARTITION, state -> state.withTerm(2)).toCompletableFuture();
             runFlushes();
             assertThat(kept.join().term()).isEqualTo(2);
         }
@@ -252,12 +252,12 @@ class StateLogTest {
         cut(folder, whole + kept);
         try (StateLog log = StateLog.open(folder, Runnable::run, UnaryOperator.identity(), (pause, step) -> {})) {
             assertThat(log.damage()).isEmpty();
-            assertThat(log.state(GROUP).term()).isEqualTo(1);
-            assertThat(log.update(GROUP, state -> state.withTerm(3)).toCompletableFuture())
+            assertThat(log.state(PARTITION).term()).isEqualTo(1);
+            assertThat(log.update(PARTITION, state -> state.withTerm(3)).toCompletableFuture())
                     .isDone();
         }
         try (StateLog log = StateLog.open(folder, Runnable::run, UnaryOperator.identity(), (pause, step) -> {})) {
-            assertThat(log.state(GROUP).term()).isEqualTo(3);
+            assertThat(log.state(PARTITION).term()).isEqualTo(3);
         }
         DurableFiles.deleteTree(folder);
     }
@@ -275,7 +275,7 @@ class StateLogTest {
         Files.write(file, bytes);
         try (StateLog log = StateLog.open(folder, Runnable::run, UnaryOperator.identity(), (pause, step) -> {})) {
             assertThat(log.damage()).isPresent();
-            assertThatThrownBy(() -> log.update(GROUP, state -> state.withTerm(3))
+            assertThatThrownBy(() -> log.update(PARTITION, state -> state.withTerm(3))
                             .toCompletableFuture()
                             .join())
                     .hasMessageContaining("damaged");
@@ -317,25 +317,26 @@ class StateLogTest {
     @Test
     void aReplicaStaysMarkedAsDamagedUntilItIsRepaired() {
         try (StateLog log = open()) {
-            log.update(GROUP, state -> state.withVote(3, VOTE).withFlushed(20).withLogStart(7));
-            log.update(GROUP, ReplicaRecord::asDamaged);
-            log.update(GROUP, state -> state.opened(BootId.current(), AckedFrom.PAGE_CACHE)
+            log.update(
+                    PARTITION, state -> state.withVote(3, VOTE).withFlushed(20).withLogStart(7));
+            log.update(PARTITION, ReplicaRecord::asDamaged);
+            log.update(PARTITION, state -> state.opened(BootId.current(), AckedFrom.PAGE_CACHE)
                     .withFlushed(5));
-            log.update(group(1), ReplicaRecord::asContradicted);
+            log.update(partition(1), ReplicaRecord::asContradicted);
             runFlushes();
         }
         try (StateLog log = open()) {
-            ReplicaRecord state = log.state(GROUP);
+            ReplicaRecord state = log.state(PARTITION);
             assertThat(state.damaged()).isTrue();
             assertThat(state.ackedFrom()).isEqualTo(AckedFrom.PAGE_CACHE);
             assertThat(state.contradicted()).isFalse();
-            assertThat(log.state(group(1)).contradicted()).isTrue();
+            assertThat(log.state(partition(1)).contradicted()).isTrue();
             assertThat(state.vote()).isEqualTo(VOTE);
             assertThat(state.logStartOffset()).isZero();
             assertThat(state.flushedOffset()).isEqualTo(5);
-            log.update(GROUP, sick -> sick.sound(BootId.current()));
+            log.update(PARTITION, sick -> sick.sound(BootId.current()));
             runFlushes();
-            assertThat(log.state(GROUP).damaged()).isFalse();
+            assertThat(log.state(PARTITION).damaged()).isFalse();
         }
     }
 
@@ -360,7 +361,7 @@ class StateLogTest {
         for (int term = firstTerm; term <= lastTerm; term++) {
             int next = term;
             for (int partition = 0; partition < 1_000; partition++) {
-                log.update(group(partition), state -> state.withTerm(next));
+                log.update(partition(partition), state -> state.withTerm(next));
             }
             runFlushes();
         }
@@ -374,7 +375,7 @@ class StateLogTest {
             electThousand(log, 1, 12);
             disk.fillBut(100_000);
             electThousand(log, 13, 13); // the file exceeds 1 MiB, so a rewrite is due
-            assertThat(log.state(GROUP).term()).isEqualTo(13);
+            assertThat(log.state(PARTITION).term()).isEqualTo(13);
             assertThat(root.resolve("state.log.new")).doesNotExist();
             disk.heal();
             electThousand(log, 14, 24);
@@ -395,7 +396,7 @@ class StateLogTest {
         writeTerm(root, 5);
         Files.writeString(root.resolve("state.log.new"), "half a rewrite");
         try (StateLog log = open()) {
-            assertThat(log.state(GROUP).term()).isEqualTo(5);
+            assertThat(log.state(PARTITION).term()).isEqualTo(5);
         }
     }
 
@@ -403,7 +404,7 @@ class StateLogTest {
     void changesAfterClosingFail() {
         StateLog log = open();
         log.close();
-        assertThat(log.update(GROUP, state -> state.withTerm(1)).toCompletableFuture())
+        assertThat(log.update(PARTITION, state -> state.withTerm(1)).toCompletableFuture())
                 .isCompletedExceptionally();
     }
 
@@ -442,22 +443,22 @@ class StateLogTest {
     void aFullDiskFailsOnlyTheChangesThatDoNotFit() {
         FlakyChannel.Disk disk = new FlakyChannel.Disk();
         try (StateLog log = StateLog.open(root, flushes::add, disk, (pause, step) -> retries.add(step))) {
-            log.update(GROUP, state -> state.withTerm(1));
+            log.update(PARTITION, state -> state.withTerm(1));
             runFlushes();
             disk.fillBut(1);
             CompletableFuture<ReplicaRecord> refused =
-                    log.update(GROUP, state -> state.withTerm(2)).toCompletableFuture();
+                    log.update(PARTITION, state -> state.withTerm(2)).toCompletableFuture();
             runFlushes();
             assertThat(refused).isCompletedExceptionally();
-            assertThat(log.state(GROUP).term()).isEqualTo(1);
+            assertThat(log.state(PARTITION).term()).isEqualTo(1);
             disk.heal();
-            log.update(GROUP, state -> state.withTerm(3));
+            log.update(PARTITION, state -> state.withTerm(3));
             runFlushes();
-            assertThat(log.state(GROUP).term()).isEqualTo(3);
+            assertThat(log.state(PARTITION).term()).isEqualTo(3);
         }
         try (StateLog log = open()) {
             assertThat(log.damage()).isEmpty();
-            assertThat(log.state(GROUP).term()).isEqualTo(3);
+            assertThat(log.state(PARTITION).term()).isEqualTo(3);
         }
     }
 
@@ -473,7 +474,7 @@ class StateLogTest {
 
     private static long writeTerm(Path folder, int term) throws IOException {
         try (StateLog log = StateLog.open(folder, Runnable::run, UnaryOperator.identity(), (pause, step) -> {})) {
-            log.update(GROUP, state -> state.withTerm(term));
+            log.update(PARTITION, state -> state.withTerm(term));
         }
         return Files.size(folder.resolve("state.log"));
     }
@@ -484,7 +485,7 @@ class StateLogTest {
         }
     }
 
-    private static TopicIdPartition group(int partition) {
+    private static TopicIdPartition partition(int partition) {
         return new TopicIdPartition(TOPIC, partition);
     }
 }

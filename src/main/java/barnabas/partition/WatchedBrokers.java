@@ -12,13 +12,13 @@ import java.util.Set;
  * Tells the links which brokers a replica must hear of: those that have a replica of the partition, or are to get one.
  * Used by the replica's actor only.
  */
-final class ConcernedBrokers {
+final class WatchedBrokers {
     private final BrokerId self;
     private final RaftLink link;
     private Membership membership = Membership.NONE;
     private Input.Target target = new Input.Target(List.of(), Set.of());
 
-    ConcernedBrokers(BrokerId self, RaftLink link) {
+    WatchedBrokers(BrokerId self, RaftLink link) {
         this.self = self;
         this.link = link;
     }

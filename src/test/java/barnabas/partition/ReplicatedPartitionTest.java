@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** A partition with three replicas. Each has its own actors, journal and disk. */
-class ReplicaGroupTest extends GroupOfThree {
+class ReplicatedPartitionTest extends ThreeReplicas {
     /** Only chance decides whether a commit and a hand-over happen in the same step, so the test repeats them. */
     private static final int HAND_OVERS = 12;
 
@@ -97,13 +97,13 @@ class ReplicaGroupTest extends GroupOfThree {
         await("it is out of sync").until(() -> links.inSync().size() == BROKERS - 1);
         CompletableFuture<Errors> handedOver = replicas.get(first).handOver().toCompletableFuture();
         CompletableFuture<ProduceResult> parked = send(replicas.get(first), -1, Batches.of("for the heir"));
-        ReplicaHost heir = followers(first).get(1);
+        ReplicaHost successor = followers(first).get(1);
         assertThat(result(parked).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(links.leaders())
                 .as("the refusal can name the new leader")
-                .containsExactly(heir.self().broker());
+                .containsExactly(successor.self().broker());
         assertThat(result(handedOver)).isEqualTo(Errors.NONE);
-        commit(heir, "second");
+        commit(successor, "second");
     }
 
     /** Rule C6: the other replica may lead as soon as it has the message. */

@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** A partition whose replicas compact their logs independently (rule M7). */
-class CompactedGroupTest extends GroupOfThree {
+class CompactedReplicasTest extends ThreeReplicas {
     @Override
     void start(ReplicaHost host) {
         actors.put(host, host.start(ReplicaHost.compacted(2, 300)));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets up a partition with three replicas. Each has its own actors, journal and disk. */
-abstract class GroupOfThree {
+abstract class ThreeReplicas {
     static final int BROKERS = 3;
 
     @TempDir
