@@ -36,12 +36,12 @@ public final class ProduceGate {
         request.run();
     }
 
-    synchronized void close() {
+    public synchronized void close() {
         closed = true;
     }
 
     /** Runs the waiting requests, then opens the gate. Requests that arrive meanwhile queue behind them. */
-    void open() {
+    public void open() {
         Runnable next;
         while ((next = next()) != null) {
             next.run();

@@ -2,7 +2,8 @@ package barnabas.server;
 
 import barnabas.gateway.Gateway;
 import barnabas.management.ManagementServer;
-import barnabas.server.NodeConfig.Endpoint;
+import barnabas.server.config.NodeConfig;
+import barnabas.server.config.NodeConfig.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import barnabas.config.LogRows;
 import barnabas.config.NodeRows;
 import barnabas.config.Settings;
 import barnabas.log.CleanerSettings;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.Config;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,6 +4,8 @@ import akka.actor.typed.ActorSystem;
 import barnabas.cluster.ClusterPort;
 import barnabas.replication.LinkSettings;
 import barnabas.replication.TcpReplicationLinks;
+import barnabas.server.config.AkkaSettings;
+import barnabas.server.config.NodeConfig;
 import barnabas.sockets.Unauthenticated;
 import java.util.concurrent.CompletionStage;
 

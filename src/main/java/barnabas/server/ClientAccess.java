@@ -12,6 +12,7 @@ import barnabas.events.Events;
 import barnabas.events.Printable;
 import barnabas.metadata.MetadataImage;
 import barnabas.quota.Usage;
+import barnabas.server.config.NodeConfig;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -12,6 +12,8 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import barnabas.access.oauth.BearerTokens;
 import barnabas.config.ConfigException;
+import barnabas.server.config.AkkaSettings;
+import barnabas.server.config.NodeConfig;
 import barnabas.tls.BrokerCertificates;
 import java.time.Duration;
 import java.util.ArrayList;

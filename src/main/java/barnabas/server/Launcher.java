@@ -1,6 +1,7 @@
 package barnabas.server;
 
 import barnabas.config.ConfigException;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.ConfigFactory;
 import java.io.PrintStream;
 import java.nio.file.Path;

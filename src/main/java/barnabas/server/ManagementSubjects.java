@@ -5,7 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.Transfers;
+import barnabas.broker.balance.Transfers;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;

@@ -2,7 +2,10 @@ package barnabas.server;
 
 import akka.Done;
 import barnabas.config.ConfigException;
-import barnabas.server.NodeConfig.Endpoint;
+import barnabas.server.config.NodeConfig;
+import barnabas.server.config.NodeConfig.Endpoint;
+import barnabas.server.config.Ports;
+import barnabas.server.config.SecurityWarnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

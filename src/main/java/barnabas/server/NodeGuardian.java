@@ -17,6 +17,7 @@ import barnabas.cluster.ClusterFormationActor;
 import barnabas.cluster.QuorumJoinDecider;
 import barnabas.config.ConfigException;
 import barnabas.replication.TcpReplicationLinks;
+import barnabas.server.config.NodeConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -18,6 +18,7 @@ import barnabas.log.file.DataDirectoryException;
 import barnabas.log.file.SpareSpace;
 import barnabas.log.file.StorageException;
 import barnabas.model.PartitionId;
+import barnabas.server.config.NodeConfig;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

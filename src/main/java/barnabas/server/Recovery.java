@@ -27,6 +27,7 @@ import barnabas.model.TopicIdPartition;
 import barnabas.records.ControlBatches;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
+import barnabas.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

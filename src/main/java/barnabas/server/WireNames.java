@@ -23,7 +23,7 @@ public final class WireNames extends JacksonSerializer {
      */
     private static final Map<String, String> RENAMED = Map.ofEntries(
             Map.entry("barnabas.management.events.EventResponder", "barnabas.broker.EventDoor"),
-            Map.entry("barnabas.broker.TransferResponder", "barnabas.broker.TransferDoor"),
+            Map.entry("barnabas.broker.balance.TransferResponder", "barnabas.broker.TransferDoor"),
             Map.entry("barnabas.management.groups.GroupsResponder", "barnabas.management.GroupsDoor"),
             Map.entry("barnabas.management.load.LoadResponder", "barnabas.management.LoadDoor"),
             Map.entry("barnabas.management.messages.MessagesResponder", "barnabas.management.MessagesResponder"),

@@ -1,6 +1,6 @@
 /**
  * Assembles, starts and stops one broker. {@link barnabas.server.Node} is the entry point, and
- * {@link barnabas.server.NodeConfig} the configuration.
+ * {@link barnabas.server.config.NodeConfig} the configuration.
  */
 @NullMarked
 package barnabas.server;

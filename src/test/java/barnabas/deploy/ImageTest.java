@@ -3,7 +3,7 @@ package barnabas.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.it.Certificates;
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;

@@ -2,7 +2,7 @@ package barnabas.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

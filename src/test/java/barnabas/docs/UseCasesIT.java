@@ -3,7 +3,7 @@ package barnabas.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.server.Node;
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -15,7 +15,7 @@ import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.Transfers;
+import barnabas.broker.balance.Transfers;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;

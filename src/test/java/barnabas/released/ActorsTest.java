@@ -6,7 +6,7 @@ import akka.actor.ActorSystem;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
 import barnabas.it.FreePorts;
 import barnabas.server.Node;
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import barnabas.config.ConfigException;
 import barnabas.config.KafkaName;
 import barnabas.config.Settings;
 import barnabas.it.Certificates;
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;

@@ -1,5 +1,7 @@
 package barnabas.server;
 
+import barnabas.server.config.NodeConfig;
+import barnabas.server.config.KafkaNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.config.KafkaName;

@@ -1,5 +1,7 @@
 package barnabas.server;
 
+import barnabas.server.config.SecurityWarnings;
+import barnabas.server.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

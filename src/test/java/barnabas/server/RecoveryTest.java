@@ -1,5 +1,6 @@
 package barnabas.server;
 
+import barnabas.server.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.log.directory.DataDirectory;

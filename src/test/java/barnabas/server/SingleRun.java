@@ -1,5 +1,8 @@
 package barnabas.server;
 
+import barnabas.server.config.Ports;
+import barnabas.server.config.NodeConfig;
+import barnabas.server.config.AkkaSettings;
 import akka.actor.typed.ActorSystem;
 import barnabas.log.directory.FlakyStateLog;
 import java.util.concurrent.CompletableFuture;

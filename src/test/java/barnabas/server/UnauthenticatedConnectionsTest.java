@@ -1,5 +1,7 @@
 package barnabas.server;
 
+import barnabas.server.config.Ports;
+import barnabas.server.config.NodeConfig;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.config.ConfigException;
 import barnabas.it.Certificates;
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;

@@ -4,7 +4,7 @@ import barnabas.access.Authorizer;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.Transfers;
+import barnabas.broker.balance.Transfers;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.controller.ControllerApi;
 import barnabas.gateway.FirstLeaders;

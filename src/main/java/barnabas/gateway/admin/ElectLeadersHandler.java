@@ -3,7 +3,7 @@ package barnabas.gateway.admin;
 import barnabas.broker.LeaderElection;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
-import barnabas.broker.Transfers.Move;
+import barnabas.broker.balance.Transfers.Move;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;

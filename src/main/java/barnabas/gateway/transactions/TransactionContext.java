@@ -1,7 +1,7 @@
 package barnabas.gateway.transactions;
 
-import barnabas.broker.LocalMarkers;
 import barnabas.broker.MetadataCache;
+import barnabas.broker.transaction.LocalMarkers;
 import barnabas.controller.ProducerIds;
 import barnabas.coordinator.Origin;
 import barnabas.coordinator.transaction.TransactionCoordinators;

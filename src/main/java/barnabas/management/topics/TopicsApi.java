@@ -22,7 +22,7 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.Transfers;
+import barnabas.broker.balance.Transfers;
 import barnabas.controller.ControllerApi;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Parameters;

@@ -9,7 +9,7 @@ import barnabas.access.Users;
 import barnabas.cli.CommandRun;
 import barnabas.gateway.admin.AdminBroker;
 import barnabas.it.Clients;
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import barnabas.broker.FakeLeaders;
-import barnabas.broker.MemoryCoordinator;
+import barnabas.broker.transaction.MemoryCoordinator;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.coordinator.RunningCoordinators;

@@ -4,7 +4,7 @@ import barnabas.gateway.RawClient;
 import barnabas.it.Clients;
 import barnabas.it.FreePorts;
 import barnabas.server.Node;
-import barnabas.server.NodeConfig;
+import barnabas.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Props;
-import barnabas.broker.MemoryCoordinator;
+import barnabas.broker.transaction.MemoryCoordinator;
 import barnabas.coordinator.Origin;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;

@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.SerializationTestKit;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import barnabas.broker.MemoryCoordinator;
+import barnabas.broker.transaction.MemoryCoordinator;
 import barnabas.coordinator.CoordinatorRequests;
 import barnabas.coordinator.Origin;
 import barnabas.group.GroupRequest;

@@ -7,7 +7,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import barnabas.broker.MemoryTransactions;
+import barnabas.broker.transaction.MemoryTransactions;
 import barnabas.coordinator.Origin;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.management.ManagementServer;

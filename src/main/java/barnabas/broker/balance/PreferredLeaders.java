@@ -1,0 +1,104 @@
+package barnabas.broker.balance;
+
+import barnabas.broker.Leaders;
+import barnabas.broker.PartitionStatus;
+import barnabas.broker.PartitionStatuses;
+import barnabas.broker.balance.Transfers.Move;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.PartitionImage;
+import barnabas.metadata.TopicImage;
+import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+
+/**
+ * Decides which leaderships this broker gives back to the partitions' preferred leaders. It gives one back if the
+ * preferred replica lost the partition's first election or was out of sync while this broker led, and has been in sync
+ * for some time. Otherwise the leadership was moved on purpose, by a transfer or because a broker stopped, and it stays
+ * where it is.
+ *
+ * <p>No actor or clock: one thread calls it about once a second.
+ */
+final class PreferredLeaders {
+    /** The most partitions that are returned at a time, so that few producers have to wait at once. */
+    static final int MOVES_MAX = 50;
+
+    /** A shorter absence is ignored. A leader that has just been elected has not heard from all its followers yet. */
+    static final long AWAY_MIN_MS = 2_000;
+
+    /** A broker that has been in sync for this long is considered stable. */
+    static final long STEADY_MS = 5_000;
+
+    /**
+     * The state of a partition's preferred replica since this broker became the leader.
+     *
+     * @param missed whether the replica lost the first election, or was out of sync for {@link #AWAY_MIN_MS}
+     * @param sinceMs when the replica got in sync, or out of sync
+     */
+    private record Seen(int epoch, boolean missed, boolean inSync, long sinceMs) {
+        Seen next(boolean inStepNow, long nowMs) {
+            boolean missedNow = missed || (!inStepNow && !inSync && nowMs - sinceMs >= AWAY_MIN_MS);
+            return new Seen(epoch, missedNow, inStepNow, inStepNow == inSync ? sinceMs : nowMs);
+        }
+
+        boolean due(long nowMs) {
+            return missed && inSync && nowMs - sinceMs >= STEADY_MS;
+        }
+    }
+
+    private final BrokerId self;
+    private final ToIntFunction<PartitionId> firstLeaderEpochs;
+    private Map<PartitionId, Seen> seen = new HashMap<>();
+
+    /** @param firstLeaderEpochs see {@link barnabas.partition.Replica#firstLeaderEpoch} */
+    PreferredLeaders(BrokerId self, ToIntFunction<PartitionId> firstLeaderEpochs) {
+        this.firstLeaderEpochs = firstLeaderEpochs;
+        this.self = self;
+    }
+
+    /**
+     * The leaderships to return now. Call this again only when the outcome of these is known. One that failed is due
+     * again after another {@link #STEADY_MS}.
+     */
+    List<Move> decide(MetadataImage image, Leaders leaders, long nowMs) {
+        if (image.brokers().size() < 2) {
+            return List.of(); // no other broker could be a preferred leader, so the partitions need no check
+        }
+        PartitionStatuses statuses = new PartitionStatuses(leaders, image);
+        Map<PartitionId, Seen> now = new HashMap<>();
+        List<Move> moves = new ArrayList<>();
+        for (TopicImage topic : image.topics().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                BrokerId preferred = partition.replicas().get(0);
+                if (preferred.equals(self)) {
+                    continue;
+                }
+                PartitionStatus status = statuses.of(topic, partition);
+                Leaders.Leader leader = status.leader();
+                if (leader == null || !leader.broker().equals(self)) {
+                    continue;
+                }
+                PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
+                Seen next = next(id, leader.epoch(), status.inSync().contains(preferred), nowMs);
+                if (next.due(nowMs) && moves.size() < MOVES_MAX) {
+                    moves.add(new Move(id, preferred));
+                    next = new Seen(next.epoch(), true, true, nowMs);
+                }
+                now.put(id, next);
+            }
+        }
+        seen = now;
+        return moves;
+    }
+
+    private Seen next(PartitionId id, int epoch, boolean inSync, long nowMs) {
+        Seen before = seen.get(id);
+        return before == null || before.epoch() != epoch
+                ? new Seen(epoch, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs)
+                : before.next(inSync, nowMs);
+    }
+}
