@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answers of several brokers that were asked the same question at once.
  *
- * @param told the answers, by broker
+ * @param received the answers, by broker
  * @param silent the brokers that did not answer or could not be asked
  */
-public record Answers<A>(SortedMap<BrokerId, A> told, SortedSet<BrokerId> silent) {
+public record Answers<A>(SortedMap<BrokerId, A> received, SortedSet<BrokerId> silent) {
     /**
      * Asks each broker. The stage never fails. It completes when each question has been answered or has failed.
      *
@@ -42,7 +42,7 @@ public record Answers<A>(SortedMap<BrokerId, A> told, SortedSet<BrokerId> silent
                         if (answer.isCompletedExceptionally()) {
                             answers.silent.add(broker);
                         } else {
-                            answers.told.put(broker, answer.join());
+                            answers.received.put(broker, answer.join());
                         }
                     });
                     return answers;

@@ -25,19 +25,19 @@ public final class ClockResponder {
     public static final int LEVEL = 2;
 
     private static final Duration EVERY = Duration.ofSeconds(10);
-    private static final Duration UNTIL_LET_IN = Duration.ofMillis(200);
+    private static final Duration UNTIL_ADMITTED = Duration.ofMillis(200);
 
     public sealed interface Command {}
 
     /**
-     * Answered with {@link Told}. {@code askedMs} is the monotonic clock of the broker that asks, and is returned
+     * Answered with {@link Report}. {@code askedMs} is the monotonic clock of the broker that asks, and is returned
      * unchanged.
      */
-    record Ask(long askedMs, ActorRef<Told> replyTo) implements Command {}
+    record Ask(long askedMs, ActorRef<Report> replyTo) implements Command {}
 
-    record Told(int broker, long timeMs, long askedMs) implements Command {}
+    record Report(int broker, long timeMs, long askedMs) implements Command {}
 
-    private record Look() implements Command {}
+    private record Compare() implements Command {}
 
     /**
      * What this actor needs.
@@ -70,16 +70,16 @@ public final class ClockResponder {
     private Behavior<Command> comparing() {
         compareClocks();
         return Behaviors.receive(Command.class)
-                .onMessage(Look.class, check -> compareClocks())
+                .onMessage(Compare.class, check -> compareClocks())
                 .onMessage(Ask.class, this::onAsk)
-                .onMessage(Told.class, this::onTold)
+                .onMessage(Report.class, this::onReport)
                 .build();
     }
 
     private Behavior<Command> compareClocks() {
         Optional<Set<BrokerId>> others = parts.others().get();
         others.ifPresent(this::ask);
-        timers.startSingleTimer(new Look(), others.isPresent() ? EVERY : UNTIL_LET_IN);
+        timers.startSingleTimer(new Compare(), others.isPresent() ? EVERY : UNTIL_ADMITTED);
         return Behaviors.same();
     }
 
@@ -90,8 +90,8 @@ public final class ClockResponder {
         for (BrokerId broker : others) {
             ActorRef<Command> responder = parts.responders().apply(broker);
             if (responder != null) {
-                responder.tell(
-                        new Ask(parts.watch().steadyMillis(), context.getSelf().narrow()));
+                responder.tell(new Ask(
+                        parts.watch().monotonicMillis(), context.getSelf().narrow()));
             }
         }
         // Check the clock here too, so that a jump is reported even if nothing is about to be deleted.
@@ -99,12 +99,12 @@ public final class ClockResponder {
     }
 
     private Behavior<Command> onAsk(Ask ask) {
-        ask.replyTo().tell(new Told(parts.self().value(), parts.watch().millis(), ask.askedMs()));
+        ask.replyTo().tell(new Report(parts.self().value(), parts.watch().millis(), ask.askedMs()));
         return Behaviors.same();
     }
 
-    private Behavior<Command> onTold(Told told) {
-        parts.watch().onReportedTime(new BrokerId(told.broker()), told.timeMs(), told.askedMs());
+    private Behavior<Command> onReport(Report report) {
+        parts.watch().onReportedTime(new BrokerId(report.broker()), report.timeMs(), report.askedMs());
         return Behaviors.same();
     }
 }

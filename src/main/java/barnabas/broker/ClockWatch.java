@@ -45,7 +45,7 @@ public final class ClockWatch implements WallClock {
     private record ReportedTime(long aheadMs, long withinMs, long atMs) {}
 
     private final InstantSource wall;
-    private final LongSupplier steadyMs;
+    private final LongSupplier monotonicMs;
     private final Events events;
     private final Map<BrokerId, ReportedTime> others = new TreeMap<>();
     private long firstAnswerByMs;
@@ -61,19 +61,19 @@ public final class ClockWatch implements WallClock {
     /**
      * Trusts the clock when another broker's clock agrees, or when there is no other broker.
      *
-     * @param steadyMs a monotonic clock
+     * @param monotonicMs a monotonic clock
      * @param events gets an event when deletion by age stops, and when it continues
      */
-    public ClockWatch(InstantSource wall, LongSupplier steadyMs, Events events) {
+    public ClockWatch(InstantSource wall, LongSupplier monotonicMs, Events events) {
         this.wall = wall;
-        this.steadyMs = steadyMs;
+        this.monotonicMs = monotonicMs;
         this.events = events;
-        this.firstAnswerByMs = steadyMs.getAsLong() + FIRST_ANSWER_MAX.toMillis();
+        this.firstAnswerByMs = monotonicMs.getAsLong() + FIRST_ANSWER_MAX.toMillis();
     }
 
     /** The monotonic clock by which {@link #onReportedTime} expects the time of the request. */
-    long steadyMillis() {
-        return steadyMs.getAsLong();
+    long monotonicMillis() {
+        return monotonicMs.getAsLong();
     }
 
     @Override
@@ -98,7 +98,7 @@ public final class ClockWatch implements WallClock {
 
     /** Call this if no other broker can report its time. */
     synchronized void markAlone() {
-        firstAnswerByMs = steadyMs.getAsLong();
+        firstAnswerByMs = monotonicMs.getAsLong();
     }
 
     /**
@@ -107,13 +107,13 @@ public final class ClockWatch implements WallClock {
      * @param askedMs when this broker asked for it, by the monotonic clock
      */
     synchronized void onReportedTime(BrokerId broker, long wallMs, long askedMs) {
-        long nowMs = steadyMs.getAsLong();
+        long nowMs = monotonicMs.getAsLong();
         long halfMs = (nowMs - askedMs) / 2;
         others.put(broker, new ReportedTime(wallMs - askedMs - halfMs, halfMs, nowMs));
     }
 
     private boolean check(long wallMs) {
-        long nowMs = steadyMs.getAsLong();
+        long nowMs = monotonicMs.getAsLong();
         long now = wallMs - nowMs;
         if (Math.abs(now - aheadMs) > TOLERANCE.toMillis()) {
             aheadSinceMs = nowMs;

@@ -11,35 +11,35 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Creates the actual request handler only when it is needed: at the first request, or when {@link #make} is called.
+ * Creates the actual request handler only when it is needed: at the first request, or when {@link #create} is called.
  * This loads many classes, so it does not happen on a thread that runs actors.
  */
 final class LazyHandler implements Function<HttpRequest, CompletionStage<HttpResponse>> {
     private static final long serialVersionUID = 1L;
 
-    private final transient Supplier<Function<HttpRequest, CompletionStage<HttpResponse>>> maker;
+    private final transient Supplier<Function<HttpRequest, CompletionStage<HttpResponse>>> factory;
     private final transient Executor executor;
     private final AtomicBoolean asked = new AtomicBoolean();
-    private final transient CompletableFuture<Function<HttpRequest, CompletionStage<HttpResponse>>> made =
+    private final transient CompletableFuture<Function<HttpRequest, CompletionStage<HttpResponse>>> created =
             new CompletableFuture<>();
 
-    LazyHandler(Supplier<Function<HttpRequest, CompletionStage<HttpResponse>>> maker, Executor executor) {
-        this.maker = maker;
+    LazyHandler(Supplier<Function<HttpRequest, CompletionStage<HttpResponse>>> factory, Executor executor) {
+        this.factory = factory;
         this.executor = executor;
     }
 
     /** Completes when the handler exists. If it cannot be created, this fails, and all further requests fail too. */
-    CompletionStage<?> make() {
+    CompletionStage<?> create() {
         if (asked.compareAndSet(false, true)) {
-            made.completeAsync(maker, executor);
+            created.completeAsync(factory, executor);
         }
-        return made;
+        return created;
     }
 
     @Override
     public CompletionStage<HttpResponse> apply(HttpRequest request) {
-        make();
-        return made.thenCompose(handler -> handle(handler, request));
+        create();
+        return created.thenCompose(handler -> handle(handler, request));
     }
 
     private static CompletionStage<HttpResponse> handle(

@@ -18,7 +18,7 @@ public final class ManagementBindException extends RuntimeException {
         while (cause.getCause() != null && cause.getCause().getMessage() != null) {
             cause = cause.getCause();
         }
-        String said = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-        return said.substring(said.indexOf("] ") < 0 ? 0 : said.indexOf("] ") + 2);
+        String message = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        return message.substring(message.indexOf("] ") < 0 ? 0 : message.indexOf("] ") + 2);
     }
 }

@@ -46,7 +46,7 @@ final class ManagementRoutes extends AllDirectives {
     private Console console(boolean writable, ActorSystem<?> system, Executor threads) {
         Function<HttpRequest, CompletionStage<HttpResponse>> api = endpoints.function(system);
         return Console.create(
-                (visit, request) -> api.apply(Visitor.of(visit).noteOn(request)), writable, system, threads);
+                (visit, request) -> api.apply(Visitor.of(visit).attachTo(request)), writable, system, threads);
     }
 
     /**

@@ -73,12 +73,17 @@ public final class ManagementServer {
                             ? HostHeaderCheck.ANY
                             : names(system, host, bound.join());
                     return new AccessFilter(
-                            access, visitors, names, connections.admitting(routes.function(system)), blocking, system);
+                            access,
+                            visitors,
+                            names,
+                            connections.onAuthenticatedRequest(routes.function(system)),
+                            blocking,
+                            system);
                 },
                 blocking);
         ServerBuilder server = Http.get(system).newServerAt(host, port).adaptSettings(connections::addTo);
         return (tls == null ? server : server.enableHttps(tls.server()))
-                .bind(connections.hearing(handler))
+                .bind(connections.onAnyRequest(handler))
                 .handle((binding, failure) -> {
                     if (failure != null) {
                         throw new CompletionException(new ManagementBindException(host, port, failure));
@@ -129,7 +134,7 @@ public final class ManagementServer {
      * {@code ClusterBootstrap.start}, which waits at most 10 s for the routes.
      */
     public CompletionStage<Done> loadRoutes() {
-        return handler.make().thenApply(made -> Done.getInstance());
+        return handler.create().thenApply(created -> Done.getInstance());
     }
 
     /**

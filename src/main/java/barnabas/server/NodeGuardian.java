@@ -102,7 +102,7 @@ final class NodeGuardian {
     private final NodeConfig config;
     private final NodeParts parts;
     private final CompletableFuture<BoundListeners> started;
-    private final Consumer<String> out;
+    private final Consumer<String> onRemoved;
     private final CompletableFuture<Void> verified = new CompletableFuture<>();
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
     private final List<ActorRef<Done>> stopping = new ArrayList<>();
@@ -118,21 +118,24 @@ final class NodeGuardian {
             NodeConfig config,
             NodeParts parts,
             CompletableFuture<BoundListeners> started,
-            Consumer<String> out) {
+            Consumer<String> onRemoved) {
         this.context = context;
         this.timers = timers;
         this.config = config;
         this.parts = parts;
         this.started = started;
-        this.out = out;
+        this.onRemoved = onRemoved;
     }
 
     /**
      * @param started completes when the broker serves clients, or fails with the reason why it cannot
-     * @param out called when everything is closed because the broker is no longer part of its cluster
+     * @param onRemoved called when everything is closed because the broker is no longer part of its cluster
      */
     static Behavior<Command> create(
-            NodeConfig config, NodeStorage storage, CompletableFuture<BoundListeners> started, Consumer<String> out) {
+            NodeConfig config,
+            NodeStorage storage,
+            CompletableFuture<BoundListeners> started,
+            Consumer<String> onRemoved) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             context.setLoggerName(NodeGuardian.class);
             context.pipeToSelf(
@@ -141,7 +144,7 @@ final class NodeGuardian {
             return Behaviors.receive(Command.class)
                     .onMessage(Linked.class, linked -> {
                         NodeParts parts = new NodeParts(context.getSystem(), config, storage, linked.links());
-                        return new NodeGuardian(context, timers, config, parts, started, out).starting();
+                        return new NodeGuardian(context, timers, config, parts, started, onRemoved).starting();
                     })
                     .onMessage(CannotServe.class, cannot -> {
                         started.completeExceptionally(cannot.cause());
@@ -255,7 +258,7 @@ final class NodeGuardian {
 
     /** Rule F4: the broker opens its replicas whether or not other brokers are there. */
     private Behavior<Command> onFormed() {
-        parts.startNeighbours(context);
+        parts.startMembershipBridge(context);
         Shards started = parts.startShards(entity -> context.getSelf().tell(new BrokerAwake(entity)));
         shards = started;
         wakeBroker();
@@ -272,10 +275,10 @@ final class NodeGuardian {
     /** A broker that its cluster does not admit starts again after a while. It must not lead anything until then. */
     private Behavior<Command> onWakeBroker() {
         Cluster cluster = Cluster.get(context.getSystem().classicSystem());
-        boolean letIn = ClusterFormationActor.isAdmitted(cluster);
-        if (letIn && shards != null) {
+        boolean admitted = ClusterFormationActor.isAdmitted(cluster);
+        if (admitted && shards != null) {
             shards.startBroker();
-        } else if (!letIn && System.nanoTime() - warnOutsideAt > 0) {
+        } else if (!admitted && System.nanoTime() - warnOutsideAt > 0) {
             warnOutsideAt = System.nanoTime() + WARN_EVERY.toNanos();
             context.getLog()
                     .info(
@@ -454,7 +457,7 @@ final class NodeGuardian {
         stopping.forEach(replyTo -> replyTo.tell(Done.getInstance()));
         closed.complete(Done.getInstance());
         if (restartReason != null && stopping.isEmpty()) {
-            out.accept(restartReason);
+            onRemoved.accept(restartReason);
         }
         return Behaviors.receive(Command.class)
                 .onMessage(Stop.class, stop -> {

@@ -290,7 +290,7 @@ final class NodeParts {
     }
 
     /** Connects the brokers: Akka's membership and the links learn from each other (rules F2, F4). */
-    void startNeighbours(ActorContext<?> context) {
+    void startMembershipBridge(ActorContext<?> context) {
         LinkDowning.DowningInputs.of(system.classicSystem()).is(config.brokerId(), this::metadataVoters, links);
         context.spawn(
                 MembershipBridge.create(config.brokerId(), links, storage.peers(), blocking, storage.events()),

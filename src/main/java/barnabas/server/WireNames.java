@@ -26,6 +26,9 @@ public final class WireNames extends JacksonSerializer {
             Map.entry("barnabas.broker.balance.TransferResponder", "barnabas.broker.TransferDoor"),
             Map.entry("barnabas.management.groups.GroupsResponder", "barnabas.management.GroupsDoor"),
             Map.entry("barnabas.management.load.LoadResponder", "barnabas.management.LoadDoor"),
+            Map.entry("barnabas.management.load.LoadResponder$Ask", "barnabas.management.LoadDoor$Tell"),
+            Map.entry("barnabas.management.load.LoadResponder$Report", "barnabas.management.LoadDoor$Told"),
+            Map.entry("barnabas.broker.ClockResponder$Report", "barnabas.broker.ClockResponder$Told"),
             Map.entry("barnabas.management.messages.MessagesResponder", "barnabas.management.MessagesResponder"),
             Map.entry(
                     "barnabas.management.transactions.TransactionsResponder",

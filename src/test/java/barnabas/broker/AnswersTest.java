@@ -28,7 +28,7 @@ class AnswersTest {
         Answers<String> answers = Answers.of(List.of(THREE, TWO, ONE), AnswersTest::ask)
                 .toCompletableFuture()
                 .join();
-        assertThat(answers.told()).containsOnlyKeys(ONE).containsValue("here");
+        assertThat(answers.received()).containsOnlyKeys(ONE).containsValue("here");
         assertThat(answers.silent()).containsExactly(TWO, THREE);
     }
 
@@ -40,6 +40,6 @@ class AnswersTest {
                 .toCompletableFuture();
         assertThat(answers).isNotDone();
         slow.complete("late");
-        assertThat(answers.join().told()).containsEntry(ONE, "late");
+        assertThat(answers.join().received()).containsEntry(ONE, "late");
     }
 }

@@ -60,7 +60,7 @@ class BrokerServiceTest {
 
     @Test
     void eachBrokerAnswersForItself() {
-        assertThat(askBoth().told()).isEqualTo(Map.of(ONE, new Name("one"), TWO, new Name("two")));
+        assertThat(askBoth().received()).isEqualTo(Map.of(ONE, new Name("one"), TWO, new Name("two")));
     }
 
     @Test

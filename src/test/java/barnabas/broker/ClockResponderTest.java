@@ -66,13 +66,13 @@ class ClockResponderTest {
     @Test
     void anAnswerReturnsTheTimeOfTheRequest() {
         start(TWO, 0);
-        TestProbe<ClockResponder.Told> asker = KIT.createTestProbe();
+        TestProbe<ClockResponder.Report> asker = KIT.createTestProbe();
 
         responders.get(TWO).tell(new ClockResponder.Ask(17, asker.getRef()));
 
-        ClockResponder.Told told = asker.receiveMessage();
-        assertThat(told.broker()).isEqualTo(2);
-        assertThat(told.askedMs()).isEqualTo(17);
-        assertThat(told.timeMs()).isCloseTo(System.currentTimeMillis(), within(60_000L));
+        ClockResponder.Report report = asker.receiveMessage();
+        assertThat(report.broker()).isEqualTo(2);
+        assertThat(report.askedMs()).isEqualTo(17);
+        assertThat(report.timeMs()).isCloseTo(System.currentTimeMillis(), within(60_000L));
     }
 }

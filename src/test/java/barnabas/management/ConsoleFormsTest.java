@@ -53,7 +53,7 @@ class ConsoleFormsTest extends ManagementTestBase {
                 .replay(created(ORDERS)));
         node.leaders.leads(OFFSETS, 1, 1, 1);
         node.leaders.leads(ORDERS, 1, 1, 1);
-        node.responds(ONE, GroupsResponder.NAME, node.system.systemActorOf(door(), "forms", Props.empty()));
+        node.responds(ONE, GroupsResponder.NAME, node.system.systemActorOf(responder(), "forms", Props.empty()));
     }
 
     private static TopicCreated created(PartitionId partition) {
@@ -61,7 +61,7 @@ class ConsoleFormsTest extends ManagementTestBase {
                 partition.topicId(), partition.topic(), List.of(new PartitionImage(0, List.of(ONE))), Map.of());
     }
 
-    private static Behavior<GroupsResponder.Command> door() {
+    private static Behavior<GroupsResponder.Command> responder() {
         return Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.DescribeGroup.class, describe -> {
                     describe.replyTo().tell(new GroupsResponder.Described(Errors.NONE, kitchen));
@@ -199,7 +199,7 @@ class ConsoleFormsTest extends ManagementTestBase {
         try (TestNode other = new TestNode("")) {
             other.metadata.publish(node.metadata.image());
             other.leaders.leads(OFFSETS, 1, 1, 1);
-            other.responds(ONE, GroupsResponder.NAME, other.system.systemActorOf(door(), "forms", Props.empty()));
+            other.responds(ONE, GroupsResponder.NAME, other.system.systemActorOf(responder(), "forms", Props.empty()));
             ManagementServer readOnly = other.start(new Access("", "", false), 0);
 
             assertThat(page(other.get(readOnly, "/groups/kitchen"), 200).select("form[method=post]"))

@@ -58,9 +58,9 @@ class ConsolePagesTest extends ManagementTestBase {
     @BeforeAll
     static void recordEvents() {
         events = EventLog.open(dir, 1, 1 << 20, InstantSource.system());
-        ActorRef<EventResponder.Command> door = node.system.systemActorOf(
+        ActorRef<EventResponder.Command> responder = node.system.systemActorOf(
                 EventResponder.create(events::find, Runnable::run), "recorded-events", Props.empty());
-        node.responds(ONE, EventResponder.NAME, door);
+        node.responds(ONE, EventResponder.NAME, responder);
         long now = System.currentTimeMillis();
         events.tell(Event.of(EventKind.BROKER_DOUBTED, now - 60_000, "its heartbeats have stopped")
                 .with("of", "broker 2"));
@@ -200,7 +200,7 @@ class ConsolePagesTest extends ManagementTestBase {
         publish(List.of(new TopicCreated(
                 OFFSETS, "__consumer_offsets", List.of(new PartitionImage(0, List.of(ONE))), Map.of())));
         node.leaders.leads(new PartitionId("__consumer_offsets", 0, OFFSETS), 1, 1, 1);
-        Behavior<GroupsResponder.Command> door = Behaviors.receive(GroupsResponder.Command.class)
+        Behavior<GroupsResponder.Command> responder = Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
                     list.replyTo()
                             .tell(new GroupsResponder.Listed(new GroupViews.Groups(
@@ -218,7 +218,7 @@ class ConsolePagesTest extends ManagementTestBase {
         node.responds(
                 ONE,
                 GroupsResponder.NAME,
-                node.system.systemActorOf(door, "groups-" + System.nanoTime(), Props.empty()));
+                node.system.systemActorOf(responder, "groups-" + System.nanoTime(), Props.empty()));
     }
 
     @Test
@@ -331,7 +331,7 @@ class ConsolePagesTest extends ManagementTestBase {
         List<GroupViews.GroupSummary> groups = IntStream.range(0, count)
                 .mapToObj(i -> new GroupViews.GroupSummary("group-%03d".formatted(i), "classic", "Stable", 2))
                 .toList();
-        Behavior<GroupsResponder.Command> door = Behaviors.receive(GroupsResponder.Command.class)
+        Behavior<GroupsResponder.Command> responder = Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
                     List<GroupViews.GroupSummary> page = groups.stream()
                             .filter(group -> group.name().compareTo(list.after()) > 0)
@@ -347,6 +347,6 @@ class ConsolePagesTest extends ManagementTestBase {
                 })
                 .onAnyMessage(message -> Behaviors.same())
                 .build();
-        node.responds(ONE, GroupsResponder.NAME, node.system.systemActorOf(door, "many-groups", Props.empty()));
+        node.responds(ONE, GroupsResponder.NAME, node.system.systemActorOf(responder, "many-groups", Props.empty()));
     }
 }

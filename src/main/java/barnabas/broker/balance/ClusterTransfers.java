@@ -30,7 +30,7 @@ public final class ClusterTransfers implements Transfers {
      * The longest wait for this broker to learn of the new leaders. A leader announces itself at once, but it may have
      * lost its leadership again by then.
      */
-    private static final Duration SEEN_MAX = Duration.ofSeconds(2);
+    private static final Duration NEW_LEADERS_WITHIN = Duration.ofSeconds(2);
 
     /** How often this broker checks whether it knows the new leaders. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
@@ -100,20 +100,20 @@ public final class ClusterTransfers implements Transfers {
         return moves.stream().map(move -> error).toList();
     }
 
-    /** Completes when this broker knows the new leaders too, or after {@link #SEEN_MAX}. */
+    /** Completes when this broker knows the new leaders too, or after {@link #NEW_LEADERS_WITHIN}. */
     private CompletionStage<Void> awaitNewLeaders(List<Move> moves, Errors[] outcomes) {
-        CompletableFuture<Void> seen = new CompletableFuture<>();
-        poll(moves, outcomes, System.nanoTime() + SEEN_MAX.toNanos(), seen);
-        return seen;
+        CompletableFuture<Void> known = new CompletableFuture<>();
+        poll(moves, outcomes, System.nanoTime() + NEW_LEADERS_WITHIN.toNanos(), known);
+        return known;
     }
 
-    private void poll(List<Move> moves, Errors[] outcomes, long deadline, CompletableFuture<Void> seen) {
+    private void poll(List<Move> moves, Errors[] outcomes, long deadline, CompletableFuture<Void> known) {
         boolean all =
                 IntStream.range(0, outcomes.length).allMatch(i -> outcomes[i] != Errors.NONE || isDone(moves.get(i)));
         if (all || deadline - System.nanoTime() <= 0) {
-            seen.complete(null);
+            known.complete(null);
         } else {
-            cluster.scheduler().scheduleOnce(CHECK_INTERVAL, () -> poll(moves, outcomes, deadline, seen), executor);
+            cluster.scheduler().scheduleOnce(CHECK_INTERVAL, () -> poll(moves, outcomes, deadline, known), executor);
         }
     }
 

@@ -62,26 +62,26 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
     /**
      * @param visitors the users of the cluster, besides the port's own one
      * @param names the host names that the port accepts
-     * @param slow checks passwords and tokens
+     * @param blocking checks passwords and tokens
      */
     public AccessFilter(
             Access access,
             Visitors visitors,
             HostHeaderCheck names,
             Function<HttpRequest, CompletionStage<HttpResponse>> routes,
-            Executor slow,
+            Executor blocking,
             ClassicActorSystemProvider system) {
         this.access = access;
         this.visitors = visitors;
         this.names = names;
         this.routes = routes;
-        this.logins = new LoginQueue(slow);
+        this.logins = new LoginQueue(blocking);
         this.system = system;
     }
 
     @Override
     public CompletionStage<HttpResponse> apply(HttpRequest request) {
-        if (isMisled(request)) {
+        if (namesForeignHost(request)) {
             return refused(
                     request,
                     Json.failure(
@@ -189,9 +189,9 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
      * Whether the request names a foreign host, see {@link HostHeaderCheck}. A request without a host (HTTP/1.0) does
      * not come from a browser, so it is not affected.
      */
-    private boolean isMisled(HttpRequest request) {
+    private boolean namesForeignHost(HttpRequest request) {
         return request.getHeader(Host.class)
-                .filter(host -> !names.have(host.host()))
+                .filter(host -> !names.accepts(host.host()))
                 .isPresent();
     }
 
@@ -221,7 +221,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
                             "Changes are disabled: barnabas.management.writable is false on this broker."));
         }
         try {
-            return routes.apply(visitor.noteOn(request)).thenApply(AccessFilter::inJson);
+            return routes.apply(visitor.attachTo(request)).thenApply(AccessFilter::inJson);
         } catch (Exception e) {
             throw new CompletionException(e);
         }

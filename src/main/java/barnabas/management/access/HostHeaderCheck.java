@@ -41,7 +41,7 @@ public final class HostHeaderCheck {
     }
 
     /** @param host from the {@code Host} header */
-    boolean have(Host host) {
+    boolean accepts(Host host) {
         String name = canonical(host.address());
         return configured == null
                 || configured.contains(name)

@@ -61,16 +61,16 @@ public final class HttpConnections extends Inet.AbstractSocketOption {
     }
 
     /** Wraps the handler that gets all requests. */
-    public Function<HttpRequest, CompletionStage<HttpResponse>> hearing(
+    public Function<HttpRequest, CompletionStage<HttpResponse>> onAnyRequest(
             Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
         return request -> {
-            of(request).ifPresent(Waiting::heard);
+            of(request).ifPresent(Waiting::received);
             return handler.apply(request);
         };
     }
 
     /** Wraps the handler that gets only the requests of clients that have authenticated. */
-    public Function<HttpRequest, CompletionStage<HttpResponse>> admitting(
+    public Function<HttpRequest, CompletionStage<HttpResponse>> onAuthenticatedRequest(
             Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
         return request -> {
             of(request).ifPresent(Waiting::forget);
@@ -100,7 +100,7 @@ public final class HttpConnections extends Inet.AbstractSocketOption {
             entry = unauthenticated.add(peer.getAddress(), this::close);
         }
 
-        void heard() {
+        void received() {
             Unauthenticated.Entry counted = entry;
             if (counted != null) {
                 counted.onReceived();

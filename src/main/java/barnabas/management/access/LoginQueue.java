@@ -32,15 +32,15 @@ final class LoginQueue {
 
     private record Check<T>(InetAddress from, Supplier<T> work, CompletableFuture<T> result) {}
 
-    private final Executor slow;
+    private final Executor blocking;
     /** In the order of their turns. No queue is empty. */
     private final Map<InetAddress, Deque<Check<?>>> waiting = new LinkedHashMap<>();
 
     private final Set<InetAddress> running = new HashSet<>();
 
-    /** @param slow threads that may block */
-    LoginQueue(Executor slow) {
-        this.slow = slow;
+    /** @param blocking threads that may block */
+    LoginQueue(Executor blocking) {
+        this.blocking = blocking;
     }
 
     /** Fails with what {@code work} throws, or with a {@link TimeoutException} if the check was dropped. */
@@ -73,7 +73,7 @@ final class LoginQueue {
     private void startNext() {
         Check<?> check = next();
         if (check != null) {
-            slow.execute(() -> run(check));
+            blocking.execute(() -> run(check));
         }
     }
 

@@ -61,7 +61,7 @@ final class ClusterHealth {
 
     ClusterViews.Cluster cluster() {
         MetadataImage image = cluster.image();
-        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
+        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
         Map<BrokerId, Load> loads = new TreeMap<>();
         image.brokers().keySet().forEach(id -> loads.put(id, new Load()));
         List<ClusterViews.Troubled> troubled = new ArrayList<>();
@@ -70,14 +70,14 @@ final class ClusterHealth {
         int leaderless = 0;
         for (TopicImage topic : image.topics().values().stream().sorted(BY_NAME).toList()) {
             for (PartitionImage partition : topic.partitions()) {
-                PartitionStatus standing = standings.of(topic, partition);
-                count(loads, partition, standing);
-                boolean missing = standing.isUnderReplicated(partition);
+                PartitionStatus status = statuses.of(topic, partition);
+                count(loads, partition, status);
+                boolean missing = status.isUnderReplicated(partition);
                 partitions++;
                 underReplicated += missing ? 1 : 0;
-                leaderless += standing.leader() == null ? 1 : 0;
+                leaderless += status.leader() == null ? 1 : 0;
                 if (missing && troubled.size() < TROUBLED_MAX) {
-                    troubled.add(troubled(topic, partition, standing));
+                    troubled.add(troubled(topic, partition, status));
                 }
             }
         }
@@ -97,25 +97,24 @@ final class ClusterHealth {
                 waitsFor.get());
     }
 
-    private static void count(Map<BrokerId, Load> loads, PartitionImage partition, PartitionStatus standing) {
-        Leader leader = standing.leader();
+    private static void count(Map<BrokerId, Load> loads, PartitionImage partition, PartitionStatus status) {
+        Leader leader = status.leader();
         for (BrokerId replica : partition.replicas()) {
             Load load = loads.computeIfAbsent(replica, id -> new Load());
             load.replicas++;
-            load.behind += standing.inSync().contains(replica) ? 0 : 1;
+            load.behind += status.inSync().contains(replica) ? 0 : 1;
             load.leads += leader != null && leader.broker().equals(replica) ? 1 : 0;
         }
     }
 
-    private static ClusterViews.Troubled troubled(
-            TopicImage topic, PartitionImage partition, PartitionStatus standing) {
+    private static ClusterViews.Troubled troubled(TopicImage topic, PartitionImage partition, PartitionStatus status) {
         return new ClusterViews.Troubled(
                 topic.name(),
                 partition.partition(),
-                leader(standing),
+                leader(status),
                 BrokerId.numbers(partition.replicas()),
-                BrokerId.numbers(standing.lastInSync()),
-                BrokerId.numbers(standing.offline()));
+                BrokerId.numbers(status.lastInSync()),
+                BrokerId.numbers(status.offline()));
     }
 
     /**
@@ -128,17 +127,17 @@ final class ClusterHealth {
         if (broker == null) {
             return null;
         }
-        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
-        Place from = Place.parse(after);
+        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
+        Cursor from = Cursor.parse(after);
         Map<BrokerId, Load> loads = new TreeMap<>();
         List<ClusterViews.Hosted> hosted = new ArrayList<>();
         for (TopicImage topic : image.topics().values().stream().sorted(BY_NAME).toList()) {
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.replicas().contains(id)) {
-                    PartitionStatus standing = standings.of(topic, partition);
-                    count(loads, partition, standing);
+                    PartitionStatus status = statuses.of(topic, partition);
+                    count(loads, partition, status);
                     if (from.isBefore(topic.name(), partition.partition()) && hosted.size() <= limit) {
-                        hosted.add(hosted(topic, partition, standing, id));
+                        hosted.add(hosted(topic, partition, status, id));
                     }
                 }
             }
@@ -159,12 +158,12 @@ final class ClusterHealth {
     }
 
     /** The last partition of the previous page. */
-    private record Place(String topic, int partition) {
-        static Place parse(String text) {
+    private record Cursor(String topic, int partition) {
+        static Cursor parse(String text) {
             int dash = text.lastIndexOf('-');
             return dash > 0 && text.substring(dash + 1).matches("\\d{1,9}")
-                    ? new Place(text.substring(0, dash), Integer.parseInt(text.substring(dash + 1)))
-                    : new Place("", -1);
+                    ? new Cursor(text.substring(0, dash), Integer.parseInt(text.substring(dash + 1)))
+                    : new Cursor("", -1);
         }
 
         boolean isBefore(String otherTopic, int otherPartition) {
@@ -174,17 +173,17 @@ final class ClusterHealth {
     }
 
     private static ClusterViews.Hosted hosted(
-            TopicImage topic, PartitionImage partition, PartitionStatus standing, BrokerId id) {
-        Leader leader = standing.leader();
+            TopicImage topic, PartitionImage partition, PartitionStatus status, BrokerId id) {
+        Leader leader = status.leader();
         String role;
         if (leader != null && leader.broker().equals(id)) {
             role = "leader";
-        } else if (standing.offline().contains(id)) {
+        } else if (status.offline().contains(id)) {
             role = "offline";
         } else {
-            role = standing.inSync().contains(id) ? "in-sync" : "behind";
+            role = status.inSync().contains(id) ? "in-sync" : "behind";
         }
-        return new ClusterViews.Hosted(topic.name(), partition.partition(), role, leader(standing));
+        return new ClusterViews.Hosted(topic.name(), partition.partition(), role, leader(status));
     }
 
     private ClusterViews.BrokerState load(BrokerImage broker, Load load) {
@@ -204,8 +203,8 @@ final class ClusterHealth {
         return controller == null ? null : controller.value();
     }
 
-    private static @Nullable Integer leader(PartitionStatus standing) {
-        Leader leader = standing.leader();
+    private static @Nullable Integer leader(PartitionStatus status) {
+        Leader leader = status.leader();
         return leader == null ? null : leader.broker().value();
     }
 }

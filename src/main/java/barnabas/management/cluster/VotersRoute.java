@@ -53,34 +53,34 @@ final class VotersRoute {
 
     private List<ClusterViews.Voter> voters() {
         Leader leader = cluster.leaders().leader(PartitionId.METADATA);
-        Set<BrokerId> inStep = leader == null ? Set.of() : leader.inSync();
-        List<BrokerId> shall = intendedVoters.get();
+        Set<BrokerId> inSync = leader == null ? Set.of() : leader.inSync();
+        List<BrokerId> intended = intendedVoters.get();
         Set<BrokerId> all = new TreeSet<>(cluster.registered());
-        all.addAll(shall);
+        all.addAll(intended);
         return all.stream()
                 .map(broker -> {
                     boolean leads = leader != null && leader.broker().equals(broker);
-                    boolean votes = inStep.contains(broker);
+                    boolean votes = inSync.contains(broker);
                     return new ClusterViews.Voter(
                             broker.value(),
-                            shall.contains(broker),
-                            state(broker, leads, votes, shall.contains(broker)));
+                            intended.contains(broker),
+                            state(broker, leads, votes, intended.contains(broker)));
                 })
                 .toList();
     }
 
     /** The leader announces only voters as in sync. So a broker that is in sync votes, even if it is to be removed. */
-    private String state(BrokerId broker, boolean leads, boolean inStep, boolean shall) {
+    private String state(BrokerId broker, boolean leads, boolean inSync, boolean intended) {
         if (!cluster.leaders().isAlive(broker)) {
             return "away";
         }
         if (leads) {
             return "controller";
         }
-        if (inStep) {
-            return shall ? "in step" : "leaving";
+        if (inSync) {
+            return intended ? "in step" : "leaving";
         }
-        return shall ? "behind" : "learns";
+        return intended ? "behind" : "learns";
     }
 
     private CompletionStage<HttpResponse> change(JsonNode asked) {

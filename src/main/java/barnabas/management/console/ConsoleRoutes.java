@@ -29,11 +29,11 @@ final class ConsoleRoutes extends AllDirectives {
     /** The largest form. */
     static final long FORM_BYTES_MAX = 256 * 1024;
 
-    private static final String RESUMES = "Last-Event-ID";
+    private static final String LAST_EVENT_ID = "Last-Event-ID";
 
     private final Pages pages;
     private final ActorSystem<?> system;
-    private final LookPages look;
+    private final ClusterPages cluster;
     private final MessagePages messages;
     private final SeekPages seeks;
     private final TransactionPages transactions;
@@ -42,7 +42,7 @@ final class ConsoleRoutes extends AllDirectives {
     ConsoleRoutes(Api api, Pages pages, ActorSystem<?> system) {
         this.pages = pages;
         this.system = system;
-        this.look = new LookPages(api, pages, InstantSource.system());
+        this.cluster = new ClusterPages(api, pages, InstantSource.system());
         this.messages = new MessagePages(api, pages);
         this.seeks = new SeekPages(api, pages);
         this.transactions = new TransactionPages(api, pages, InstantSource.system());
@@ -60,31 +60,31 @@ final class ConsoleRoutes extends AllDirectives {
 
     private Route paths() {
         return concat(
-                pathEndOrSingleSlash(() -> get(() -> completeWithFuture(look.overview()))),
-                path("topics", () -> asked(look::topics)),
-                path(segment("topics").slash(segment()), topic -> asked(given -> look.topic(topic, given))),
+                pathEndOrSingleSlash(() -> get(() -> completeWithFuture(cluster.overview()))),
+                path("topics", () -> page(cluster::topics)),
+                path(segment("topics").slash(segment()), topic -> page(given -> cluster.topic(topic, given))),
                 pathPrefix(segment("topics").slash(segment()).slash("messages"), this::messages),
-                path("groups", () -> asked(look::groups)),
-                path(segment("groups").slash(segment()), group -> get(() -> completeWithFuture(look.group(group)))),
+                path("groups", () -> page(cluster::groups)),
+                path(segment("groups").slash(segment()), group -> get(() -> completeWithFuture(cluster.group(group)))),
                 path(
                         segment("groups").slash(segment()).slash("offsets"),
-                        group -> post(() -> sent(form -> seeks.seek(group, form)))),
-                path("transactions", () -> asked(transactions::list)),
+                        group -> post(() -> form(form -> seeks.seek(group, form)))),
+                path("transactions", () -> page(transactions::list)),
                 path(
                         segment("transactions").slash(segment()),
                         id -> get(() -> completeWithFuture(transactions.one(id)))),
                 path(
                         segment("transactions").slash(segment()).slash("abort"),
-                        id -> post(() -> sent(form -> transactions.abort(id)))),
-                path(segment("brokers").slash(integerSegment()), id -> asked(given -> look.broker(id, given))),
+                        id -> post(() -> form(form -> transactions.abort(id)))),
+                path(segment("brokers").slash(integerSegment()), id -> page(given -> cluster.broker(id, given))),
                 path(
                         "events",
-                        () -> extractUri(uri ->
-                                asked(given -> look.events(uri.rawQueryString().orElse(""), given)))),
+                        () -> extractUri(uri -> page(
+                                given -> cluster.events(uri.rawQueryString().orElse(""), given)))),
                 path(segment("live").slash("events"), () -> get(() -> extractRequest(this::liveEvents))),
                 path(
                         segment("live").slash("messages").slash(segment()),
-                        topic -> get(() -> parameterMap(given -> told(live.messages(topic, given))))),
+                        topic -> get(() -> parameterMap(given -> stream(live.messages(topic, given))))),
                 path(
                         segment("assets").slash(segment()).slash(segment()),
                         (version, name) -> get(() -> pages.asset(version, name)
@@ -96,33 +96,33 @@ final class ConsoleRoutes extends AllDirectives {
     private Route messages(String topic) {
         return concat(
                 pathEnd(() -> concat(
-                        asked(given -> messages.list(topic, given)),
-                        post(() -> sent(form -> messages.produce(topic, form))))),
+                        page(given -> messages.list(topic, given)),
+                        post(() -> form(form -> messages.produce(topic, form))))),
                 path(
                         integerSegment().slash(longSegment()),
                         (partition, offset) -> get(() -> completeWithFuture(messages.one(topic, partition, offset)))));
     }
 
-    private Route asked(Function<Map<String, String>, CompletionStage<HttpResponse>> page) {
+    private Route page(Function<Map<String, String>, CompletionStage<HttpResponse>> page) {
         return get(() -> parameterMap(given -> completeWithFuture(page.apply(given))));
     }
 
     private Route liveEvents(HttpRequest request) {
-        return parameterMap(given -> told(live.events(given, request.getHeader(RESUMES))));
+        return parameterMap(given -> stream(live.events(given, request.getHeader(LAST_EVENT_ID))));
     }
 
-    private Route told(CompletionStage<LiveRows.Rows> rows) {
+    private Route stream(CompletionStage<LiveRows.Rows> rows) {
         return onSuccess(
                 rows,
-                found -> found.told() == null
+                found -> found.events() == null
                         ? complete(found.refused())
-                        : completeOK(found.told(), EventStreamMarshalling.toEventStream()));
+                        : completeOK(found.events(), EventStreamMarshalling.toEventStream()));
     }
 
     /** Handles a form, but only if a page of the console has sent it. */
-    private Route sent(Function<Map<String, String>, CompletionStage<HttpResponse>> answer) {
+    private Route form(Function<Map<String, String>, CompletionStage<HttpResponse>> answer) {
         return extractRequest(request -> {
-            if (!SameOrigin.holds(request)) {
+            if (!SameOrigin.isConsoleForm(request)) {
                 return completeWithFuture(
                         pages.failure(403, "This form was not sent by a page of this console. Nothing was changed."));
             }

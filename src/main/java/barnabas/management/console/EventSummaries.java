@@ -128,10 +128,10 @@ final class EventSummaries {
         String kind = text(event, "kind");
         Map<String, Object> details = new TreeMap<>(details(event));
         details.keySet().removeAll(OF_ONE_PARTITION);
-        String teller = event.containsKey("partition") || event.containsKey("group") || kind.equals("broker-started")
+        String reporter = event.containsKey("partition") || event.containsKey("group") || kind.equals("broker-started")
                 ? text(event, "broker")
                 : "";
-        return String.join("\0", kind, text(event, "cause"), text(event, "group"), details.toString(), teller);
+        return String.join("\0", kind, text(event, "cause"), text(event, "group"), details.toString(), reporter);
     }
 
     private static String text(Map<String, Object> event, String name) {

@@ -32,7 +32,7 @@ final class LiveRows {
      * The largest event of {@code /api}. It can hold 20 messages with 50 headers each, cut to 512 bytes. JSON may need
      * six bytes for a character.
      */
-    private static final int SAID_BYTES_MAX = 8 << 20;
+    private static final int LINE_BYTES_MAX = 8 << 20;
 
     private static final Duration SAY_SOMETHING_AFTER = Duration.ofSeconds(10);
 
@@ -46,24 +46,25 @@ final class LiveRows {
         this.pages = pages;
         this.system = system;
         this.settings = ServerSentEventSettings.apply(system.settings().config())
-                .withMaxEventSize(2 * SAID_BYTES_MAX)
-                .withLineLength(SAID_BYTES_MAX);
+                .withMaxEventSize(2 * LINE_BYTES_MAX)
+                .withLineLength(LINE_BYTES_MAX);
     }
 
     /** A stream, or the response that says why there is none. */
-    record Rows(HttpResponse refused, @Nullable Source<ServerSentEvent, NotUsed> told) {}
+    record Rows(HttpResponse refused, @Nullable Source<ServerSentEvent, NotUsed> events) {}
 
     CompletionStage<Rows> events(Map<String, String> parameters, Optional<HttpHeader> resumes) {
         HttpRequest request = HttpRequest.create().withUri(Api.uri(List.of("events", "stream"), parameters));
         return open(resumes.map(request::addHeader).orElse(request))
-                .thenApply(answer -> rows(answer, said -> said.groupedWithin(TOGETHER_MAX, TOGETHER)
+                .thenApply(answer -> rows(answer, received -> received.groupedWithin(TOGETHER_MAX, TOGETHER)
                         .map(this::eventRows)));
     }
 
-    private ServerSentEvent eventRows(List<ServerSentEvent> said) {
-        List<Map<String, Object>> events = said.stream().map(LiveRows::object).toList();
+    private ServerSentEvent eventRows(List<ServerSentEvent> received) {
+        List<Map<String, Object>> events =
+                received.stream().map(LiveRows::object).toList();
         String html = pages.html("event-rows", Map.of("rows", EventSummaries.rows(events)));
-        Optional<String> last = said.get(said.size() - 1).getId();
+        Optional<String> last = received.get(received.size() - 1).getId();
         return ServerSentEvent.create(html, Optional.of("rows"), last, OptionalInt.empty());
     }
 
@@ -72,7 +73,7 @@ final class LiveRows {
         asked.put("bytes", "512");
         asked.keySet().retainAll(List.of("partition", "filter", "bytes"));
         return open(HttpRequest.create().withUri(Api.uri(List.of("topics", topic, "messages", "stream"), asked)))
-                .thenApply(answer -> rows(answer, said -> said.map(tailed -> messageRows(topic, tailed))));
+                .thenApply(answer -> rows(answer, received -> received.map(tailed -> messageRows(topic, tailed))));
     }
 
     private ServerSentEvent messageRows(String topic, ServerSentEvent tailed) {
@@ -84,8 +85,8 @@ final class LiveRows {
         return ServerSentEvent.create(pages.html("message-rows", model), "rows");
     }
 
-    private static Map<String, Object> object(ServerSentEvent said) {
-        return Api.object(said.getData().getBytes(StandardCharsets.UTF_8));
+    private static Map<String, Object> object(ServerSentEvent received) {
+        return Api.object(received.getData().getBytes(StandardCharsets.UTF_8));
     }
 
     private CompletionStage<HttpResponse> open(HttpRequest request) {
@@ -93,15 +94,15 @@ final class LiveRows {
     }
 
     /** Converts the events of one stream into those of another. */
-    private interface Telling {
-        Source<ServerSentEvent, ?> of(Source<ServerSentEvent, ?> said);
+    private interface Rendering {
+        Source<ServerSentEvent, ?> of(Source<ServerSentEvent, ?> received);
     }
 
-    private Rows rows(HttpResponse answer, Telling telling) {
+    private Rows rows(HttpResponse answer, Rendering rendering) {
         if (answer.status().isFailure()) {
             return new Rows(answer, null);
         }
-        Source<ServerSentEvent, NotUsed> said = Source.completionStageSource(
+        Source<ServerSentEvent, NotUsed> received = Source.completionStageSource(
                         EventStreamUnmarshalling.fromEventsStream(settings)
                                 .unmarshal(answer.entity(), system)
                                 .thenApply(source ->
@@ -109,7 +110,8 @@ final class LiveRows {
                 .mapMaterializedValue(later -> NotUsed.getInstance());
         return new Rows(
                 answer,
-                telling.of(said)
+                rendering
+                        .of(received)
                         .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat)
                         .mapMaterializedValue(any -> NotUsed.getInstance()));
     }

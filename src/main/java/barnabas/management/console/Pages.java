@@ -81,8 +81,8 @@ final class Pages {
                 || !text.getContentType().mediaType().equals(MediaTypes.TEXT_PLAIN)) {
             return CompletableFuture.completedFuture(response);
         }
-        String said = text.getData().utf8String();
-        return failure(response.status().intValue(), said.endsWith(".") ? said : said + ".")
+        String message = text.getData().utf8String();
+        return failure(response.status().intValue(), message.endsWith(".") ? message : message + ".")
                 .thenApply(page -> page.addHeaders(response.getHeaders()));
     }
 

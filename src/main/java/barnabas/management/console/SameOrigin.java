@@ -25,7 +25,7 @@ public final class SameOrigin {
     }
 
     /** Whether a page of the console has sent a form. Programs are refused too, because they use {@code /api}. */
-    static boolean holds(HttpRequest request) {
+    static boolean isConsoleForm(HttpRequest request) {
         Optional<String> site = header(request, "Sec-Fetch-Site");
         if (site.isPresent() && !site.get().equals("same-origin")) {
             return false;

@@ -35,7 +35,7 @@ final class TransactionPages {
      */
     CompletionStage<HttpResponse> list(Map<String, String> given) {
         Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("limit", LookPages.PAGE);
+        parameters.put("limit", ClusterPages.PAGE);
         parameters.put("open", given.getOrDefault(ALL, "").isEmpty());
         for (String name : List.of("after", "contains", "topic", "partition")) {
             parameters.put(name, given.getOrDefault(name, ""));

@@ -76,7 +76,7 @@ public final class ClusterEvents {
                 .thenApply(answers -> {
                     List<KeptEvent> events = new ArrayList<>();
                     Map<BrokerId, Long> ends = new TreeMap<>();
-                    answers.told()
+                    answers.received()
                             .forEach((broker, answer) -> ends.put(broker, add(answer, filter.apply(broker), events)));
                     events.sort(IN_TIME);
                     return new Found(events, ends, answers.silent());

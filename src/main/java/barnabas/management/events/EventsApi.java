@@ -30,7 +30,7 @@ import barnabas.events.KeptEvent;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.Parameters;
-import barnabas.management.http.StreamPlaces;
+import barnabas.management.http.StreamSlots;
 import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
 import barnabas.model.BrokerId;
@@ -55,16 +55,16 @@ public final class EventsApi implements Subject {
     /** The most streams at once. Each asks all brokers twice a second. */
     static final int STREAMS_MAX = 50;
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+    private static final Duration POLL_EVERY = Duration.ofMillis(500);
 
     /** A heartbeat is sent after this time, because proxies and browsers close idle streams. */
-    private static final Duration SAY_SOMETHING_AFTER = Duration.ofSeconds(10);
+    private static final Duration HEARTBEAT_AFTER = Duration.ofSeconds(10);
 
-    private static final String RESUMES = "Last-Event-ID";
+    private static final String LAST_EVENT_ID = "Last-Event-ID";
 
     private final ClusterEvents events;
     private final ActorSystem<?> system;
-    private final StreamPlaces streams;
+    private final StreamSlots streams;
     private final Behavior<EventResponder.Command> responder;
 
     /**
@@ -75,7 +75,7 @@ public final class EventsApi implements Subject {
             ClusterView cluster, Function<EventFilter, EventLog.Found> log, ActorSystem<?> system, Executor blocking) {
         this.events = new ClusterEvents(cluster);
         this.system = system;
-        this.streams = new StreamPlaces(STREAMS_MAX, system);
+        this.streams = new StreamSlots(STREAMS_MAX, system);
         this.responder = EventResponder.create(log, blocking);
     }
 
@@ -130,12 +130,12 @@ public final class EventsApi implements Subject {
     // streams
 
     private Route stream(Visitor visitor, EventsQuery query) {
-        return optionalHeaderValueByName(RESUMES, resumes -> {
+        return optionalHeaderValueByName(LAST_EVENT_ID, resumes -> {
             EventsQuery asked = resumes.isPresent() || query.filter().sinceMs() > 0
                     ? query
                     : query.since(System.currentTimeMillis());
             return streams.hold(() -> follow(visitor, asked, EventsCursor.parse(resumes.orElse(""))))
-                    .<Route>map(told -> completeOK(told, EventStreamMarshalling.toEventStream()))
+                    .<Route>map(sent -> completeOK(sent, EventStreamMarshalling.toEventStream()))
                     .orElseGet(() -> complete(Json.failure(
                             StatusCodes.TOO_MANY_REQUESTS,
                             "Too many event streams are open. Limit: " + STREAMS_MAX + ".")));
@@ -146,48 +146,50 @@ public final class EventsApi implements Subject {
      * The state of a stream.
      *
      * @param since for each broker, the sequence number up to which its events have been sent
-     * @param rests whether all events have been sent, so that the next query follows after a pause
+     * @param caughtUp whether all events have been sent, so that the next query follows after a pause
      */
-    private record Place(Map<BrokerId, Long> since, boolean rests) {}
+    private record Position(Map<BrokerId, Long> since, boolean caughtUp) {}
 
     private Source<ServerSentEvent, NotUsed> follow(Visitor visitor, EventsQuery query, Map<BrokerId, Long> since) {
-        return Source.unfoldAsync(new Place(since, false), place -> look(visitor, query, place))
+        return Source.unfoldAsync(new Position(since, false), position -> poll(visitor, query, position))
                 .mapConcat(some -> some)
-                .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat);
+                .keepAlive(HEARTBEAT_AFTER, ServerSentEvent::heartbeat);
     }
 
     /**
      * Queries the next events. The pause comes BEFORE the query, not after it, so that events are sent as soon as they
      * are found.
      */
-    private CompletionStage<Optional<Pair<Place, List<ServerSentEvent>>>> look(
-            Visitor visitor, EventsQuery query, Place place) {
-        return (place.rests()
-                        ? Patterns.after(LOOK_EVERY, system.classicSystem(), () -> next(query, place))
-                        : next(query, place))
+    private CompletionStage<Optional<Pair<Position, List<ServerSentEvent>>>> poll(
+            Visitor visitor, EventsQuery query, Position position) {
+        return (position.caughtUp()
+                        ? Patterns.after(POLL_EVERY, system.classicSystem(), () -> next(query, position))
+                        : next(query, position))
                 .thenApply(found -> {
                     boolean all = found.events().size() < query.filter().limit();
-                    return Optional.of(
-                            Pair.create(new Place(found.ends(), all), said(visitor, found.events(), place.since())));
+                    return Optional.of(Pair.create(
+                            new Position(found.ends(), all),
+                            serverSentEvents(visitor, found.events(), position.since())));
                 });
     }
 
-    private CompletionStage<ClusterEvents.Found> next(EventsQuery query, Place place) {
-        return events.next(query.filter(), query.broker(), place.since());
+    private CompletionStage<ClusterEvents.Found> next(EventsQuery query, Position position) {
+        return events.next(query.filter(), query.broker(), position.since());
     }
 
     /** The id of each event contains the position on all brokers, so that another stream can continue from there. */
-    private static List<ServerSentEvent> said(Visitor visitor, List<KeptEvent> found, Map<BrokerId, Long> since) {
-        Map<BrokerId, Long> told = new TreeMap<>(since);
-        List<ServerSentEvent> said = new ArrayList<>();
+    private static List<ServerSentEvent> serverSentEvents(
+            Visitor visitor, List<KeptEvent> found, Map<BrokerId, Long> since) {
+        Map<BrokerId, Long> sent = new TreeMap<>(since);
+        List<ServerSentEvent> stream = new ArrayList<>();
         for (KeptEvent kept : found) {
-            told.put(new BrokerId(kept.broker()), kept.sequence());
-            said.add(ServerSentEvent.create(
+            sent.put(new BrokerId(kept.broker()), kept.sequence());
+            stream.add(ServerSentEvent.create(
                     json(visitor, kept),
                     Optional.of(kept.event().kind().label()),
-                    Optional.of(EventsCursor.format(told)),
+                    Optional.of(EventsCursor.format(sent)),
                     java.util.OptionalInt.empty()));
         }
-        return said;
+        return stream;
     }
 }

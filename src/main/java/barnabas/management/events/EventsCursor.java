@@ -16,19 +16,19 @@ final class EventsCursor {
 
     private EventsCursor() {}
 
-    static String format(Map<BrokerId, Long> told) {
-        return told.entrySet().stream()
+    static String format(Map<BrokerId, Long> sequences) {
+        return sequences.entrySet().stream()
                 .map(entry -> entry.getKey().value() + ":" + entry.getValue())
                 .collect(Collectors.joining(","));
     }
 
     /** Ignores parts that it does not understand. */
     static Map<BrokerId, Long> parse(String id) {
-        Map<BrokerId, Long> told = new TreeMap<>();
+        Map<BrokerId, Long> sequences = new TreeMap<>();
         Matcher part = PART.matcher(id);
         while (part.find()) {
-            told.put(new BrokerId(Integer.parseInt(part.group(1))), Long.parseLong(part.group(2)));
+            sequences.put(new BrokerId(Integer.parseInt(part.group(1))), Long.parseLong(part.group(2)));
         }
-        return told;
+        return sequences;
     }
 }

@@ -43,7 +43,7 @@ final class ClusterGroups {
         return service.<Listed>askAll(
                         cluster.online(), replyTo -> new GroupsResponder.ListGroups(limit, after, replyTo))
                 .thenApply(answers -> NamedPage.merge(
-                        answers.told().values().stream()
+                        answers.received().values().stream()
                                 .map(Listed::groups)
                                 .map(page -> new NamedPage<>(page.groups(), page.incomplete(), page.next()))
                                 .toList(),

@@ -52,7 +52,7 @@ final class GroupSeeks {
      * Sets the offsets. If the order is a dry run, nothing is stored. The visitor needs what OffsetFetch and OffsetCommit
      * require, and does not see or change offsets in topics that it may not describe.
      */
-    CompletionStage<GroupViews.Sought> seek(HttpRequest request, String group, SeekOrder order) {
+    CompletionStage<GroupViews.Sought> seek(HttpRequest request, String group, SeekRequest order) {
         // BEFORE anything is looked up, because an error would reveal what exists.
         if (order.toGroup() != null) {
             Visitor.require(request, AclOperation.DESCRIBE, ResourceType.GROUP, order.toGroup());
@@ -68,7 +68,7 @@ final class GroupSeeks {
                             .forEach(topic -> requireRead(request, topic));
                     return stored(group, after, order);
                 })
-                .thenApply(after -> sought(group, before, after, order)));
+                .thenApply(after -> result(group, before, after, order)));
     }
 
     private static void requireRead(HttpRequest request, String topic) {
@@ -104,7 +104,7 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> target(
-            Visitor visitor, String group, SortedMap<TopicPartition, Long> before, SeekOrder order) {
+            Visitor visitor, String group, SortedMap<TopicPartition, Long> before, SeekRequest order) {
         StartPosition to = order.to();
         if (to == null) {
             String other = String.valueOf(order.toGroup());
@@ -119,7 +119,7 @@ final class GroupSeeks {
         return located(partitions, to);
     }
 
-    private Set<TopicPartition> named(SeekOrder order) {
+    private Set<TopicPartition> named(SeekRequest order) {
         Set<TopicPartition> named = new TreeSet<>();
         for (String name : order.topics()) {
             TopicImage topic = cluster.image().topic(name);
@@ -171,7 +171,7 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> stored(
-            String group, SortedMap<TopicPartition, Long> offsets, SeekOrder order) {
+            String group, SortedMap<TopicPartition, Long> offsets, SeekRequest order) {
         if (order.dryRun()) {
             return CompletableFuture.completedFuture(offsets);
         }
@@ -235,11 +235,11 @@ final class GroupSeeks {
                 StatusCodes.SERVICE_UNAVAILABLE, "The leader of '" + partition + "' does not respond. Try again.");
     }
 
-    private static GroupViews.Sought sought(
+    private static GroupViews.Sought result(
             String group,
             SortedMap<TopicPartition, Long> before,
             SortedMap<TopicPartition, Long> after,
-            SeekOrder order) {
+            SeekRequest order) {
         return new GroupViews.Sought(
                 group,
                 order.dryRun(),

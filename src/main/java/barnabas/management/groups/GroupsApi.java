@@ -92,10 +92,10 @@ public final class GroupsApi implements Subject {
 
     /** With {@code {"to":"start"}}, for example, as {@code barnabas group seek} sends it. */
     private Route seek(HttpRequest request, String group) {
-        return new JsonPost(SeekOrder.FIELDS).route(request, body -> {
-            SeekOrder order;
+        return new JsonPost(SeekRequest.FIELDS).route(request, body -> {
+            SeekRequest order;
             try {
-                order = SeekOrder.parse(body);
+                order = SeekRequest.parse(body);
             } catch (IllegalArgumentException e) {
                 return Json.refuse(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
             }

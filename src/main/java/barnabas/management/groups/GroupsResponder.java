@@ -96,7 +96,7 @@ public final class GroupsResponder {
             GroupCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, Executor blocking) {
         GroupsReader reader = new GroupsReader(coordinators, metadata, replicas);
         GroupsWriter writer = new GroupsWriter(coordinators, metadata);
-        Behavior<Command> door = Behaviors.receive(Command.class)
+        Behavior<Command> responder = Behaviors.receive(Command.class)
                 .onMessage(ListGroups.class, list -> {
                     reader.groups(list.limit(), list.after())
                             .thenAccept(groups -> list.replyTo().tell(new Listed(groups)));
@@ -127,7 +127,7 @@ public final class GroupsResponder {
                     return Behaviors.same();
                 })
                 .build();
-        return Behaviors.supervise(door).onFailure(SupervisorStrategy.restart());
+        return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
     }
 
     private static Measured measured(GroupsReader reader, MeasureLags measure) {

@@ -87,7 +87,7 @@ public final class Guarded {
         Visitor visitor = Visitor.of(request);
         return visitor.authenticated().getAsBoolean()
                 && (wanted == null
-                        || visitor.may().mayKnowOf(wanted.operation(), wanted.type(), wanted.name())
+                        || visitor.permissions().mayKnowOf(wanted.operation(), wanted.type(), wanted.name())
                         || Visitor.isAllowed(request, wanted));
     }
 }

@@ -46,14 +46,14 @@ public record NamedPage<T>(List<T> items, boolean incomplete, @Nullable String n
     public static <T> NamedPage<T> merge(
             Collection<NamedPage<T>> pages, boolean missing, Function<T, String> name, int limit) {
         NavigableMap<String, T> items = new TreeMap<>();
-        String toldUpTo = null;
+        String completeUpTo = null;
         for (NamedPage<T> page : pages) {
             page.items().forEach(item -> items.put(name.apply(item), item));
-            toldUpTo = least(toldUpTo, page.next());
+            completeUpTo = least(completeUpTo, page.next());
         }
-        List<T> first = (toldUpTo == null ? items : items.headMap(toldUpTo, true))
+        List<T> first = (completeUpTo == null ? items : items.headMap(completeUpTo, true))
                 .values().stream().limit(limit).toList();
-        boolean all = toldUpTo == null && first.size() == items.size();
+        boolean all = completeUpTo == null && first.size() == items.size();
         return new NamedPage<>(
                 first,
                 missing || pages.stream().anyMatch(NamedPage::incomplete),

@@ -14,7 +14,7 @@ import org.apache.kafka.common.resource.ResourceType;
  *
  * @param authenticated whether the password, token or certificate is still valid; does not block
  */
-public record Visitor(Permissions may, BooleanSupplier authenticated) {
+public record Visitor(Permissions permissions, BooleanSupplier authenticated) {
     private static final AttributeKey<Visitor> KEY = AttributeKey.create("barnabas-visitor", Visitor.class);
 
     public static Visitor of(HttpRequest request) {
@@ -22,12 +22,12 @@ public record Visitor(Permissions may, BooleanSupplier authenticated) {
                 .orElseThrow(() -> new IllegalStateException("the request has not passed the access check"));
     }
 
-    public HttpRequest noteOn(HttpRequest request) {
+    public HttpRequest attachTo(HttpRequest request) {
         return request.addAttribute(KEY, this);
     }
 
     public boolean mayDescribe(ResourceType type, String name) {
-        return may.mayKnowOf(AclOperation.DESCRIBE, type, name);
+        return permissions.mayKnowOf(AclOperation.DESCRIBE, type, name);
     }
 
     /** Whether the visitor may describe the topic of a partition such as {@code orders-3}. */
@@ -39,20 +39,20 @@ public record Visitor(Permissions may, BooleanSupplier authenticated) {
     static boolean isAllowed(HttpRequest request, Wanted wanted) {
         String name = request.method().name() + " /"
                 + String.join("/", request.getUri().pathSegments());
-        return of(request).may().allow(name, wanted.operation(), wanted.type(), wanted.name());
+        return of(request).permissions().allow(name, wanted.operation(), wanted.type(), wanted.name());
     }
 
     /** Throws a {@link Refusal} if the request's visitor lacks the permission. */
     public static void require(HttpRequest request, AclOperation operation, ResourceType type, String name) {
         Wanted wanted = new Wanted(operation, type, name);
         if (!isAllowed(request, wanted)) {
-            throw new Refusal(StatusCodes.FORBIDDEN, of(request).lacks(wanted));
+            throw new Refusal(StatusCodes.FORBIDDEN, of(request).refusalMessage(wanted));
         }
     }
 
     /** The message of a refusal. */
-    private String lacks(Wanted wanted) {
-        return may.client().principal().getName() + " needs an ACL for " + wanted.operation() + " on "
+    private String refusalMessage(Wanted wanted) {
+        return permissions.client().principal().getName() + " needs an ACL for " + wanted.operation() + " on "
                 + (wanted.type() == ResourceType.CLUSTER ? "the cluster" : wanted.type() + " '" + wanted.name() + "'")
                 + ".";
     }

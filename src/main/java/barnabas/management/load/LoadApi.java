@@ -85,7 +85,7 @@ public final class LoadApi implements Subject {
         return respondLater(traffic.<TrafficResponder.Answer>askAll(
                         cluster.registered(), replyTo -> new TrafficResponder.Ask(sinceMs, replyTo))
                 .thenApply(answers -> new LoadViews.Traffic(
-                        answers.told().values().stream()
+                        answers.received().values().stream()
                                 .map(TrafficResponder.Answer::traffic)
                                 .toList(),
                         BrokerId.numbers(answers.silent()))));
@@ -95,25 +95,25 @@ public final class LoadApi implements Subject {
         return respondLater(load.askEach(cluster.registered(), this::loadOf)
                 .thenApply(answers -> new LoadViews.Load(
                         System.currentTimeMillis(),
-                        List.copyOf(answers.told().values()),
+                        List.copyOf(answers.received().values()),
                         BrokerId.numbers(answers.silent()))));
     }
 
     private CompletionStage<LoadViews.BrokerLoad> loadOf(BrokerId broker) {
         long askedNanos = System.nanoTime();
-        return load.ask(broker, LoadResponder.Tell::new)
-                .thenApply(told -> timed(broker, told, System.nanoTime() - askedNanos));
+        return load.ask(broker, LoadResponder.Ask::new)
+                .thenApply(report -> timed(broker, report, System.nanoTime() - askedNanos));
     }
 
     /**
      * The other broker read its clock at some moment between the question and the answer. The middle is assumed, so the
      * error is at most half of that time.
      */
-    private LoadViews.BrokerLoad timed(BrokerId broker, LoadResponder.Told told, long tookNanos) {
+    private LoadViews.BrokerLoad timed(BrokerId broker, LoadResponder.Report report, long tookNanos) {
         if (broker.equals(cluster.self())) {
-            return told.load();
+            return report.load();
         }
         double half = tookNanos / (2 * NANOS_PER_MS);
-        return told.load().ahead(told.timeMs() + half - System.currentTimeMillis(), half);
+        return report.load().ahead(report.timeMs() + half - System.currentTimeMillis(), half);
     }
 }

@@ -100,16 +100,16 @@ final class LoadReader {
 
     private Led led() {
         MetadataImage image = cluster.image();
-        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
+        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
         int led = 0;
         int underReplicated = 0;
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {
-                PartitionStatus standing = standings.of(topic, partition);
-                Leader leader = standing.leader();
+                PartitionStatus status = statuses.of(topic, partition);
+                Leader leader = status.leader();
                 if (leader != null && leader.broker().equals(cluster.self())) {
                     led++;
-                    underReplicated += standing.isUnderReplicated(partition) ? 1 : 0;
+                    underReplicated += status.isUnderReplicated(partition) ? 1 : 0;
                 }
             }
         }

@@ -18,11 +18,11 @@ public final class LoadResponder {
 
     public sealed interface Command extends BrokerService.Message {}
 
-    /** Requests the load. The response is {@link Told}. */
-    record Tell(ActorRef<Told> replyTo) implements Command {}
+    /** Requests the load. The response is {@link Report}. */
+    record Ask(ActorRef<Report> replyTo) implements Command {}
 
     /** @param timeMs this broker's time when it answered */
-    record Told(long timeMs, LoadViews.BrokerLoad load) implements BrokerService.CompressedMessage {}
+    record Report(long timeMs, LoadViews.BrokerLoad load) implements BrokerService.CompressedMessage {}
 
     private LoadResponder() {}
 
@@ -36,9 +36,9 @@ public final class LoadResponder {
         return Behaviors.supervise(Behaviors.<Command>setup(context -> {
                     LoadReader reader = readers.get();
                     return Behaviors.receive(Command.class)
-                            .onMessage(Tell.class, tell -> {
-                                reader.read(blocking).thenAccept(load -> tell.replyTo()
-                                        .tell(new Told(System.currentTimeMillis(), load)));
+                            .onMessage(Ask.class, ask -> {
+                                reader.read(blocking).thenAccept(load -> ask.replyTo()
+                                        .tell(new Report(System.currentTimeMillis(), load)));
                                 return Behaviors.same();
                             })
                             .build();

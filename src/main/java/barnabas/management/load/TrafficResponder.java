@@ -30,7 +30,7 @@ public final class TrafficResponder extends AbstractBehavior<TrafficResponder.Co
 
     record Answer(LoadViews.BrokerTraffic traffic) implements BrokerService.Message {}
 
-    private record Look() implements Command {}
+    private record TakeSample() implements Command {}
 
     private final BrokerId self;
     private final Meters meters;
@@ -46,22 +46,22 @@ public final class TrafficResponder extends AbstractBehavior<TrafficResponder.Co
     }
 
     public static Behavior<Command> create(BrokerId self, Meters meters, InstantSource clock) {
-        Behavior<Command> door = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new Look(), EVERY);
+        Behavior<Command> responder = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(new TakeSample(), EVERY);
             return new TrafficResponder(context, self, meters, clock);
         }));
-        return Behaviors.supervise(door).onFailure(SupervisorStrategy.restart());
+        return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Look.class, look -> onLook())
+                .onMessage(TakeSample.class, tick -> onTakeSample())
                 .onMessage(Ask.class, this::onAsk)
                 .build();
     }
 
-    private Behavior<Command> onLook() {
+    private Behavior<Command> onTakeSample() {
         history.add(clock.millis(), meters.totals(), meters.connections());
         return this;
     }

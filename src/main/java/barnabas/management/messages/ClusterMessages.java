@@ -64,8 +64,9 @@ final class ClusterMessages {
         return Answers.of(
                         questions.keySet(),
                         broker -> read(broker, topic.name(), questions.getOrDefault(broker, List.of())))
-                .thenApply(answers ->
-                        answers.told().values().stream().flatMap(List::stream).toList());
+                .thenApply(answers -> answers.received().values().stream()
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     /** Adds to each message of a transaction how that has ended, if its partition's leader says so. Never fails. */
@@ -93,7 +94,7 @@ final class ClusterMessages {
                                         replyTo)))
                 .thenApply(answers -> {
                     List<MessageViews.Message> all = new ArrayList<>(messages);
-                    answers.told().forEach((broker, answer) -> {
+                    answers.received().forEach((broker, answer) -> {
                         Iterator<String> outcomes = answer.outcomes().iterator();
                         questions
                                 .getOrDefault(broker, Map.of())

@@ -29,7 +29,7 @@ import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
 import barnabas.management.http.Parameters;
-import barnabas.management.http.StreamPlaces;
+import barnabas.management.http.StreamSlots;
 import barnabas.management.http.Subject;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
@@ -67,7 +67,7 @@ public final class MessagesApi implements Subject {
     static final int TAILED_AT_ONCE = 20;
 
     private static final Duration TAIL_EVERY = Duration.ofMillis(500);
-    private static final Duration SAY_SOMETHING_AFTER = Duration.ofSeconds(10);
+    private static final Duration HEARTBEAT_AFTER = Duration.ofSeconds(10);
     private static final String SHAPE =
             "Expected a body like {\"key\":\"k\",\"value\":\"v\",\"headers\":{\"a\":\"b\"},\"partition\":0}."
                     + " Only the value is required, and it may be null.";
@@ -75,7 +75,7 @@ public final class MessagesApi implements Subject {
     private final ClusterView cluster;
     private final MessageReader reader;
     private final Semaphore readers = new Semaphore(READERS_MAX);
-    private final StreamPlaces tails;
+    private final StreamSlots tails;
     private final MessagesResponder.Parts local;
 
     /** @param blocking threads that may read from the disk */
@@ -88,7 +88,7 @@ public final class MessagesApi implements Subject {
             Executor blocking) {
         this.cluster = cluster;
         this.reader = new MessageReader(cluster, system);
-        this.tails = new StreamPlaces(TAILS_MAX, system);
+        this.tails = new StreamSlots(TAILS_MAX, system);
         this.local = new MessagesResponder.Parts(cluster.metadata(), replicas, gate, meters, blocking);
     }
 
@@ -142,36 +142,36 @@ public final class MessagesApi implements Subject {
     // following
 
     private Route tail(TopicImage topic, MessagesQuery query) {
-        return tails.hold(() -> told(topic, query))
-                .<Route>map(told -> completeOK(told, EventStreamMarshalling.toEventStream()))
+        return tails.hold(() -> events(topic, query))
+                .<Route>map(events -> completeOK(events, EventStreamMarshalling.toEventStream()))
                 .orElseGet(() -> complete(Json.failure(
                         StatusCodes.TOO_MANY_REQUESTS,
                         "Too many message streams are open. Limit: " + TAILS_MAX + ".")));
     }
 
-    private Source<ServerSentEvent, NotUsed> told(TopicImage topic, MessagesQuery query) {
+    private Source<ServerSentEvent, NotUsed> events(TopicImage topic, MessagesQuery query) {
         String filter = query.filter().toLowerCase(Locale.ROOT);
         return reader.follow(topic, query.partition())
                 .filter(read -> RecordViews.matches(read.record(), filter))
                 .map(read -> RecordViews.of(read, query.bytes()))
-                .conflateWithSeed(Said::new, Said::and)
+                .conflateWithSeed(Pending::new, Pending::and)
                 .throttle(1, TAIL_EVERY)
-                .mapAsync(1, said -> reader.withOutcomes(topic, List.copyOf(said.messages))
-                        .thenApply(all -> new MessageViews.Tailed(all, said.passedOver)))
+                .mapAsync(1, pending -> reader.withOutcomes(topic, List.copyOf(pending.messages))
+                        .thenApply(all -> new MessageViews.Tailed(all, pending.passedOver)))
                 .map(tailed -> ServerSentEvent.create(Json.text(tailed), "messages"))
-                .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat);
+                .keepAlive(HEARTBEAT_AFTER, ServerSentEvent::heartbeat);
     }
 
     /** The messages for the next event of a stream. If there are too many, the oldest are only counted. */
-    private static final class Said {
+    private static final class Pending {
         private final ArrayList<MessageViews.Message> messages = new ArrayList<>();
         private long passedOver;
 
-        Said(MessageViews.Message first) {
+        Pending(MessageViews.Message first) {
             messages.add(first);
         }
 
-        Said and(MessageViews.Message message) {
+        Pending and(MessageViews.Message message) {
             messages.add(message);
             if (messages.size() > TAILED_AT_ONCE) {
                 messages.remove(0);

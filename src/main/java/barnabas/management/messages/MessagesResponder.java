@@ -61,7 +61,7 @@ public final class MessagesResponder {
      */
     record Read(String topic, List<Position> from, int skipped, ActorRef<Batches> replyTo) implements Command {}
 
-    /** Partitions that are missing have nothing to read, or found no room. */
+    /** Partitions that are missing have nothing to read, or did not fit. */
     record Batches(List<Part> parts) implements Answer {}
 
     /**
@@ -102,7 +102,7 @@ public final class MessagesResponder {
     private MessagesResponder() {}
 
     public static Behavior<Command> create(Parts parts) {
-        Behavior<Command> door = Behaviors.receive(Command.class)
+        Behavior<Command> responder = Behaviors.receive(Command.class)
                 .onMessage(Read.class, read -> {
                     CompletableFuture.runAsync(() -> read.replyTo().tell(batches(parts, read)), parts.blocking());
                     return Behaviors.same();
@@ -122,7 +122,7 @@ public final class MessagesResponder {
                     return Behaviors.same();
                 })
                 .build();
-        return Behaviors.supervise(door).onFailure(SupervisorStrategy.restart());
+        return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
     }
 
     private static Batches batches(Parts parts, Read read) {

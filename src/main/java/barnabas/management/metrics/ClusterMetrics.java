@@ -43,7 +43,7 @@ record ClusterMetrics(
     void add(Families families) {
         MetadataImage image = cluster.image();
         brokers(families, image);
-        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
+        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
         Totals totals = new Totals();
         for (TopicImage topic : image.topics().values()) {
             families.gauge(
@@ -54,7 +54,7 @@ record ClusterMetrics(
                     topic.name());
             int minInSync = minInSyncOf.applyAsInt(topic);
             for (PartitionImage partition : topic.partitions()) {
-                add(families, standings, topic, partition, minInSync, totals);
+                add(families, statuses, topic, partition, minInSync, totals);
             }
         }
         add(families, image, totals);
@@ -78,13 +78,13 @@ record ClusterMetrics(
 
     private void add(
             Families families,
-            PartitionStatuses standings,
+            PartitionStatuses statuses,
             TopicImage topic,
             PartitionImage partition,
             int minInSync,
             Totals totals) {
-        PartitionStatus standing = standings.of(topic, partition);
-        Leader leader = standing.leader();
+        PartitionStatus status = statuses.of(topic, partition);
+        Leader leader = status.leader();
         Replica replica = replicas.find(new PartitionId(topic.name(), partition.partition(), topic.id()));
         Labels labels = Labels.of("topic", topic.name(), "partition", Integer.toString(partition.partition()));
         totals.partitions++;
@@ -96,10 +96,10 @@ record ClusterMetrics(
         }
         if (leader != null && leader.broker().equals(cluster.self())) {
             totals.led++;
-            totals.underReplicated += standing.isUnderReplicated(partition) ? 1 : 0;
-            totals.underMinIsr += standing.inSync().size() < minInSync ? 1 : 0;
-            ofLeader(families, leader, standing, partition, labels);
-            ofInSync(families, standing.inSync().size(), minInSync, labels);
+            totals.underReplicated += status.isUnderReplicated(partition) ? 1 : 0;
+            totals.underMinIsr += status.inSync().size() < minInSync ? 1 : 0;
+            ofLeader(families, leader, status, partition, labels);
+            ofInSync(families, status.inSync().size(), minInSync, labels);
         }
     }
 
@@ -122,9 +122,9 @@ record ClusterMetrics(
     }
 
     private static void ofLeader(
-            Families families, Leader leader, PartitionStatus standing, PartitionImage partition, Labels labels) {
+            Families families, Leader leader, PartitionStatus status, PartitionImage partition, Labels labels) {
         int replicas = partition.replicas().size();
-        int inSync = standing.inSync().size();
+        int inSync = status.inSync().size();
         String topicPartition = "kafka_topic_partition_";
         families.gauge(
                 topicPartition + "leader", "Id of the leader.", leader.broker().value(), labels);

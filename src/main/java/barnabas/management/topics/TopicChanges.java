@@ -80,7 +80,9 @@ final class TopicChanges {
                             + "\"configs\":{\"retention.ms\":\"86400000\"}}. Only the name is required.");
         }
         String name = body.path(NAME).asText();
-        if (!Visitor.of(request).may().rulesAllow(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
+        if (!Visitor.of(request)
+                .permissions()
+                .rulesAllow(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
             Visitor.require(request, AclOperation.CREATE, ResourceType.TOPIC, name);
         }
         NewTopic topic =

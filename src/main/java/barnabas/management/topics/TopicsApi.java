@@ -91,6 +91,8 @@ public final class TopicsApi implements Subject {
             throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
         }
         return respond(
-                Visitor.of(request).may().mayKnowOf(DESCRIBE_CONFIGS, TOPIC, name) ? topic : topic.withoutConfigs());
+                Visitor.of(request).permissions().mayKnowOf(DESCRIBE_CONFIGS, TOPIC, name)
+                        ? topic
+                        : topic.withoutConfigs());
     }
 }

@@ -46,22 +46,22 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
         sorted.sort(Comparator.naturalOrder());
         boolean more = sorted.size() > limit;
         List<String> page = more ? sorted.subList(0, limit) : sorted;
-        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
+        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
         return new TopicViews.Topics(
                 page.stream()
                         .map(topics::get)
-                        .map(topic -> standing(standings, topic))
+                        .map(topic -> summary(statuses, topic))
                         .toList(),
                 more ? page.get(limit - 1) : null);
     }
 
-    private static TopicViews.TopicStanding standing(PartitionStatuses standings, TopicImage topic) {
+    private static TopicViews.TopicStanding summary(PartitionStatuses statuses, TopicImage topic) {
         int underReplicated = 0;
         int leaderless = 0;
         for (PartitionImage partition : topic.partitions()) {
-            PartitionStatus standing = standings.of(topic, partition);
-            leaderless += standing.leader() == null ? 1 : 0;
-            underReplicated += standing.isUnderReplicated(partition) ? 1 : 0;
+            PartitionStatus status = statuses.of(topic, partition);
+            leaderless += status.leader() == null ? 1 : 0;
+            underReplicated += status.isUnderReplicated(partition) ? 1 : 0;
         }
         return new TopicViews.TopicStanding(
                 topic.name(),
@@ -79,11 +79,11 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
         if (topic == null) {
             return null;
         }
-        PartitionStatuses standings = new PartitionStatuses(cluster.leaders(), image);
+        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
         List<TopicViews.Partition> partitions = topic.partitions().stream()
                 .filter(partition -> partition.partition() > after)
                 .limit(limit + 1L)
-                .map(partition -> partition(standings, topic, partition))
+                .map(partition -> partition(statuses, topic, partition))
                 .toList();
         boolean more = partitions.size() > limit;
         List<TopicViews.Partition> page = more ? partitions.subList(0, limit) : partitions;
@@ -96,9 +96,9 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 more ? page.get(limit - 1).partition() : null);
     }
 
-    private TopicViews.Partition partition(PartitionStatuses standings, TopicImage topic, PartitionImage partition) {
-        PartitionStatus standing = standings.of(topic, partition);
-        Leader leader = standing.leader();
+    private TopicViews.Partition partition(PartitionStatuses statuses, TopicImage topic, PartitionImage partition) {
+        PartitionStatus status = statuses.of(topic, partition);
+        Leader leader = status.leader();
         Replica replica = replicas.find(new PartitionId(topic.name(), partition.partition(), topic.id()));
         Replica.Snapshot snapshot = replica == null ? null : replica.snapshot();
         return new TopicViews.Partition(
@@ -106,8 +106,8 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 leader == null ? null : leader.broker().value(),
                 leader == null ? null : leader.epoch(),
                 BrokerId.numbers(partition.replicas()),
-                BrokerId.numbers(standing.lastInSync()),
-                BrokerId.numbers(standing.offline()),
+                BrokerId.numbers(status.lastInSync()),
+                BrokerId.numbers(status.offline()),
                 snapshot == null ? null : snapshot.earliestOffset(),
                 snapshot == null ? null : snapshot.latestOffset(),
                 snapshot == null ? null : snapshot.logEndOffset(),

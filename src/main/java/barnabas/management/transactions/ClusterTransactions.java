@@ -61,7 +61,7 @@ final class ClusterTransactions {
                         cluster.online(),
                         replyTo -> new TransactionsResponder.ListTransactions(filter, limit, after, replyTo))
                 .thenApply(answers -> NamedPage.merge(
-                        answers.told().values().stream()
+                        answers.received().values().stream()
                                 .map(Listed::transactions)
                                 .map(page -> new NamedPage<>(page.transactions(), page.incomplete(), page.next()))
                                 .toList(),

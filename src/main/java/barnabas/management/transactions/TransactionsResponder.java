@@ -79,7 +79,7 @@ public final class TransactionsResponder {
     public static Behavior<Command> create(
             BrokerId self, TransactionCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas) {
         TransactionsReader reader = new TransactionsReader(self, coordinators, metadata, replicas);
-        Behavior<Command> door = Behaviors.receive(Command.class)
+        Behavior<Command> responder = Behaviors.receive(Command.class)
                 .onMessage(ListTransactions.class, list -> {
                     reader.transactions(list.filter(), list.limit(), list.after())
                             .thenAccept(page -> list.replyTo().tell(new Listed(page)));
@@ -98,6 +98,6 @@ public final class TransactionsResponder {
                     return Behaviors.same();
                 })
                 .build();
-        return Behaviors.supervise(door).onFailure(SupervisorStrategy.restart());
+        return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
     }
 }

@@ -44,16 +44,16 @@ class EventsRouteTest extends ManagementTestBase {
     void open() {
         one = EventLog.open(dir.resolve("one"), 1, 1 << 20, InstantSource.system());
         two = EventLog.open(dir.resolve("two"), 2, 1 << 20, InstantSource.system());
-        node.responds(new BrokerId(1), EventResponder.NAME, door(one));
-        node.responds(new BrokerId(2), EventResponder.NAME, door(two));
+        node.responds(new BrokerId(1), EventResponder.NAME, responder(one));
+        node.responds(new BrokerId(2), EventResponder.NAME, responder(two));
         node.metadata.publish(MetadataImage.EMPTY.replay(
                 new BrokerRegistered(new BrokerId(2), 1, new Uuid(0, 2), "127.0.0.1", 9093, null)));
         node.leaders.online(2);
     }
 
-    private static ActorRef<EventResponder.Command> door(EventLog log) {
+    private static ActorRef<EventResponder.Command> responder(EventLog log) {
         return node.system.systemActorOf(
-                EventResponder.create(log::find, Runnable::run), "door-" + System.nanoTime(), Props.empty());
+                EventResponder.create(log::find, Runnable::run), "events-" + System.nanoTime(), Props.empty());
     }
 
     @Test

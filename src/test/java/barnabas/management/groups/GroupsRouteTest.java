@@ -105,7 +105,7 @@ class GroupsRouteTest {
         node.leaders.leads(new PartitionId("__consumer_offsets", 0, OFFSETS), 1, 1, 1);
         node.leaders.leads(new PartitionId("__consumer_offsets", 1, OFFSETS), 2, 1, 2);
         node.leaders.leads(new PartitionId("orders", 0, ORDERS), 2, 1, 2);
-        node.responds(TWO, GroupsResponder.NAME, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
+        node.responds(TWO, GroupsResponder.NAME, node.system.systemActorOf(responderOfTwo(), "two", Props.empty()));
         server = node.start(0);
         coordinate();
     }
@@ -115,7 +115,7 @@ class GroupsRouteTest {
         node.close();
     }
 
-    private static Behavior<GroupsResponder.Command> doorOfTwo() {
+    private static Behavior<GroupsResponder.Command> responderOfTwo() {
         return Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
                     list.replyTo()

@@ -61,7 +61,7 @@ class LoadRouteTest {
                 .replay(new TopicCreated(WHOLE.topicId(), "orders", partitions, Map.of())));
         node.leaders.leads(WHOLE, 1, 1, 1, 2);
         node.leaders.leads(MISSING, 1, 1, 1);
-        node.responds(TWO, LoadResponder.NAME, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
+        node.responds(TWO, LoadResponder.NAME, node.system.systemActorOf(responderOfTwo(), "two", Props.empty()));
         node.meters.topic("orders").produced(3, 300);
         node.meters.topic("orders").fetched(200);
         node.meters.connectionOpened();
@@ -83,10 +83,10 @@ class LoadRouteTest {
         return new PartitionImage(partition, List.of(ONE, TWO), List.of(new Uuid(0, 1), new Uuid(0, 2)));
     }
 
-    private static Behavior<LoadResponder.Command> doorOfTwo() {
+    private static Behavior<LoadResponder.Command> responderOfTwo() {
         return Behaviors.receive(LoadResponder.Command.class)
-                .onMessage(LoadResponder.Tell.class, tell -> {
-                    tell.replyTo().tell(new LoadResponder.Told(System.currentTimeMillis() + HOUR_MS, OF_TWO));
+                .onMessage(LoadResponder.Ask.class, tell -> {
+                    tell.replyTo().tell(new LoadResponder.Report(System.currentTimeMillis() + HOUR_MS, OF_TWO));
                     return Behaviors.same();
                 })
                 .build();
@@ -135,7 +135,7 @@ class LoadRouteTest {
     @Test
     void messagesBetweenBrokersAreSerializable() {
         SerializationTestKit wire = new SerializationTestKit(node.system);
-        wire.verifySerialization(new LoadResponder.Tell(node.system.deadLetters()), true);
-        wire.verifySerialization(new LoadResponder.Told(12, OF_TWO), true);
+        wire.verifySerialization(new LoadResponder.Ask(node.system.deadLetters()), true);
+        wire.verifySerialization(new LoadResponder.Report(12, OF_TWO), true);
     }
 }

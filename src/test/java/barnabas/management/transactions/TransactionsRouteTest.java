@@ -92,7 +92,8 @@ class TransactionsRouteTest {
         node.leaders.leads(COORDINATED, 1, 1, 1);
         node.leaders.leads(new PartitionId("__transaction_state", 1, STATE), 2, 1, 2);
         node.leaders.leads(new PartitionId("orders", 0, ORDERS), 2, 1, 2);
-        node.responds(TWO, TransactionsResponder.NAME, node.system.systemActorOf(doorOfTwo(), "two", Props.empty()));
+        node.responds(
+                TWO, TransactionsResponder.NAME, node.system.systemActorOf(responderOfTwo(), "two", Props.empty()));
         server = node.start(0);
         node.system.systemActorOf(
                 MemoryTransactions.create(
@@ -115,7 +116,7 @@ class TransactionsRouteTest {
         node.close();
     }
 
-    private Behavior<TransactionsResponder.Command> doorOfTwo() {
+    private Behavior<TransactionsResponder.Command> responderOfTwo() {
         return Behaviors.receive(TransactionsResponder.Command.class)
                 .onMessage(TransactionsResponder.ListTransactions.class, list -> {
                     list.replyTo()

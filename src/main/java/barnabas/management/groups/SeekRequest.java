@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics all partitions of these topics; if {@code partitions} is empty too, all partitions for which the group
  *     has offsets
  */
-record SeekOrder(
+record SeekRequest(
         @Nullable StartPosition to,
         @Nullable String toGroup,
         Set<String> topics,
@@ -34,7 +34,7 @@ record SeekOrder(
      *
      * @throws IllegalArgumentException if the body is wrong; the message is for the user
      */
-    static SeekOrder parse(JsonNode body) {
+    static SeekRequest parse(JsonNode body) {
         body.fieldNames().forEachRemaining(field -> require(FIELDS.contains(field)));
         JsonNode to = body.path(TO);
         JsonNode toGroup = body.path(TO_GROUP);
@@ -43,7 +43,7 @@ record SeekOrder(
         require(to.isMissingNode() || to.isTextual() || to.isIntegralNumber());
         require(toGroup.isMissingNode() || toGroup.isTextual());
         require(dryRun.isMissingNode() || dryRun.isBoolean());
-        return new SeekOrder(
+        return new SeekRequest(
                 to.isMissingNode() ? null : position(to.asText()),
                 toGroup.isMissingNode() ? null : toGroup.asText(),
                 topics(body.path(TOPICS)),

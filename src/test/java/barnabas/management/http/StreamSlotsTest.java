@@ -18,10 +18,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class StreamPlacesTest {
+class StreamSlotsTest {
     private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
     private final ManualTime time = ManualTime.get(kit.system());
-    private final StreamPlaces places = new StreamPlaces(1, kit.system());
+    private final StreamSlots places = new StreamSlots(1, kit.system());
 
     @AfterEach
     void shutdown() {
@@ -50,7 +50,7 @@ class StreamPlacesTest {
                 .to(Sink.ignore())
                 .run(kit.system());
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
-        time.timePasses(StreamPlaces.BEGINS_WITHIN.multipliedBy(2));
+        time.timePasses(StreamSlots.BEGINS_WITHIN.multipliedBy(2));
         assertThat(hold()).isEmpty();
 
         client.shutdown();
@@ -60,7 +60,7 @@ class StreamPlacesTest {
     @Test
     void aPlaceIsReleasedIfItsStreamNeverBegins() {
         hold();
-        time.timePasses(StreamPlaces.BEGINS_WITHIN.minus(Duration.ofMillis(1)));
+        time.timePasses(StreamSlots.BEGINS_WITHIN.minus(Duration.ofMillis(1)));
         assertThat(hold()).isEmpty();
 
         time.timePasses(Duration.ofMillis(1));
@@ -70,7 +70,7 @@ class StreamPlacesTest {
     @Test
     void aStreamThatBeginsTooLateFailsAndOccupiesNoPlace() {
         Source<Integer, NotUsed> late = hold().orElseThrow();
-        time.timePasses(StreamPlaces.BEGINS_WITHIN);
+        time.timePasses(StreamSlots.BEGINS_WITHIN);
 
         assertThat(late.toMat(Sink.head(), Keep.right()).run(kit.system()).toCompletableFuture())
                 .failsWithin(10, TimeUnit.SECONDS)

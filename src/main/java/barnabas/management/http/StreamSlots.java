@@ -16,14 +16,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>The stream itself begins only when the response is sent. If the client has left by then, the stream never begins,
  * and its place is released after a while. Thread-safe.
  */
-public final class StreamPlaces {
+public final class StreamSlots {
     /** How long a place is kept for a stream that has not begun. Usually it begins almost at once. */
     static final Duration BEGINS_WITHIN = Duration.ofSeconds(10);
 
     private final Semaphore free;
     private final ActorSystem<?> system;
 
-    public StreamPlaces(int count, ActorSystem<?> system) {
+    public StreamSlots(int count, ActorSystem<?> system) {
         this.free = new Semaphore(count);
         this.system = system;
     }

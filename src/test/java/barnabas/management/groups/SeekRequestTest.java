@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SeekOrderTest {
-    private static SeekOrder parse(String json) throws Exception {
-        return SeekOrder.parse(new ObjectMapper().readTree(json));
+class SeekRequestTest {
+    private static SeekRequest parse(String json) throws Exception {
+        return SeekRequest.parse(new ObjectMapper().readTree(json));
     }
 
     @Test
@@ -25,12 +25,12 @@ class SeekOrderTest {
         assertThat(parse("{\"to\":\"@1769860800000\"}").to())
                 .isEqualTo(new StartPosition.AtTimestamp(1_769_860_800_000L));
         assertThat(parse("{\"toGroup\":\"billing\",\"dryRun\":true}"))
-                .isEqualTo(new SeekOrder(null, "billing", Set.of(), Set.of(), true));
+                .isEqualTo(new SeekRequest(null, "billing", Set.of(), Set.of(), true));
     }
 
     @Test
     void topicsAndPartitionsAreCombined() throws Exception {
-        SeekOrder order =
+        SeekRequest order =
                 parse("{\"to\":0,\"topics\":[\"orders\"],\"partitions\":[{\"topic\":\"bills\",\"partition\":1}]}");
 
         assertThat(order.isOf(new TopicPartition("orders", 7))).isTrue();

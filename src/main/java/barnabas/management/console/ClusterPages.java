@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The pages that show the cluster, its brokers, topics and consumer groups, and the events. */
-final class LookPages {
+final class ClusterPages {
     static final int PAGE = 100;
     static final int EVENTS_PAGE = 200;
     private static final int EVENTS_BESIDE = 20;
@@ -30,7 +30,7 @@ final class LookPages {
     private final Pages pages;
     private final InstantSource clock;
 
-    LookPages(Api api, Pages pages, InstantSource clock) {
+    ClusterPages(Api api, Pages pages, InstantSource clock) {
         this.api = api;
         this.pages = pages;
         this.clock = clock;
