@@ -1,10 +1,10 @@
 package barnabas.server;
 
-import barnabas.server.config.NodeConfig;
-import barnabas.server.config.KafkaNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.config.KafkaName;
+import barnabas.server.config.KafkaNames;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.ConfigFactory;
 import java.util.Map;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package barnabas.server;
 
-import barnabas.server.config.SecurityWarnings;
-import barnabas.server.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.config.ConfigException;
 import barnabas.config.Setting;
 import barnabas.config.Settings;
+import barnabas.server.config.NodeConfig;
+import barnabas.server.config.SecurityWarnings;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package barnabas.server;
 
-import barnabas.server.config.NodeConfig;
-import barnabas.server.config.AkkaSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +13,8 @@ import barnabas.config.ConfigException;
 import barnabas.it.Certificates;
 import barnabas.it.FreePorts;
 import barnabas.it.LiveFiles;
+import barnabas.server.config.AkkaSettings;
+import barnabas.server.config.NodeConfig;
 import barnabas.server.config.NodeConfig.Endpoint;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;

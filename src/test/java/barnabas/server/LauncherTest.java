@@ -1,9 +1,9 @@
 package barnabas.server;
 
-import barnabas.server.config.NodeConfig;
-import barnabas.server.config.AkkaSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.server.config.AkkaSettings;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.security.Security;

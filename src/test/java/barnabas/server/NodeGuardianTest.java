@@ -1,6 +1,5 @@
 package barnabas.server;
 
-import barnabas.server.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import barnabas.cluster.OtherCluster;
 import barnabas.it.Clients;
 import barnabas.it.FreePorts;
 import barnabas.model.TopicIdPartition;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Duration;

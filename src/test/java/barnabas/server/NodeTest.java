@@ -1,11 +1,11 @@
 package barnabas.server;
 
-import barnabas.server.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.config.ConfigException;
 import barnabas.it.FreePorts;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.ConfigFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -1,6 +1,5 @@
 package barnabas.server;
 
-import barnabas.server.config.NodeConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.log.directory.DataDirectory;
@@ -10,6 +9,7 @@ import barnabas.log.directory.ReplicaRecord;
 import barnabas.log.directory.StateLog;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import barnabas.server.config.NodeConfig;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,5 @@
 package barnabas.server;
 
-import barnabas.server.config.AkkaSettings;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -20,6 +19,7 @@ import barnabas.cluster.ClusterPort;
 import barnabas.events.Event;
 import barnabas.it.Certificates;
 import barnabas.it.FreePorts;
+import barnabas.server.config.AkkaSettings;
 import barnabas.tls.BrokerCertificates;
 import barnabas.tls.CertificateFiles;
 import barnabas.tls.LiveCertificates;

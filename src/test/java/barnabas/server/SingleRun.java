@@ -1,10 +1,10 @@
 package barnabas.server;
 
-import barnabas.server.config.Ports;
-import barnabas.server.config.NodeConfig;
-import barnabas.server.config.AkkaSettings;
 import akka.actor.typed.ActorSystem;
 import barnabas.log.directory.FlakyStateLog;
+import barnabas.server.config.AkkaSettings;
+import barnabas.server.config.NodeConfig;
+import barnabas.server.config.Ports;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

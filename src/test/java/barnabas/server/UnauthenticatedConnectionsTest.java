@@ -1,12 +1,12 @@
 package barnabas.server;
 
-import barnabas.server.config.Ports;
-import barnabas.server.config.NodeConfig;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.gateway.RawClient;
+import barnabas.server.config.NodeConfig;
+import barnabas.server.config.Ports;
 import barnabas.sockets.SilentConnections;
 import com.typesafe.config.ConfigFactory;
 import java.io.BufferedReader;

@@ -1,9 +1,9 @@
 package barnabas.broker.balance;
 
-import barnabas.broker.ProduceGate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import barnabas.broker.ProduceGate;
 import barnabas.model.BrokerId;
 import barnabas.partition.Replica;
 import java.lang.reflect.Proxy;

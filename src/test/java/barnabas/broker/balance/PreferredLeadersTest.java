@@ -1,9 +1,9 @@
 package barnabas.broker.balance;
 
-import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.FakeLeaders;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.broker.FakeLeaders;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Transfers.Move;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;

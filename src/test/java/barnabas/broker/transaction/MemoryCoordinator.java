@@ -1,8 +1,8 @@
 package barnabas.broker.transaction;
 
-import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.MetadataCache;
 import akka.actor.typed.Behavior;
+import barnabas.broker.MetadataCache;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.coordinator.CoordinatorKinds;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.coordinator.RunningCoordinators;

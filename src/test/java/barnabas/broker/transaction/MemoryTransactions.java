@@ -1,7 +1,7 @@
 package barnabas.broker.transaction;
 
-import barnabas.broker.ReplicaDirectory;
 import akka.actor.typed.Behavior;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.coordinator.CoordinatorKinds;
 import barnabas.coordinator.PartitionCoordinator;
 import barnabas.coordinator.RunningCoordinators;

@@ -1,10 +1,10 @@
 package barnabas.broker.transaction;
 
-import barnabas.broker.ReplicaDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.log.producer.ProducerStates.Active;

@@ -1,10 +1,10 @@
 package barnabas.broker.transaction;
 
-import barnabas.broker.MetadataCache;
-import barnabas.broker.ClusterLeaders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.broker.ClusterLeaders;
+import barnabas.broker.MetadataCache;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;

@@ -1,10 +1,10 @@
 package barnabas.broker.transaction;
 
-import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.MetadataCache;
-import barnabas.broker.FakeLeaders;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.broker.FakeLeaders;
+import barnabas.broker.MetadataCache;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
