@@ -27,21 +27,9 @@ import org.jspecify.annotations.Nullable;
  * {@code GET /api/cluster/voters} lists all brokers, and whether each is to vote on the cluster's metadata.
  * {@code POST} with {@code {"add":4}} or {@code {"remove":2}} adds or removes a voter (rule M2 in docs/replication.md).
  */
-final class VotersRoute {
+record VotersRoute(
+        ClusterView cluster, Supplier<@Nullable ControllerApi> controllerApi, Supplier<List<BrokerId>> intendedVoters) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
-    private final ClusterView cluster;
-    private final Supplier<@Nullable ControllerApi> controllerApi;
-    private final Supplier<List<BrokerId>> intendedVoters;
-
-    VotersRoute(
-            ClusterView cluster,
-            Supplier<@Nullable ControllerApi> controllerApi,
-            Supplier<List<BrokerId>> intendedVoters) {
-        this.cluster = cluster;
-        this.controllerApi = controllerApi;
-        this.intendedVoters = intendedVoters;
-    }
 
     Route list() {
         return respond(new ClusterViews.Voters(voters()));

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Calls {@code /api} within the process. Thread-safe. */
-final class Api {
+record Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, ActorSystem<?> system) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
     private static final long ANSWERED_WITHIN_MS = 20_000;
@@ -36,14 +36,6 @@ final class Api {
         String error() {
             return String.valueOf(body.getOrDefault("error", "The request failed."));
         }
-    }
-
-    private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
-    private final ActorSystem<?> system;
-
-    Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, ActorSystem<?> system) {
-        this.handler = handler;
-        this.system = system;
     }
 
     /** The address of {@code segments} below {@code /api}. Parameters that are null or empty are left out. */

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The pages that show the cluster, its brokers, topics and consumer groups, and the events. */
-final class ClusterPages {
+record ClusterPages(Api api, Pages pages, InstantSource clock) {
     static final int PAGE = 100;
     static final int EVENTS_PAGE = 200;
     private static final int EVENTS_BESIDE = 20;
@@ -25,16 +25,6 @@ final class ClusterPages {
 
     private static final int STORY_ROWS = 12;
     private static final Duration TIMELINE = Duration.ofHours(1);
-
-    private final Api api;
-    private final Pages pages;
-    private final InstantSource clock;
-
-    ClusterPages(Api api, Pages pages, InstantSource clock) {
-        this.api = api;
-        this.pages = pages;
-        this.clock = clock;
-    }
 
     CompletionStage<HttpResponse> overview() {
         long now = clock.millis();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The pages that show the messages of a topic, and the form that produces one. */
-final class MessagePages {
+record MessagePages(Api api, Pages pages) {
     /** How many bytes of a key or a value are shown on the page of one message. */
     static final int BYTES_SHOWN = 64 * 1024;
 
@@ -28,14 +28,6 @@ final class MessagePages {
     private static final int LIMIT = 50;
     private static final int UNSEARCHED_MAX = 20;
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
-
-    private final Api api;
-    private final Pages pages;
-
-    MessagePages(Api api, Pages pages) {
-        this.api = api;
-        this.pages = pages;
-    }
 
     CompletionStage<HttpResponse> list(String topic, Map<String, String> parameters) {
         boolean live = parameters.containsKey("live");

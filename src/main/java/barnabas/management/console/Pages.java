@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders templates into responses. This happens on threads of its own, because it would hold up actors. Thread-safe.
  */
-final class Pages {
+record Pages(Templates templates, boolean writable, Executor rendering) {
     /** The entry of the menu that is highlighted for a template that is not an entry itself. */
     private static final Map<String, String> HERE = Map.of(
             "broker",
@@ -35,16 +35,6 @@ final class Pages {
             "groups",
             "transaction",
             "transactions");
-
-    private final Templates templates;
-    private final boolean writable;
-    private final Executor rendering;
-
-    Pages(Templates templates, boolean writable, Executor rendering) {
-        this.templates = templates;
-        this.writable = writable;
-        this.rendering = rendering;
-    }
 
     /** Renders the template with this model. */
     CompletionStage<HttpResponse> page(String template, Map<String, ? extends @Nullable Object> model) {

@@ -14,19 +14,11 @@ import org.jspecify.annotations.Nullable;
  * Changes the offsets of a consumer group. The first form says where the group is to continue. The next page shows the
  * consequences, and its button applies them.
  */
-final class SeekPages {
+record SeekPages(Api api, Pages pages) {
     /** How many partitions the page with the consequences shows. */
     static final int ROWS_MAX = 200;
 
     private static final Pattern PARTITION = Pattern.compile("\\d{1,9}");
-
-    private final Api api;
-    private final Pages pages;
-
-    SeekPages(Api api, Pages pages) {
-        this.api = api;
-        this.pages = pages;
-    }
 
     /**
      * Shows the consequences of a form, or applies it.

@@ -13,19 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The pages on transactions, and the form that aborts one. */
-final class TransactionPages {
+record TransactionPages(Api api, Pages pages, InstantSource clock) {
     private static final String ALL = "all";
     private static final String STARTED = "startedMs";
-
-    private final Api api;
-    private final Pages pages;
-    private final InstantSource clock;
-
-    TransactionPages(Api api, Pages pages, InstantSource clock) {
-        this.api = api;
-        this.pages = pages;
-        this.clock = clock;
-    }
 
     /**
      * The open transactions.

@@ -23,16 +23,8 @@ import org.apache.kafka.common.protocol.Message;
 /**
  * Asks this broker's coordinators to change consumer groups. The same rules apply as to an Admin client. Thread-safe.
  */
-final class GroupsWriter {
+record GroupsWriter(GroupCoordinators coordinators, MetadataCache metadata) {
     private static final String CLIENT = "management";
-
-    private final GroupCoordinators coordinators;
-    private final MetadataCache metadata;
-
-    GroupsWriter(GroupCoordinators coordinators, MetadataCache metadata) {
-        this.coordinators = coordinators;
-        this.metadata = metadata;
-    }
 
     /**
      * Commits offsets. NONE means that all are stored. Otherwise the result is the error of the first partition that

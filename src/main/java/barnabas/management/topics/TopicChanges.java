@@ -36,20 +36,12 @@ import org.jspecify.annotations.Nullable;
  * {@code DELETE /api/topics/TOPIC} deletes it. {@code POST /api/topics/TOPIC/partitions/N/replicas} with
  * {@code {"replicas":[1,2,3]}} moves a partition.
  */
-final class TopicChanges {
+record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> controllerApi) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final String NAME = "name";
     private static final String PARTITIONS = "partitions";
     private static final String REPLICATION_FACTOR = "replicationFactor";
     private static final String CONFIGS = "configs";
-
-    private final MetadataCache metadata;
-    private final Supplier<@Nullable ControllerApi> controllerApi;
-
-    TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> controllerApi) {
-        this.metadata = metadata;
-        this.controllerApi = controllerApi;
-    }
 
     Route create(HttpRequest request) {
         return new JsonPost(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS)

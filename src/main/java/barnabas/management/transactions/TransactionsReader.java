@@ -26,21 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Reads transactions from this broker's coordinators and from the partitions that it leads, and aborts them.
  * Thread-safe.
  */
-final class TransactionsReader {
+record TransactionsReader(
+        BrokerId self, TransactionCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas) {
     private static final Origin OPERATOR = new Origin((short) 0, "management", "", Caller.NO_CONNECTION);
-
-    private final BrokerId self;
-    private final TransactionCoordinators coordinators;
-    private final MetadataCache metadata;
-    private final ReplicaDirectory replicas;
-
-    TransactionsReader(
-            BrokerId self, TransactionCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas) {
-        this.self = self;
-        this.coordinators = coordinators;
-        this.metadata = metadata;
-        this.replicas = replicas;
-    }
 
     /** The first {@code limit} matching ids after {@code after} that this broker coordinates, in their order. */
     CompletionStage<TransactionViews.Transactions> transactions(TransactionFilter filter, int limit, String after) {
