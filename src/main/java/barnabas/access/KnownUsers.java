@@ -43,7 +43,7 @@ public final class KnownUsers {
     }
 
     /** Whether this is the user's password. Takes milliseconds, unless {@link #isRecent}. */
-    public boolean isRight(String user, String password) {
+    public boolean isValidPassword(String user, String password) {
         return check(user, password) != null;
     }
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Login {
     /** A client may not authenticate again sooner, because that takes much processor time. */
-    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REAUTH_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The session of a token that is accepted although it has expired, because clocks may differ. */
     private static final long SESSION_MIN_MS = 1000;
 
@@ -84,14 +84,14 @@ public final class Login {
 
     /** Whether the client may send requests of all kinds. */
     public boolean isOpen() {
-        return state == State.OPEN && !isOver();
+        return state == State.OPEN && !needsReauth();
     }
 
     /**
      * Whether the client had authenticated, and has to do it again: its session has ended, or the user was deleted or
      * has another password.
      */
-    public boolean isOver() {
+    public boolean needsReauth() {
         return state == State.OPEN && (isRevoked() || hasExpired());
     }
 
@@ -162,7 +162,7 @@ public final class Login {
             return state == State.NEW;
         }
         long halfNanos = TimeUnit.MILLISECONDS.toNanos(known.sessionMs()) / 2;
-        long pauseNanos = halfNanos == 0 ? AGAIN_NANOS : Math.min(AGAIN_NANOS, halfNanos);
+        long pauseNanos = halfNanos == 0 ? REAUTH_MIN_NANOS : Math.min(REAUTH_MIN_NANOS, halfNanos);
         return chosen.equals(mechanism) && nanoTime.getAsLong() - known.sinceNanos() >= pauseNanos;
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentPasswords {
     private static final int MAX = 1000;
-    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long TTL_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final String MAC = "HmacSHA256";
     private static final int KEY_BYTES = 32;
 
@@ -44,7 +44,7 @@ final class RecentPasswords {
     }
 
     synchronized void add(Proof proof, String password) {
-        entries.put(hash(proof.user(), password), new Entry(proof, nanoTime.getAsLong() + KEPT_NANOS));
+        entries.put(hash(proof.user(), password), new Entry(proof, nanoTime.getAsLong() + TTL_NANOS));
     }
 
     /** What the password has proved; null if it is not remembered. */

@@ -32,7 +32,7 @@ record BrokerAssignment(MetadataImage image, BrokerId self, long incarnation) {
      * Whether the partition exists and has no replica on this broker. If the broker has data of the partition, its
      * replica was moved away (rule M4).
      */
-    boolean isGone(PartitionId partition) {
+    boolean wasMovedAway(PartitionId partition) {
         PartitionImage replicaSet = find(partition);
         return isUpToDate() && replicaSet != null && !replicaSet.replicas().contains(self);
     }

@@ -71,7 +71,7 @@ public final class BrokerEntity {
          * A replica has moved from this broker to another one. Its epoch and vote in {@code state.log} must be kept
          * until the topic is deleted.
          */
-        void moved(TopicIdPartition partitionKey);
+        void markMoved(TopicIdPartition partitionKey);
 
         /**
          * Deletes what is left of a topic. Partitions in {@code running} are left out, because their replicas delete
@@ -95,7 +95,7 @@ public final class BrokerEntity {
     private final Supplier<Duration> compactionCheck;
     private final Map<PartitionId, ActorRef<ReplicaCommand>> running = new HashMap<>();
     /** Replicas that were requested and have not reported yet. */
-    private final Set<PartitionId> missing = new HashSet<>();
+    private final Set<PartitionId> pendingStarts = new HashSet<>();
     /** Replicas that were requested and have not reported yet, and whose topic has been deleted meanwhile. */
     private final Set<PartitionId> deletedWhileStarting = new HashSet<>();
 
@@ -194,7 +194,7 @@ public final class BrokerEntity {
     }
 
     private void requestStart(PartitionId partition) {
-        missing.add(partition);
+        pendingStarts.add(partition);
         startPartition.accept(partition.entityId(self));
         if (!timers.isTimerActive(StartMissing.class)) {
             timers.startSingleTimer(StartMissing.class, new StartMissing(), START_RETRY);
@@ -202,8 +202,8 @@ public final class BrokerEntity {
     }
 
     private Behavior<Command> onStartMissing() {
-        missing.forEach(partition -> startPartition.accept(partition.entityId(self)));
-        if (!missing.isEmpty()) {
+        pendingStarts.forEach(partition -> startPartition.accept(partition.entityId(self)));
+        if (!pendingStarts.isEmpty()) {
             timers.startSingleTimer(StartMissing.class, new StartMissing(), START_RETRY);
         }
         return Behaviors.same();
@@ -211,13 +211,13 @@ public final class BrokerEntity {
 
     private Behavior<Command> onReplicaStarting(ReplicaStarting starting) {
         PartitionId partition = starting.partition();
-        missing.remove(partition);
+        pendingStarts.remove(partition);
         watch(starting);
         if (deletedWhileStarting.remove(partition)) {
             starting.replica().tell(new ReplicaCommand.Delete());
             return Behaviors.same();
         }
-        if (assignment.isGone(partition)) {
+        if (assignment.wasMovedAway(partition)) {
             stopUnassigned(partition, starting.replica());
             return Behaviors.same();
         }
@@ -271,15 +271,15 @@ public final class BrokerEntity {
         }
         if (caughtUp) {
             running.forEach(this::stopUnassigned);
-            leftovers.partitions().forEach(this::openToLeave);
+            leftovers.partitions().forEach(this::startToDelete);
         }
     }
 
     private void stopUnassigned(PartitionId partition, ActorRef<ReplicaCommand> replica) {
-        if (assignment.isGone(partition)) {
+        if (assignment.wasMovedAway(partition)) {
             context.getLog().info("partition={} was moved to other brokers, deleting the local replica", partition);
             replica.tell(new ReplicaCommand.Leave());
-            leftovers.moved(partition.topicIdPartition());
+            leftovers.markMoved(partition.topicIdPartition());
         }
     }
 
@@ -287,11 +287,11 @@ public final class BrokerEntity {
      * Deletes a partition that was moved away while this broker was offline. Its replica is started first, because only
      * a running replica deletes its files.
      */
-    private void openToLeave(TopicIdPartition partitionKey) {
+    private void startToDelete(TopicIdPartition partitionKey) {
         TopicImage topic = assignment.image().topic(partitionKey.topicId());
         if (topic != null) {
             PartitionId partition = new PartitionId(topic.name(), partitionKey.partition(), topic.id());
-            if (assignment.isGone(partition) && !running.containsKey(partition)) {
+            if (assignment.wasMovedAway(partition) && !running.containsKey(partition)) {
                 requestStart(partition);
             }
         }
@@ -366,10 +366,10 @@ public final class BrokerEntity {
                 replica.tell(new ReplicaCommand.Delete());
             }
         });
-        for (PartitionId partition : List.copyOf(missing)) {
+        for (PartitionId partition : List.copyOf(pendingStarts)) {
             if (partition.topicId().equals(deleted.topicId())) {
                 removingThemselves.add(partition.partition());
-                missing.remove(partition);
+                pendingStarts.remove(partition);
                 deletedWhileStarting.add(partition);
             }
         }

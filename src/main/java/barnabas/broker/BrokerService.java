@@ -32,7 +32,7 @@ public record BrokerService<C extends BrokerService.Message>(
     public interface CompressedMessage extends Message {}
 
     /** The same service with another timeout. */
-    public BrokerService<C> within(Duration other) {
+    public BrokerService<C> withTimeout(Duration other) {
         return new BrokerService<>(cluster, name, level, other);
     }
 

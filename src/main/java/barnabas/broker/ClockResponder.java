@@ -24,8 +24,8 @@ public final class ClockResponder {
     /** Brokers answer from this feature level on. */
     public static final int LEVEL = 2;
 
-    private static final Duration EVERY = Duration.ofSeconds(10);
-    private static final Duration UNTIL_ADMITTED = Duration.ofMillis(200);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration JOIN_POLL_INTERVAL = Duration.ofMillis(200);
 
     public sealed interface Command {}
 
@@ -79,7 +79,7 @@ public final class ClockResponder {
     private Behavior<Command> compareClocks() {
         Optional<Set<BrokerId>> others = parts.others().get();
         others.ifPresent(this::ask);
-        timers.startSingleTimer(new Compare(), others.isPresent() ? EVERY : UNTIL_ADMITTED);
+        timers.startSingleTimer(new Compare(), others.isPresent() ? CHECK_INTERVAL : JOIN_POLL_INTERVAL);
         return Behaviors.same();
     }
 
@@ -95,7 +95,7 @@ public final class ClockResponder {
             }
         }
         // Check the clock here too, so that a jump is reported even if nothing is about to be deleted.
-        parts.watch().doubt();
+        parts.watch().checkForDoubt();
     }
 
     private Behavior<Command> onAsk(Ask ask) {

@@ -55,7 +55,7 @@ public final class ClockWatch implements WallClock {
     private long aheadMs;
 
     private long aheadSinceMs;
-    private @Nullable String doubt;
+    private @Nullable String doubtReason;
     private long doubtedSinceMs;
 
     /**
@@ -84,16 +84,16 @@ public final class ClockWatch implements WallClock {
     @Override
     public synchronized OptionalLong trustedMillis() {
         long nowMs = wall.millis();
-        return check(nowMs) ? OptionalLong.of(nowMs) : OptionalLong.empty();
+        return updateTrust(nowMs) ? OptionalLong.of(nowMs) : OptionalLong.empty();
     }
 
     /**
      * Why this broker deletes nothing by age now. Empty while the clock is trusted, and while it is too early for a
      * first report.
      */
-    public synchronized Optional<String> doubt() {
-        check(wall.millis());
-        return Optional.ofNullable(doubt);
+    public synchronized Optional<String> checkForDoubt() {
+        updateTrust(wall.millis());
+        return Optional.ofNullable(doubtReason);
     }
 
     /** Call this if no other broker can report its time. */
@@ -112,13 +112,13 @@ public final class ClockWatch implements WallClock {
         others.put(broker, new ReportedTime(wallMs - askedMs - halfMs, halfMs, nowMs));
     }
 
-    private boolean check(long wallMs) {
+    private boolean updateTrust(long wallMs) {
         long nowMs = monotonicMs.getAsLong();
-        long now = wallMs - nowMs;
-        if (Math.abs(now - aheadMs) > TOLERANCE.toMillis()) {
+        long offsetMs = wallMs - nowMs;
+        if (Math.abs(offsetMs - aheadMs) > TOLERANCE.toMillis()) {
             aheadSinceMs = nowMs;
         }
-        aheadMs = now;
+        aheadMs = offsetMs;
         others.values().removeIf(reported -> nowMs - reported.atMs() > REPORT_AGE_MAX.toMillis());
         if (others.isEmpty() && trustedAheadMs.isEmpty() && nowMs < firstAnswerByMs) {
             return false;
@@ -128,7 +128,7 @@ public final class ClockWatch implements WallClock {
             reason = describeJump(nowMs);
         }
         if (reason == null) {
-            trustedAheadMs = OptionalLong.of(now);
+            trustedAheadMs = OptionalLong.of(offsetMs);
         }
         updateDoubt(reason, nowMs);
         return reason == null;
@@ -146,8 +146,8 @@ public final class ClockWatch implements WallClock {
         }
         return "this broker's clock is "
                 + differing.entrySet().stream()
-                        .map(other ->
-                                difference(aheadMs - other.getValue().aheadMs()) + " that of broker " + other.getKey())
+                        .map(other -> describeOffset(aheadMs - other.getValue().aheadMs()) + " that of broker "
+                                + other.getKey())
                         .collect(Collectors.joining(", "))
                 + ", and no majority agrees with it";
     }
@@ -157,13 +157,13 @@ public final class ClockWatch implements WallClock {
         boolean settled = nowMs - aheadSinceMs >= SETTLED_AFTER.toMillis();
         return Math.abs(jumpMs) <= TOLERANCE.toMillis() || settled
                 ? null
-                : "this broker's clock has jumped, and is " + difference(jumpMs)
+                : "this broker's clock has jumped, and is " + describeOffset(jumpMs)
                         + " the time by its monotonic clock; it is trusted again when it has kept its new time for"
                         + " an hour";
     }
 
     /** How far one clock is from another, in a readable unit. */
-    private static String difference(long aheadMs) {
+    private static String describeOffset(long aheadMs) {
         long seconds = Math.round(Math.abs(aheadMs) / 1e3);
         long hours = Math.round(seconds / 3600.0);
         long days = Math.round(hours / 24.0);
@@ -174,13 +174,13 @@ public final class ClockWatch implements WallClock {
     private void updateDoubt(@Nullable String reason, long nowMs) {
         // Not the time of a clock that may be ten years ahead: the event would stay the newest for ten years.
         long timeMs = nowMs + trustedAheadMs.orElse(aheadMs);
-        if (reason != null && doubt == null) {
+        if (reason != null && doubtReason == null) {
             doubtedSinceMs = nowMs;
-            events.tell(Event.of(EventKind.CLOCK_DOUBTED, timeMs, reason));
-        } else if (reason == null && doubt != null) {
-            events.tell(Event.of(EventKind.CLOCK_TRUSTED, timeMs, "this broker's clock is trusted again")
+            events.emit(Event.of(EventKind.CLOCK_DOUBTED, timeMs, reason));
+        } else if (reason == null && doubtReason != null) {
+            events.emit(Event.of(EventKind.CLOCK_TRUSTED, timeMs, "this broker's clock is trusted again")
                     .took(nowMs - doubtedSinceMs));
         }
-        doubt = reason;
+        doubtReason = reason;
     }
 }

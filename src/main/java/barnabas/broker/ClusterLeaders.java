@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterLeaders implements Leaders {
     /** Apache Kafka takes this long to notice that a broker is offline ({@code broker.session.timeout.ms}). */
-    static final long LATELY_MS = 9_000;
+    static final long OFFLINE_GRACE_MS = 9_000;
 
     private final ReplicationLinks links;
 
@@ -42,6 +42,6 @@ public final class ClusterLeaders implements Leaders {
     @Override
     public boolean wasAliveLately(BrokerId broker) {
         ReplicationLinks.Contact contact = links.contacts().get(broker);
-        return isAlive(broker) || (contact != null && links.nowMs() - contact.sinceMs() < LATELY_MS);
+        return isAlive(broker) || (contact != null && links.nowMs() - contact.sinceMs() < OFFLINE_GRACE_MS);
     }
 }

@@ -16,7 +16,7 @@ public record DeletedTopics(ControllerApi controller) {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
 
     /** The result of a marker, but NONE for a topic that the controller does not know either. Never fails. */
-    public CompletionStage<Errors> confirm(String topic, Errors result) {
+    public CompletionStage<Errors> ignoreIfDeleted(String topic, Errors result) {
         if (result != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             return CompletableFuture.completedFuture(result);
         }

@@ -27,12 +27,12 @@ public final class InitialVoters {
      * @param image must contain the partition; with an older image the result is NONE
      */
     public static Membership of(MetadataImage image, PartitionId partition, ReplicaId self) {
-        List<ReplicaId> voters = at(image, partition, self);
+        List<ReplicaId> voters = listFor(image, partition, self);
         return voters.contains(self) ? new Membership(voters) : Membership.NONE;
     }
 
     /** The first voters, whether or not {@code self} is one of them. Empty if the partition is not in the image. */
-    public static List<ReplicaId> at(MetadataImage image, PartitionId partition, ReplicaId self) {
+    public static List<ReplicaId> listFor(MetadataImage image, PartitionId partition, ReplicaId self) {
         PartitionImage replicaSet = image.partition(partition.topicId(), partition.partition());
         if (replicaSet == null) {
             return List.of();

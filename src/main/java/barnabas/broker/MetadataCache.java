@@ -16,7 +16,7 @@ public final class MetadataCache {
     private static final Duration NEW_FOR = Duration.ofSeconds(1);
 
     /** On a busy machine, a topic with many partitions can take longer. */
-    private static final Duration UNLED_FOR = Duration.ofSeconds(5);
+    private static final Duration FIRST_LEADERS_WAIT = Duration.ofSeconds(5);
 
     /** When the new topics were created. */
     private final Map<Uuid, Long> createdNanos = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ public final class MetadataCache {
     /** Publishes a newer image, with the topics that were created since the previous one. */
     public void publish(MetadataImage newer, Collection<Uuid> created) {
         long now = System.nanoTime();
-        createdNanos.values().removeIf(at -> now - at > UNLED_FOR.toNanos());
+        createdNanos.values().removeIf(at -> now - at > FIRST_LEADERS_WAIT.toNanos());
         // This comes BEFORE the image, so that readers who find the topic there also find that it is new.
         created.forEach(topic -> createdNanos.put(topic, now));
         image = newer;
@@ -54,7 +54,7 @@ public final class MetadataCache {
      */
     public boolean awaitsFirstLeaders(Uuid topic, long sinceNanos) {
         Long at = createdNanos.get(topic);
-        return at != null && at - sinceNanos >= 0 && System.nanoTime() - at <= UNLED_FOR.toNanos();
+        return at != null && at - sinceNanos >= 0 && System.nanoTime() - at <= FIRST_LEADERS_WAIT.toNanos();
     }
 
     /** All partitions of a new topic have leaders. */

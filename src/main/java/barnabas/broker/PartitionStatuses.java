@@ -15,18 +15,18 @@ import java.util.stream.Collectors;
  */
 public final class PartitionStatuses {
     private final Leaders leaders;
-    private final Set<BrokerId> shown;
+    private final Set<BrokerId> online;
     private final Set<BrokerId> registered;
 
     public PartitionStatuses(Leaders leaders, MetadataImage image) {
         this.leaders = leaders;
         this.registered = image.brokers().keySet();
-        this.shown = registered.stream().filter(leaders::isAlive).collect(Collectors.toUnmodifiableSet());
+        this.online = registered.stream().filter(leaders::isAlive).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether clients may be referred to a broker: it has registered its address, and it is online. */
-    public boolean isShown(BrokerId broker) {
-        return shown.contains(broker);
+    public boolean isOnline(BrokerId broker) {
+        return online.contains(broker);
     }
 
     /**
@@ -34,8 +34,8 @@ public final class PartitionStatuses {
      * this broker may be the one that is cut off. Then clients get all addresses, because they could not leave it
      * otherwise.
      */
-    public Set<BrokerId> listed() {
-        return 2 * shown.size() > registered.size() || seesMetadataMajority() ? shown : registered;
+    public Set<BrokerId> advertisedBrokers() {
+        return 2 * online.size() > registered.size() || seesMetadataMajority() ? online : registered;
     }
 
     private boolean seesMetadataMajority() {
@@ -52,10 +52,10 @@ public final class PartitionStatuses {
 
     public PartitionStatus of(TopicImage topic, PartitionImage partition) {
         Leaders.Leader known = leaders.leader(topic, partition.partition());
-        Leaders.Leader leader = known != null && isShown(known.broker()) ? known : null;
+        Leaders.Leader leader = known != null && isOnline(known.broker()) ? known : null;
         Set<BrokerId> inSync = leader == null ? Set.of() : leader.inSync();
         List<BrokerId> now = partition.replicas().stream()
-                .filter(replica -> inSync.contains(replica) && isShown(replica))
+                .filter(replica -> inSync.contains(replica) && isOnline(replica))
                 .toList();
         return new PartitionStatus(
                 leader,
@@ -64,7 +64,7 @@ public final class PartitionStatuses {
                         ? lastInSync(new PartitionId(topic.name(), partition.partition(), topic.id()), partition)
                         : now,
                 partition.replicas().stream()
-                        .filter(replica -> !isShown(replica))
+                        .filter(replica -> !isOnline(replica))
                         .toList());
     }
 }

@@ -22,7 +22,7 @@ public final class ProduceGate {
      * Runs the request now. If the gate is closed, the request runs when the gate opens: in order, and on the thread
      * that opens it.
      */
-    public void enter(Runnable request) {
+    public void runOrQueue(Runnable request) {
         if (!closed) {
             request.run();
             return;
@@ -43,13 +43,13 @@ public final class ProduceGate {
     /** Runs the waiting requests, then opens the gate. Requests that arrive meanwhile queue behind them. */
     public void open() {
         Runnable next;
-        while ((next = next()) != null) {
+        while ((next = pollOrOpen()) != null) {
             next.run();
         }
     }
 
     /** The next waiting request. If there is none, the gate is open from now on. */
-    private synchronized @Nullable Runnable next() {
+    private synchronized @Nullable Runnable pollOrOpen() {
         Runnable next = waiting.poll();
         closed = next != null;
         return next;

@@ -47,11 +47,11 @@ public final class ReplicaTargets {
      * The target of the metadata log. The chosen voters vote, or else the brokers that created the log (rule M2). All
      * other brokers are learners.
      */
-    static Retarget ofMetadata(MetadataImage image, Membership founders) {
+    static Retarget ofMetadata(MetadataImage image, Membership initialVoters) {
         List<ReplicaId> voters = new ArrayList<>();
-        for (BrokerId broker : metadataVoters(image, founders)) {
+        for (BrokerId broker : metadataVoters(image, initialVoters)) {
             BrokerImage known = image.brokers().get(broker);
-            founders.voters().stream()
+            initialVoters.voters().stream()
                     .filter(founder -> known == null && founder.broker().equals(broker))
                     .forEach(voters::add);
             if (known != null) {
@@ -68,9 +68,9 @@ public final class ReplicaTargets {
     }
 
     /** The brokers that are to vote on the metadata, in their order. */
-    public static List<BrokerId> metadataVoters(MetadataImage image, Membership founders) {
+    public static List<BrokerId> metadataVoters(MetadataImage image, Membership initialVoters) {
         return MetadataVoters.of(
-                image, founders.voters().stream().map(ReplicaId::broker).toList());
+                image, initialVoters.voters().stream().map(ReplicaId::broker).toList());
     }
 
     private static ReplicaId replica(BrokerImage broker) {

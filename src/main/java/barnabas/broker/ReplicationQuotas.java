@@ -51,13 +51,13 @@ public final class ReplicationQuotas implements FeedThrottle.Rates {
      */
     private static boolean listContains(String replicas, String wanted) {
         int at = replicas.indexOf(wanted);
-        while (at >= 0 && !(isEnd(replicas, at - 1) && isEnd(replicas, at + wanted.length()))) {
+        while (at >= 0 && !(isBoundary(replicas, at - 1) && isBoundary(replicas, at + wanted.length()))) {
             at = replicas.indexOf(wanted, at + 1);
         }
         return at >= 0;
     }
 
-    private static boolean isEnd(String replicas, int at) {
+    private static boolean isBoundary(String replicas, int at) {
         return at < 0 || at >= replicas.length() || !Character.isDigit(replicas.charAt(at));
     }
 }

@@ -31,18 +31,18 @@ public final class Scrubber implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
     /** A broker that has just started has other things to read. */
-    private static final Duration FIRST_AFTER_MAX = Duration.ofMinutes(1);
+    private static final Duration INITIAL_DELAY_MAX = Duration.ofMinutes(1);
 
     private final Settings settings;
     private final Supplier<Collection<Replica>> replicas;
-    private final LongConsumer read;
+    private final LongConsumer bytesRead;
     private final Pace pace;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private Scrubber(Settings settings, Supplier<Collection<Replica>> replicas, LongConsumer read) {
+    private Scrubber(Settings settings, Supplier<Collection<Replica>> replicas, LongConsumer bytesRead) {
         this.settings = settings;
         this.replicas = replicas;
-        this.read = read;
+        this.bytesRead = bytesRead;
         this.pace = new Pace(Math.max(1, settings.bytesPerSecond()));
     }
 
@@ -50,10 +50,10 @@ public final class Scrubber implements AutoCloseable {
      * Starts the scrubber's thread, unless the settings turn it off.
      *
      * @param replicas supplies the replicas that are open now
-     * @param read gets the number of bytes after each read
+     * @param bytesRead gets the number of bytes after each read
      */
-    public static Scrubber start(Settings settings, Supplier<Collection<Replica>> replicas, LongConsumer read) {
-        Scrubber scrubber = new Scrubber(settings, replicas, read);
+    public static Scrubber start(Settings settings, Supplier<Collection<Replica>> replicas, LongConsumer bytesRead) {
+        Scrubber scrubber = new Scrubber(settings, replicas, bytesRead);
         if (settings.bytesPerSecond() > 0) {
             Thread thread = new Thread(scrubber::run, "barnabas-scrubber");
             thread.setDaemon(true);
@@ -70,7 +70,7 @@ public final class Scrubber implements AutoCloseable {
 
     private void run() {
         Duration interval = settings.interval();
-        boolean continues = pause(interval.compareTo(FIRST_AFTER_MAX) < 0 ? interval : FIRST_AFTER_MAX);
+        boolean continues = pause(interval.compareTo(INITIAL_DELAY_MAX) < 0 ? interval : INITIAL_DELAY_MAX);
         while (continues) {
             long began = System.nanoTime();
             scrubAll();
@@ -84,7 +84,7 @@ public final class Scrubber implements AutoCloseable {
         Collections.shuffle(all);
         for (Replica replica : all) {
             try {
-                replica.scrub(this::read);
+                replica.scrub(this::recordAndThrottle);
             } catch (RuntimeException bug) {
                 LOG.error("partition={} could not be checked for damage", replica.topicPartition(), bug);
             }
@@ -94,8 +94,8 @@ public final class Scrubber implements AutoCloseable {
         }
     }
 
-    private boolean read(int bytes) {
-        read.accept(bytes);
+    private boolean recordAndThrottle(int bytes) {
+        bytesRead.accept(bytes);
         return pause(Duration.ofNanos(pace.pauseNanos(bytes, System.nanoTime())));
     }
 

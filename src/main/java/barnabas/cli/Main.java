@@ -56,7 +56,7 @@ public final class Main implements Callable<Integer> {
 
     /** Runs one command in this process. Returns its exit code: 0 done, 1 failed, 2 wrong usage. */
     public static int run(Terminal terminal, String... args) {
-        StartCommand plain = StartCommand.plain(terminal, args);
+        StartCommand plain = StartCommand.tryFastParse(terminal, args);
         if (plain != null) {
             try {
                 return plain.call();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  */
 final class ManualPage {
     /** An option is common if this many commands describe it in the same way. */
-    private static final int COMMON = 8;
+    private static final int COMMON_USES_MIN = 8;
 
     private final StringBuilder page = new StringBuilder();
     private final List<CommandSpec> leaves = new ArrayList<>();
@@ -40,7 +40,7 @@ final class ManualPage {
                 .filter(option -> !option.hidden())
                 .collect(Collectors.groupingBy(ManualPage::entry, LinkedHashMap::new, Collectors.toList()));
         described.forEach((entry, options) -> {
-            if (options.size() >= COMMON) {
+            if (options.size() >= COMMON_USES_MIN) {
                 common.put(entry, options.get(0));
             }
         });
@@ -48,13 +48,13 @@ final class ManualPage {
         String name = barnabas.name();
         line(".TH " + name.toUpperCase(Locale.ROOT) + " 1 \"\" \"Barnabas " + version + "\" \"User Commands\"");
         line(".SH NAME");
-        line(text(name) + " \\- "
-                + text(CommandText.lowerFirst(CommandText.firstSentence(CommandText.description(barnabas)))));
+        line(escape(name) + " \\- "
+                + escape(CommandText.lowerFirst(CommandText.firstSentence(CommandText.description(barnabas)))));
         line(".SH SYNOPSIS");
-        line(".B " + text(name));
+        line(".B " + escape(name));
         line("\\fICOMMAND\\fR [\\fIOPTION\\fR]... [\\fIARGUMENT\\fR]...");
         line(".SH DESCRIPTION");
-        line(text(CommandText.description(barnabas)));
+        line(escape(CommandText.description(barnabas)));
         footer(barnabas);
         line(".SH COMMON OPTIONS");
         line("Most commands that connect to brokers have these options.");
@@ -91,13 +91,13 @@ final class ManualPage {
     private void command(CommandSpec command) {
         List<PositionalParamSpec> parameters = command.positionalParameters();
         String arguments = parameters.stream()
-                .map(parameter ->
-                        " \\fI" + text(CommandText.label(parameter)) + "\\fR" + (parameter.isMultiValue() ? "..." : ""))
+                .map(parameter -> " \\fI" + escape(CommandText.label(parameter)) + "\\fR"
+                        + (parameter.isMultiValue() ? "..." : ""))
                 .collect(Collectors.joining());
-        line(".SS \"" + text(command.qualifiedName()) + arguments + "\"");
-        line(text(CommandText.description(command)));
+        line(".SS \"" + escape(command.qualifiedName()) + arguments + "\"");
+        line(escape(CommandText.description(command)));
         for (PositionalParamSpec parameter : parameters) {
-            entry("\\fI" + text(CommandText.label(parameter)) + "\\fR", text(CommandText.description(parameter)));
+            entry("\\fI" + escape(CommandText.label(parameter)) + "\\fR", escape(CommandText.description(parameter)));
         }
         command.options().stream()
                 .filter(option -> !option.hidden() && !common.containsKey(entry(option)))
@@ -107,10 +107,10 @@ final class ManualPage {
 
     private void option(OptionSpec option) {
         String names = Arrays.stream(option.names())
-                .map(name -> "\\fB" + text(name) + "\\fR")
+                .map(name -> "\\fB" + escape(name) + "\\fR")
                 .collect(Collectors.joining(", "));
-        String value = option.arity().max() == 0 ? "" : " \\fI" + text(CommandText.label(option)) + "\\fR";
-        entry(names + value, text(CommandText.description(option)));
+        String value = option.arity().max() == 0 ? "" : " \\fI" + escape(CommandText.label(option)) + "\\fR";
+        entry(names + value, escape(CommandText.description(option)));
     }
 
     private void entry(String term, String description) {
@@ -127,7 +127,7 @@ final class ManualPage {
             line(".nf");
             for (String row : footer) {
                 if (!row.isBlank()) {
-                    line(text(row));
+                    line(escape(row));
                 }
             }
             line(".fi");
@@ -143,7 +143,7 @@ final class ManualPage {
     }
 
     /** Escapes what troff would interpret: backslashes, hyphens, and a dot or an apostrophe at the start of a line. */
-    private static String text(String plain) {
+    private static String escape(String plain) {
         String escaped = plain.replace("\\", "\\e").replace("-", "\\-");
         return escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" + escaped : escaped;
     }

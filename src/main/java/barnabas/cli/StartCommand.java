@@ -56,7 +56,7 @@ final class StartCommand extends Subcommand {
      * Parses the two usual command lines, {@code start --dev} and {@code start --config FILE}. Returns null for all
      * others. Parsing these with picocli would add a tenth of a second to the start.
      */
-    static @Nullable StartCommand plain(Terminal terminal, String... args) {
+    static @Nullable StartCommand tryFastParse(Terminal terminal, String... args) {
         StartCommand start = new StartCommand(terminal);
         if (List.of(args).equals(List.of(NAME, "--dev"))) {
             start.settings.dev = true;

@@ -26,7 +26,8 @@ final class CallbackQueue implements Executor {
                 return thread;
             });
 
-    private static final Executor SOON = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Executor CHECK_EXECUTOR =
+            CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS, Runnable::run);
 
     /** A thread that reads from a socket counts as runnable, like one that only lacks processor time. */
     private static final int CHECKS_OF_A_RUNNABLE_THREAD = 100;
@@ -34,7 +35,7 @@ final class CallbackQueue implements Executor {
     private final boolean allowsOvertaking;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private @Nullable Runner runner;
-    private long begun;
+    private long startedTasks;
     private boolean watching;
 
     private CallbackQueue(boolean allowsOvertaking) {
@@ -74,7 +75,7 @@ final class CallbackQueue implements Executor {
             startRunner();
         }
         if (allowsOvertaking && !watching) {
-            watch(0);
+            scheduleCheck(0);
         }
     }
 
@@ -83,10 +84,10 @@ final class CallbackQueue implements Executor {
         THREADS.execute(runner);
     }
 
-    private void watch(int checks) {
+    private void scheduleCheck(int checks) {
         watching = true;
-        long before = begun;
-        SOON.execute(() -> check(before, checks));
+        long before = startedTasks;
+        CHECK_EXECUTOR.execute(() -> check(before, checks));
     }
 
     private synchronized void check(long begunBefore, int checks) {
@@ -95,13 +96,13 @@ final class CallbackQueue implements Executor {
             return;
         }
         Thread thread = runner.thread;
-        if (begun != begunBefore || thread == null) {
-            watch(0);
+        if (startedTasks != begunBefore || thread == null) {
+            scheduleCheck(0);
         } else if (isBlocked(thread) || checks >= CHECKS_OF_A_RUNNABLE_THREAD) {
             startRunner();
-            watch(0);
+            scheduleCheck(0);
         } else {
-            watch(checks + 1);
+            scheduleCheck(checks + 1);
         }
     }
 
@@ -115,7 +116,7 @@ final class CallbackQueue implements Executor {
             return null; // overtaken
         }
         caller.thread = Thread.currentThread();
-        begun++;
+        startedTasks++;
         if (tasks.isEmpty()) {
             runner = null;
         }

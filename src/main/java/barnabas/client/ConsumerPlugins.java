@@ -16,17 +16,17 @@ final class ConsumerPlugins<K, V> {
     /** @throws ClientException if a plugin is missing or cannot be created */
     ConsumerPlugins(Properties properties, @Nullable Deserializer<K> key, @Nullable Deserializer<V> value) {
         plugins = new Plugins(properties);
-        keyDeserializer = plugins.<Deserializer<K>>required(
+        keyDeserializer = plugins.<Deserializer<K>>passedOrCreate(
                 key,
                 ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG,
                 Deserializer.class,
                 (created, given) -> created.configure(given, true));
-        valueDeserializer = plugins.<Deserializer<V>>required(
+        valueDeserializer = plugins.<Deserializer<V>>passedOrCreate(
                 value,
                 ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG,
                 Deserializer.class,
                 (created, given) -> created.configure(given, false));
-        interceptors = plugins.all(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG, ConsumerInterceptor.class);
+        interceptors = plugins.createAll(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG, ConsumerInterceptor.class);
     }
 
     Deserializer<K> keyDeserializer() {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * in {@code reference.conf}, under {@code barnabas.client.consumer} and {@code barnabas.client.connection}.
  */
 public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSettings<K, V>> {
-    private static final Set<String> FILLED =
+    private static final Set<String> NOT_REQUIRED =
             Set.of(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG);
 
     private static final Set<String> PLUGINS = Set.of(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
@@ -51,11 +51,11 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
     private final Config consumer;
     private final Config connection;
     private final Properties properties;
-    private final Code<K, V> code;
+    private final UserCode<K, V> code;
     private final Own own;
 
     /** The objects that the user passed. */
-    private record Code<K, V>(
+    private record UserCode<K, V>(
             @Nullable Deserializer<K> keyDeserializer,
             @Nullable Deserializer<V> valueDeserializer,
             @Nullable Function<ConsumerSettings<K, V>, CompletionStage<ConsumerSettings<K, V>>> enrich) {}
@@ -91,7 +91,7 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
         }
     }
 
-    private ConsumerSettings(Config consumer, Config connection, Properties properties, Code<K, V> code) {
+    private ConsumerSettings(Config consumer, Config connection, Properties properties, UserCode<K, V> code) {
         this.consumer = consumer;
         this.connection = connection;
         this.properties = properties;
@@ -159,14 +159,14 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
         Properties properties = Properties.of(
                 ConsumerConfig.configDef(),
                 USED,
-                FILLED,
+                NOT_REQUIRED,
                 connection.getConfig("kafka-clients"),
                 consumer.getConfig("kafka-clients"));
         return new ConsumerSettings<>(
                 Defaults.withMissingKeys(consumer, configPath()),
                 connection,
                 properties,
-                new Code<>(keyDeserializer, valueDeserializer, null));
+                new UserCode<>(keyDeserializer, valueDeserializer, null));
     }
 
     /** Addresses for the first connection: {@code host:port}, separated by commas. */
@@ -260,7 +260,10 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
     private ConsumerSettings<K, V> withEnrichment(
             @Nullable Function<ConsumerSettings<K, V>, CompletionStage<ConsumerSettings<K, V>>> function) {
         return new ConsumerSettings<>(
-                consumer, connection, properties, new Code<>(code.keyDeserializer, code.valueDeserializer, function));
+                consumer,
+                connection,
+                properties,
+                new UserCode<>(code.keyDeserializer, code.valueDeserializer, function));
     }
 
     private ConsumerSettings<K, V> with(String name, Object value) {

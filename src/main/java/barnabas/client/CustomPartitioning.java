@@ -32,7 +32,7 @@ final class CustomPartitioning {
     private final Partitioner partitioner;
     private final Loop loop;
     private final ProduceOptions options;
-    private final PendingResults open = new PendingResults();
+    private final PendingResults pending = new PendingResults();
     private final Set<String> topics = new HashSet<>();
     private @Nullable Brokers brokers;
     private volatile Cluster cluster = Cluster.empty();
@@ -48,7 +48,7 @@ final class CustomPartitioning {
         try {
             for (Slot<K, V, P>.Part part : slot.parts()) {
                 if (slot.failure() == null && part.record().partition() == null) {
-                    part.outgoing(part.outgoing().to(choose(part.record(), part.outgoing())));
+                    part.outgoing(part.outgoing().withPartition(choose(part.record(), part.outgoing())));
                 }
             }
         } catch (RuntimeException failed) {
@@ -62,7 +62,7 @@ final class CustomPartitioning {
     private int choose(ProducerRecord<?, ?> record, OutgoingRecord serialized) {
         String topic = record.topic();
         if (!cluster.topics().contains(topic)) {
-            CompletableFuture<String> known = open.open();
+            CompletableFuture<String> known = pending.open();
             loop.execute(() -> lookUp(topic, loop.nowMs(), known));
             known.join();
         }
@@ -110,6 +110,6 @@ final class CustomPartitioning {
     }
 
     void onStopped(ClientException reason) {
-        open.end(reason);
+        pending.end(reason);
     }
 }

@@ -27,9 +27,9 @@ final class MetadataActor implements ClientActor.Client {
     /** Reading creates missing topics by default. Queries do so only if the user has asked for it. */
     private final boolean mayCreate;
 
-    private final PendingResults open = new PendingResults();
+    private final PendingResults pending = new PendingResults();
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
-    private ClientException whyEnded = closed();
+    private ClientException whyEnded = closedError();
     private @Nullable ClusterReader reader;
     private volatile boolean closing;
 
@@ -47,7 +47,7 @@ final class MetadataActor implements ClientActor.Client {
         return started;
     }
 
-    private static ClientException closed() {
+    private static ClientException closedError() {
         return ClientException.giveUp("the client is closed", null);
     }
 
@@ -69,9 +69,9 @@ final class MetadataActor implements ClientActor.Client {
 
     private <T> CompletionStage<T> ask(Consumer<Reply<T>> query) {
         if (closing) {
-            return CompletableFuture.failedFuture(closed());
+            return CompletableFuture.failedFuture(closedError());
         }
-        CompletableFuture<T> answer = open.ask(actor, query);
+        CompletableFuture<T> answer = pending.ask(actor, query);
         answer.whenComplete((found, failure) -> stopIfDone());
         return answer;
     }
@@ -83,7 +83,7 @@ final class MetadataActor implements ClientActor.Client {
     }
 
     private void stopIfDone() {
-        if (closing && open.isEmpty()) {
+        if (closing && pending.isEmpty()) {
             actor.execute(actor::stop);
         }
     }
@@ -110,7 +110,7 @@ final class MetadataActor implements ClientActor.Client {
 
     @Override
     public void onStopped(@Nullable Failure failure) {
-        open.end(failure == null ? whyEnded : ClientException.of(failure));
+        pending.end(failure == null ? whyEnded : ClientException.of(failure));
         if (reader != null) {
             reader.close();
         }

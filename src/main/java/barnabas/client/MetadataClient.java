@@ -68,7 +68,7 @@ public final class MetadataClient {
         return results.relay(asked.thenCompose(answer -> answer));
     }
 
-    static Map<TopicPartition, Long> each(Collection<TopicPartition> partitions, long timestamp) {
+    static Map<TopicPartition, Long> withTimestamp(Collection<TopicPartition> partitions, long timestamp) {
         return partitions.stream().distinct().collect(Collectors.toMap(partition -> partition, any -> timestamp));
     }
 
@@ -81,7 +81,8 @@ public final class MetadataClient {
     }
 
     private CompletionStage<Map<TopicPartition, Long>> offsetsAt(Set<TopicPartition> partitions, long timestamp) {
-        return ask(client -> client.offsets(each(partitions, timestamp)).thenApply(MetadataClient::offsets));
+        return ask(
+                client -> client.offsets(withTimestamp(partitions, timestamp)).thenApply(MetadataClient::offsets));
     }
 
     /** All topics with their partitions. */

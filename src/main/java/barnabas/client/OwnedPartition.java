@@ -86,7 +86,7 @@ final class OwnedPartition {
     }
 
     /** The stage has finished a chunk. */
-    void read() {
+    void onChunkFinished() {
         unreadChunks--;
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingResults {
     private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
-    private volatile @Nullable ClientException over;
+    private volatile @Nullable ClientException endReason;
 
     /**
      * Adds an answer, which stays here until it is completed. If the actor has ended, the answer has already failed.
@@ -25,7 +25,7 @@ final class PendingResults {
         Object key = new Object();
         open.put(key, answer);
         answer.whenComplete((done, failure) -> open.remove(key));
-        ClientException reason = over;
+        ClientException reason = endReason;
         if (reason != null) {
             answer.completeExceptionally(reason);
         }
@@ -55,7 +55,7 @@ final class PendingResults {
 
     /** The actor has ended. All unfinished answers fail. */
     void end(ClientException reason) {
-        over = reason;
+        endReason = reason;
         open.values().forEach(answer -> answer.completeExceptionally(reason));
     }
 }

@@ -29,7 +29,8 @@ final class Plugins {
     }
 
     /** The instance that the user passed, which stays the user's to configure and close, or else a new one. */
-    <T> T required(@Nullable T passed, String name, Class<? super T> type, BiConsumer<T, Map<String, ?>> configure) {
+    <T> T passedOrCreate(
+            @Nullable T passed, String name, Class<? super T> type, BiConsumer<T, Map<String, ?>> configure) {
         if (passed != null) {
             return passed;
         }
@@ -43,13 +44,13 @@ final class Plugins {
     }
 
     /** Null if the property is not set. */
-    <T extends Configurable> @Nullable T optional(String name, Class<? super T> type) {
+    <T extends Configurable> @Nullable T createIfSet(String name, Class<? super T> type) {
         String className = properties.get(name).strip();
         return className.isEmpty() ? null : this.<T>create(name, className, type, Configurable::configure);
     }
 
     /** One instance for each class in a list. */
-    <T extends Configurable> List<T> all(String name, Class<? super T> type) {
+    <T extends Configurable> List<T> createAll(String name, Class<? super T> type) {
         List<T> instances = new ArrayList<>();
         Arrays.stream(properties.get(name).split(",", -1))
                 .map(String::strip)

@@ -18,18 +18,18 @@ final class ProducerPlugins<K, V> {
     /** @throws ClientException if a plugin is missing or cannot be created */
     ProducerPlugins(Properties properties, @Nullable Serializer<K> key, @Nullable Serializer<V> value) {
         plugins = new Plugins(properties);
-        keySerializer = plugins.<Serializer<K>>required(
+        keySerializer = plugins.<Serializer<K>>passedOrCreate(
                 key,
                 ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG,
                 Serializer.class,
                 (created, given) -> created.configure(given, true));
-        valueSerializer = plugins.<Serializer<V>>required(
+        valueSerializer = plugins.<Serializer<V>>passedOrCreate(
                 value,
                 ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG,
                 Serializer.class,
                 (created, given) -> created.configure(given, false));
-        interceptors = plugins.all(ProducerConfig.INTERCEPTOR_CLASSES_CONFIG, ProducerInterceptor.class);
-        partitioner = plugins.optional(ProducerConfig.PARTITIONER_CLASS_CONFIG, Partitioner.class);
+        interceptors = plugins.createAll(ProducerConfig.INTERCEPTOR_CLASSES_CONFIG, ProducerInterceptor.class);
+        partitioner = plugins.createIfSet(ProducerConfig.PARTITIONER_CLASS_CONFIG, Partitioner.class);
     }
 
     Serializer<K> keySerializer() {

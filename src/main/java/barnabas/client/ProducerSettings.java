@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * {@code barnabas.client.connection}.
  */
 public final class ProducerSettings<K, V> {
-    private static final Set<String> FILLED =
+    private static final Set<String> NOT_REQUIRED =
             Set.of(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG);
 
     private static final Set<String> PLUGINS =
@@ -46,11 +46,11 @@ public final class ProducerSettings<K, V> {
     private final Config producer;
     private final Config connection;
     private final Properties properties;
-    private final Code<K, V> code;
+    private final UserCode<K, V> code;
     private final Own own;
 
     /** The objects that the user passed. */
-    private record Code<K, V>(
+    private record UserCode<K, V>(
             @Nullable Serializer<K> keySerializer,
             @Nullable Serializer<V> valueSerializer,
             @Nullable Function<ProducerSettings<K, V>, CompletionStage<ProducerSettings<K, V>>> enrich) {}
@@ -72,7 +72,7 @@ public final class ProducerSettings<K, V> {
         }
     }
 
-    private ProducerSettings(Config producer, Config connection, Properties properties, Code<K, V> code) {
+    private ProducerSettings(Config producer, Config connection, Properties properties, UserCode<K, V> code) {
         this.producer = producer;
         this.connection = connection;
         this.properties = properties;
@@ -137,14 +137,14 @@ public final class ProducerSettings<K, V> {
         Properties properties = Properties.of(
                 ProducerConfig.configDef(),
                 USED,
-                FILLED,
+                NOT_REQUIRED,
                 connection.getConfig("kafka-clients"),
                 producer.getConfig("kafka-clients"));
         return new ProducerSettings<>(
                 Defaults.withMissingKeys(producer, configPath()),
                 connection,
                 properties,
-                new Code<>(keySerializer, valueSerializer, null));
+                new UserCode<>(keySerializer, valueSerializer, null));
     }
 
     /** Addresses for the first connection: {@code host:port}, separated by commas. */
@@ -229,7 +229,7 @@ public final class ProducerSettings<K, V> {
     private ProducerSettings<K, V> withEnrichment(
             @Nullable Function<ProducerSettings<K, V>, CompletionStage<ProducerSettings<K, V>>> function) {
         return new ProducerSettings<>(
-                producer, connection, properties, new Code<>(code.keySerializer, code.valueSerializer, function));
+                producer, connection, properties, new UserCode<>(code.keySerializer, code.valueSerializer, function));
     }
 
     private ProducerSettings<K, V> with(String name, Object value) {

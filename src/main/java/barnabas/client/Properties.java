@@ -49,13 +49,13 @@ final class Properties {
 
     private final ConfigDef definitions;
     private final Set<String> used;
-    private final Set<String> required;
+    private final Set<String> notRequired;
     private final Map<String, String> given;
 
-    private Properties(ConfigDef definitions, Set<String> used, Set<String> required, Map<String, String> given) {
+    private Properties(ConfigDef definitions, Set<String> used, Set<String> notRequired, Map<String, String> given) {
         this.definitions = definitions;
         this.used = used;
-        this.required = required;
+        this.notRequired = notRequired;
         this.given = Map.copyOf(given);
     }
 
@@ -69,10 +69,10 @@ final class Properties {
     /**
      * @param definitions of the corresponding Kafka client
      * @param used names that have an effect here, in addition to those of connections
-     * @param filled settings that Kafka's client requires and this one does not need
+     * @param notRequired settings that Kafka's client requires and this one does not need
      * @param sections HOCON with such names; later sections take precedence
      */
-    static Properties of(ConfigDef definitions, Set<String> used, Set<String> filled, Config... sections) {
+    static Properties of(ConfigDef definitions, Set<String> used, Set<String> notRequired, Config... sections) {
         Map<String, String> given = new HashMap<>();
         for (Config section : sections) {
             // To HOCON, "linger.ms" in quotes is another key than the default linger.ms. It comes last, so it wins.
@@ -82,7 +82,7 @@ final class Properties {
                             String.join(".", ConfigUtil.splitPath(entry.getKey())),
                             text(entry.getValue().unwrapped())));
         }
-        return new Properties(definitions, used, filled, given);
+        return new Properties(definitions, used, notRequired, given);
     }
 
     /** A list has commas between its elements, as in Kafka's files. */
@@ -99,7 +99,7 @@ final class Properties {
     Properties with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(given);
         all.putAll(more);
-        return new Properties(definitions, used, required, all);
+        return new Properties(definitions, used, notRequired, all);
     }
 
     /** The value that was given, or an empty string. */
@@ -133,7 +133,7 @@ final class Properties {
     }
 
     /** Rejects settings that would be dangerous to ignore. */
-    private void refuseUnserved() {
+    private void rejectUnsupported() {
         if (given.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
             throw ClientException.giveUp(
                     "transactional.id is set: pass it to Transactional.sink or Transactional.flow instead", null);
@@ -148,12 +148,12 @@ final class Properties {
      * @throws ClientException if a value is invalid, or asks for something that this client does not support
      */
     Parsed parse(Set<String> plugins) {
-        refuseUnserved();
+        rejectUnsupported();
         warnOfUnknown(plugins);
         Map<String, Object> raw = new HashMap<>(given);
         // Plugins loads these classes, and says more exactly what is wrong with one.
         raw.keySet().removeAll(plugins);
-        required.forEach(name -> raw.put(name, Object.class));
+        notRequired.forEach(name -> raw.put(name, Object.class));
         if (get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG).isBlank()) {
             throw ClientException.giveUp("bootstrap.servers is not set", null);
         }
@@ -209,10 +209,10 @@ final class Properties {
                     Math.toIntExact(config.getBytes("answer-bytes-max")),
                     SecuritySettings.of(values),
                     createTopics,
-                    config.hasPath("addresses") ? others(config.getConfig("addresses")) : Map.of());
+                    config.hasPath("addresses") ? addressOverrides(config.getConfig("addresses")) : Map.of());
         }
 
-        private static Map<Integer, ConnectionOptions.Address> others(Config addresses) {
+        private static Map<Integer, ConnectionOptions.Address> addressOverrides(Config addresses) {
             Map<Integer, ConnectionOptions.Address> others = new HashMap<>();
             addresses.root().forEach((broker, address) -> {
                 String name = "barnabas.client.connection.addresses";

@@ -37,8 +37,8 @@ final class RecordEncoder<K, V> {
         byte[] key;
         byte[] value;
         try {
-            key = bytes(plugins.keySerializer(), record, record.key());
-            value = bytes(plugins.valueSerializer(), record, record.value());
+            key = serialize(plugins.keySerializer(), record, record.key());
+            value = serialize(plugins.valueSerializer(), record, record.value());
         } catch (Exception bad) { // Scala and Kotlin throw checked exceptions without declaring them
             String message = "record of topic=" + record.topic() + " cannot be serialized: " + bad;
             slot.add(record, null, null, 0);
@@ -61,7 +61,7 @@ final class RecordEncoder<K, V> {
 
     /** A serializer may have state, several streams may share it, and it may return the same array each time. */
     @NullUnmarked
-    private static <K, V, T> byte[] bytes(Serializer<T> serializer, ProducerRecord<K, V> record, T data) {
+    private static <K, V, T> byte[] serialize(Serializer<T> serializer, ProducerRecord<K, V> record, T data) {
         synchronized (serializer) {
             return copy(serializer.serialize(record.topic(), record.headers(), data));
         }

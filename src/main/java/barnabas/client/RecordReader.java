@@ -125,8 +125,8 @@ final class RecordReader<K, V, M> {
                     from.records().isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
                     key == null ? ConsumerRecord.NULL_SIZE : key.remaining(),
                     value == null ? ConsumerRecord.NULL_SIZE : value.remaining(),
-                    data(plugins.keyDeserializer(), partition.topic(), headers, key),
-                    data(plugins.valueDeserializer(), partition.topic(), headers, value),
+                    deserializeField(plugins.keyDeserializer(), partition.topic(), headers, key),
+                    deserializeField(plugins.valueDeserializer(), partition.topic(), headers, value),
                     headers,
                     Optional.of(from.records().leaderEpoch()));
         } catch (Exception bad) { // Scala and Kotlin throw checked exceptions without declaring them
@@ -138,7 +138,8 @@ final class RecordReader<K, V, M> {
 
     /** A deserializer may have state, and the streams of several partitions share it. */
     @NullUnmarked
-    private static <T> T data(Deserializer<T> deserializer, String topic, RecordHeaders headers, ByteBuffer bytes) {
+    private static <T> T deserializeField(
+            Deserializer<T> deserializer, String topic, RecordHeaders headers, ByteBuffer bytes) {
         if (bytes == null) {
             return null;
         }

@@ -43,7 +43,7 @@ public final class RestrictedConsumer {
     }
 
     private Map<TopicPartition, Long> offsetsAt(Collection<TopicPartition> partitions, long timestamp) {
-        return MetadataClient.offsets(await(source.offsets(MetadataClient.each(partitions, timestamp))));
+        return MetadataClient.offsets(await(source.offsets(MetadataClient.withTimestamp(partitions, timestamp))));
     }
 
     /** The first record of each partition with this timestamp or a later one. Partitions without one are left out. */
@@ -78,10 +78,10 @@ public final class RestrictedConsumer {
     public long position(TopicPartition partition) {
         long known = await(source.position(partition));
         // The seek makes the answer true even if the partition's end moves before reading begins.
-        return known >= 0 ? known : await(source.seek(partition, start(partition)));
+        return known >= 0 ? known : await(source.seek(partition, findStartOffset(partition)));
     }
 
-    private long start(TopicPartition partition) {
+    private long findStartOffset(TopicPartition partition) {
         OffsetAndMetadata committed = committed(partition);
         if (committed != null) {
             return committed.offset();

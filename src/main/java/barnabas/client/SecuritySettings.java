@@ -20,7 +20,7 @@ import org.apache.kafka.common.security.ssl.SslFactory;
 
 /** Reads the settings of TLS and SASL. The code of kafka-clients reads stores, certificates and JAAS entries. */
 final class SecuritySettings {
-    private static final Set<String> PASSWORDS = Set.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
+    private static final Set<String> PASSWORD_MECHANISMS = Set.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
     private static final Set<String> USED = Set.of(
             CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
             SaslConfigs.SASL_MECHANISM,
@@ -68,7 +68,7 @@ final class SecuritySettings {
     private static Security.Login login(Map<String, Object> values) {
         String mechanism = String.valueOf(values.get(SaslConfigs.SASL_MECHANISM));
         boolean byToken = mechanism.equals(OAuthBearerLoginModule.OAUTHBEARER_MECHANISM);
-        if (!byToken && !PASSWORDS.contains(mechanism)) {
+        if (!byToken && !PASSWORD_MECHANISMS.contains(mechanism)) {
             throw ClientException.giveUp(
                     "sasl.mechanism=" + mechanism
                             + " is not supported: use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER",

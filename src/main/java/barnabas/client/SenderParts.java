@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Joins the connections, the batches and the transactions of one {@link EnvelopeWriter}. Runs in its actor. */
 final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
-    private final Consumer<Throwable> broken;
+    private final Consumer<Throwable> onFatal;
     private final Runnable ready;
     private final Brokers brokers;
     private final @Nullable TransactionSession transactions;
@@ -26,30 +26,35 @@ final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
     private boolean closed;
 
     /**
-     * @param broken called if nothing can ever be sent, or the open transaction cannot be committed
+     * @param onFatal called if nothing can ever be sent, or the open transaction cannot be committed
      * @param options of the transactions; null to write without them
      * @param ready called whenever a transaction can begin
      */
     SenderParts(
             ClientActor actor,
             ProducerSettings.Resolved resolved,
-            Consumer<Throwable> broken,
+            Consumer<Throwable> onFatal,
             TransactionSession.@Nullable Options options,
             Runnable ready) {
-        this.broken = broken;
+        this.onFatal = onFatal;
         this.ready = ready;
         ConnectionOptions connection = resolved.connection();
         this.brokers = new Brokers(actor, actor.links(connection), connection, this);
         this.transactions = options == null
                 ? null
                 : new TransactionSession(
-                        actor, brokers, connection.requestTimeout().toMillis(), connection::retries, options, this);
+                        actor,
+                        brokers,
+                        connection.requestTimeout().toMillis(),
+                        connection::newRetryBackoff,
+                        options,
+                        this);
         this.sender = new RecordSender(
                 actor,
                 brokers,
                 resolved.produce(),
                 connection.stallAfter(),
-                connection::retries,
+                connection::newRetryBackoff,
                 this::onFailed,
                 transactions);
     }
@@ -89,7 +94,7 @@ final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
     @Override
     public void onFailed(Failure failure) {
         if (!closed) {
-            broken.accept(ClientException.of(failure));
+            onFatal.accept(ClientException.of(failure));
         }
     }
 
@@ -99,7 +104,7 @@ final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
 
     /** Commits offsets and the transaction. Everything sent must be acknowledged. */
     void commit(List<TransactionSession.Participant> groups, Reply<Done> reply) {
-        sender.awaitTransaction();
+        sender.pauseUntilBegin();
         session().commit(groups, reply);
     }
 
@@ -109,7 +114,7 @@ final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
      * @param then gets the reason why this was not possible, or null
      */
     void abort(Consumer<@Nullable Failure> then) {
-        sender.awaitTransaction();
+        sender.pauseUntilBegin();
         session().abort(then);
     }
 

@@ -30,21 +30,21 @@ import org.jspecify.annotations.Nullable;
  * <p>The methods of the interfaces run in the actor. The others may be called in any thread.
  */
 final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, SourceCommits.Owner {
-    private static final Duration LEAVE_MAX = Duration.ofSeconds(2);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
     /** A stage such as {@code take} cancels the source before it passes on the last record. */
     private static final Duration WAIT_MIN = Duration.ofMillis(500);
 
-    /** Together with {@link #LEAVE_MAX}, this fits into the 5 s of a phase of Akka's coordinated shutdown. */
-    private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
+    /** Together with {@link #LEAVE_TIMEOUT}, this fits into the 5 s of a phase of Akka's coordinated shutdown. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final ClientActor actor;
     private final SourceSpec<?, ?> spec;
     private final ConsumerSettings<?, ?> settings;
     private final ConsumerPlugins<?, ?> plugins;
     private final Outlets outlets;
-    private final PendingResults open = new PendingResults();
-    private final CallbackQueue intercepting = CallbackQueue.inOrder();
+    private final PendingResults pending = new PendingResults();
+    private final CallbackQueue interceptorCalls = CallbackQueue.inOrder();
     private final SourceEnding ending = new SourceEnding();
     private final SourceMetrics metrics;
     private final SourceCommits commits;
@@ -71,7 +71,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         this.commits = new SourceCommits(actor, resolved.group().groupId(), this);
         this.queries = new SourceQueries(
                 actor,
-                open,
+                pending,
                 commits,
                 this::partitions,
                 () -> resolved.reader(actor, settings.commitTimeout(), partitions()::onFailed));
@@ -93,7 +93,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         return partitions;
     }
 
-    static ClientException terminating() {
+    static ClientException terminatingError() {
         return ClientException.retry("the actor system is terminating");
     }
 
@@ -124,7 +124,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         actor.execute(() -> {
             ending.stageEnded();
             partitions.stageEnded(feed);
-            onActivity();
+            restartQuietPeriod();
         });
     }
 
@@ -135,7 +135,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
             if (!cleanly) {
                 endAfterFailure(null);
             } else if (partitions.isStopped()) {
-                onActivity();
+                restartQuietPeriod();
             } else {
                 end(null, Wait.FOR_RECORDS, settings.stopTimeout());
             }
@@ -197,11 +197,11 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
 
     @Override
     public void onCommitted(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        metrics.committed();
+        metrics.recordCommit();
         if (!plugins.interceptors().isEmpty()) {
-            intercepting.execute(() -> Interceptors.onCommit(plugins.interceptors(), offsets));
+            interceptorCalls.execute(() -> Interceptors.onCommit(plugins.interceptors(), offsets));
         }
-        onActivity();
+        restartQuietPeriod();
     }
 
     @Override
@@ -238,7 +238,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
         } else if (!commits.hasCommitters()) {
             partitions.setAbandoned(partitions.names(), true);
         }
-        onActivity();
+        restartQuietPeriod();
     }
 
     @Override
@@ -266,7 +266,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
     @Override
     public CompletionStage<Done> drain() {
         partitions.stop();
-        waitAtMost(Wait.FOR_COMMITTERS, DRAIN_MAX);
+        waitAtMost(Wait.FOR_COMMITTERS, DRAIN_TIMEOUT);
         return ended;
     }
 
@@ -287,10 +287,10 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
             ending.limitTo(Wait.FOR_NOTHING);
             leaveIfDone();
         });
-        onActivity();
+        restartQuietPeriod();
     }
 
-    private void onActivity() {
+    private void restartQuietPeriod() {
         if (ending.hasBegun()) {
             long sign = ending.recordActivity();
             actor.after(ending.quietMax(), () -> {
@@ -303,7 +303,7 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
 
     private void leaveIfDone() {
         if (ending.hasBegun()
-                && ending.shouldLeave(
+                && ending.tryLeave(
                         new SourceEnding.Stream(partitions.areSettled(), !commits.isIdle(), commits.hasCommitters()))) {
             callbacks.notifyStopped(
                     partitions.names(), settings.stopTimeout().plus(settings.commitTimeout()), this::leave);
@@ -312,19 +312,19 @@ final class SourceActor implements ClientActor.Client, SourcePartitions.Owner, S
 
     private void leave() {
         commits.refuseMore();
-        actor.after(LEAVE_MAX, actor::stop);
+        actor.after(LEAVE_TIMEOUT, actor::stop);
         consumption.leave(actor::stop);
     }
 
     @Override
     public void onStopped(@Nullable Failure failure) {
         // Only the end of the system or a bug leave stages that have not been told to end.
-        stopEmitting(failure == null ? terminating() : ClientException.of(failure));
+        stopEmitting(failure == null ? terminatingError() : ClientException.of(failure));
         commits.end();
-        open.end(ClientException.giveUp("the source has ended", null));
+        pending.end(ClientException.giveUp("the source has ended", null));
         queries.close();
         consumption.close();
-        intercepting.execute(() -> {
+        interceptorCalls.execute(() -> {
             plugins.close();
             ended.complete(Done.getInstance());
         });

@@ -42,9 +42,9 @@ final class SourceCommits implements CommitHandle {
     private final Loop loop;
     private final String groupId;
     private final Owner owner;
-    private final PendingResults open = new PendingResults();
+    private final PendingResults pending = new PendingResults();
     private final CallbackQueue results = CallbackQueue.forResults();
-    /** The answers of {@link #open} whose offsets may be committed by now. */
+    /** The answers of {@link #pending} whose offsets may be committed by now. */
     private final IdentityHashMap<CompletableFuture<?>, Boolean> sent = new IdentityHashMap<>();
 
     private final Set<Runnable> committers = ConcurrentHashMap.newKeySet();
@@ -56,7 +56,7 @@ final class SourceCommits implements CommitHandle {
         this.loop = loop;
         this.groupId = groupId;
         this.owner = owner;
-        this.transactions = new SourceTransactions(loop, this, open, owner);
+        this.transactions = new SourceTransactions(loop, this, pending, owner);
     }
 
     @Override
@@ -76,7 +76,7 @@ final class SourceCommits implements CommitHandle {
 
     @Override
     public CompletionStage<Boolean> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        CompletableFuture<Boolean> done = open.open();
+        CompletableFuture<Boolean> done = pending.open();
         if (!done.isDone()) {
             loop.execute(() -> commit(offsets, done));
         }
@@ -85,7 +85,7 @@ final class SourceCommits implements CommitHandle {
 
     private void commit(Map<TopicPartition, OffsetAndMetadata> offsets, CompletableFuture<Boolean> done) {
         if (refusing) {
-            done.completeExceptionally(ended());
+            done.completeExceptionally(endedError());
             return;
         }
         Consumption consumption = owner.consumption();
@@ -151,7 +151,7 @@ final class SourceCommits implements CommitHandle {
     }
 
     boolean isIdle() {
-        return open.isEmpty();
+        return pending.isEmpty();
     }
 
     /** The source leaves its group, which would refuse further commits with a less clear error. */
@@ -165,10 +165,10 @@ final class SourceCommits implements CommitHandle {
         ClientException unknown = ClientException.of(Failure.of(
                 Failure.Remedy.UNKNOWN_OUTCOME, "the source has ended before the response to this commit", null));
         List.copyOf(sent.keySet()).forEach(answer -> answer.completeExceptionally(unknown));
-        open.end(ended());
+        pending.end(endedError());
     }
 
-    static ClientException ended() {
+    static ClientException endedError() {
         return ClientException.giveUp("the source has ended, so its offsets can no longer be committed", null);
     }
 }

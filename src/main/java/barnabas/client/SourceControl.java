@@ -32,7 +32,7 @@ final class SourceControl implements Consumer.Control {
         });
     }
 
-    void neverStarted() {
+    void onNeverStarted() {
         results.execute(() -> source.completeExceptionally(ClientException.giveUp("the source has ended", null)));
         results.execute(() -> stopped.complete(Done.getInstance()));
         results.execute(() -> ended.complete(Done.getInstance()));

@@ -72,7 +72,7 @@ final class SourceEnding {
     }
 
     /** Whether the source leaves now. True once. */
-    boolean shouldLeave(Stream stream) {
+    boolean tryLeave(Stream stream) {
         boolean waits =
                 switch (wait) {
                     case FOR_SHUTDOWN -> true;

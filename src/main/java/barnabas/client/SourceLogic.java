@@ -47,7 +47,7 @@ abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
             ConsumerSettings.Resolved resolved = spec.resolve(settings);
             ClientRuntime runtime = ClientRuntime.of(materializer().system());
             if (runtime.isTerminating()) {
-                throw SourceActor.terminating();
+                throw SourceActor.terminatingError();
             }
             ConsumerPlugins<K, V> plugins = settings.openPlugins();
             SourceActor started = new SourceActor(runtime, spec.with(settings), resolved, plugins, outlets);
@@ -77,7 +77,7 @@ abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
     @Override
     final void onEnded(boolean cleanly) {
         if (source == null) {
-            control.neverStarted();
+            control.onNeverStarted();
             setKeepGoing(false);
         } else {
             source.stageEnded(cleanly);

@@ -23,7 +23,7 @@ final class SourceMetrics {
         this.clientId = clientId;
     }
 
-    void fetched(int more) {
+    void recordFetch(int more) {
         bytes += more;
     }
 
@@ -32,11 +32,11 @@ final class SourceMetrics {
         recordsOfRetiredFeeds += feed.emittedRecords();
     }
 
-    void committed() {
+    void recordCommit() {
         commits++;
     }
 
-    void rebalanced() {
+    void recordRebalance() {
         rebalances++;
     }
 

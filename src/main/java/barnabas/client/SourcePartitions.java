@@ -82,9 +82,9 @@ final class SourcePartitions implements Consumption.Listener {
 
     @Override
     public void onAssigned(Set<TopicPartition> partitions) {
-        metrics.rebalanced();
+        metrics.recordRebalance();
         for (TopicPartition partition : partitions) {
-            PartitionFeed feed = open(partition, new PartitionLease());
+            PartitionFeed feed = openFeed(partition, new PartitionLease());
             owned.put(partition, new OwnedPartition(feed, spec.elements().committable()));
         }
         if (stopped) {
@@ -92,7 +92,7 @@ final class SourcePartitions implements Consumption.Listener {
         }
     }
 
-    private PartitionFeed open(TopicPartition partition, PartitionLease lease) {
+    private PartitionFeed openFeed(TopicPartition partition, PartitionLease lease) {
         Map<TopicPartition, Long> ends = spec.subscribed().until();
         long end = ends == null ? Long.MAX_VALUE : ends.getOrDefault(partition, 0L);
         PartitionFeed feed = new PartitionFeed(partition, outlets.inboxOfNewFeed(), commits, lease, end);
@@ -104,7 +104,7 @@ final class SourcePartitions implements Consumption.Listener {
         return feed;
     }
 
-    private void close(OwnedPartition partition) {
+    private void closeFeed(OwnedPartition partition) {
         partition.feed().close();
         outlets.closed(partition.feed(), null);
     }
@@ -136,7 +136,7 @@ final class SourcePartitions implements Consumption.Listener {
             return;
         }
         partition.onFetched(chunk, owner.consumption().position(name));
-        metrics.fetched(chunk.bytes());
+        metrics.recordFetch(chunk.bytes());
         partition.feed().inbox().add(new Fetched(partition.feed(), chunk));
         checkEnd(partition);
     }
@@ -145,7 +145,7 @@ final class SourcePartitions implements Consumption.Listener {
     void onChunkFinished(Fetched fetched) {
         OwnedPartition partition = ownerOf(fetched.feed());
         if (partition != null) {
-            partition.read();
+            partition.onChunkFinished();
             owner.consumption().release(fetched.chunk());
             checkEnd(partition);
         }
@@ -178,7 +178,7 @@ final class SourcePartitions implements Consumption.Listener {
     void stageEnded(PartitionFeed feed) {
         OwnedPartition partition = ownerOf(feed);
         if (partition != null) {
-            close(partition);
+            closeFeed(partition);
             partition.enter(Phase.REWINDING);
             afterTimeout(partition, () -> rewind(partition));
             continueWaiting();
@@ -197,7 +197,7 @@ final class SourcePartitions implements Consumption.Listener {
             partition.setStartOffset(offset);
             owner.consumption().seek(partition.partition(), offset);
         } else if (!stopped && (partition.phase() == Phase.READING || partition.phase() == Phase.REWINDING)) {
-            close(partition);
+            closeFeed(partition);
             restart(partition, offset);
         }
     }
@@ -205,7 +205,7 @@ final class SourcePartitions implements Consumption.Listener {
     /** @param offset -1 if the partition's starting offset is still being looked for */
     private void restart(OwnedPartition partition, long offset) {
         metrics.retire(partition.feed());
-        partition.restart(open(partition.partition(), partition.feed().lease()));
+        partition.restart(openFeed(partition.partition(), partition.feed().lease()));
         if (offset >= 0) {
             owner.consumption().seek(partition.partition(), offset);
         }
@@ -214,9 +214,9 @@ final class SourcePartitions implements Consumption.Listener {
 
     @Override
     public void onRevoked(Set<TopicPartition> partitions) {
-        metrics.rebalanced();
+        metrics.recordRebalance();
         for (OwnedPartition partition : named(partitions)) {
-            close(partition);
+            closeFeed(partition);
             partition.enter(Phase.REVOKING);
             afterTimeout(partition, () -> onRevocationTimeout(partition));
         }
@@ -291,7 +291,7 @@ final class SourcePartitions implements Consumption.Listener {
     public void onLost(Set<TopicPartition> partitions) {
         List<OwnedPartition> lost = named(partitions);
         for (OwnedPartition partition : lost) {
-            close(partition);
+            closeFeed(partition);
             owner.consumption().resumeAt(partition.partition(), partition.resumesAt());
         }
         forget(lost);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Passes the application's questions from any thread to the actor of a source. The results complete there. */
 final class SourceQueries {
     private final Loop loop;
-    private final PendingResults open;
+    private final PendingResults pending;
     private final CommitHandle commits;
     private final Supplier<SourcePartitions> partitions;
     private final Supplier<ClusterReader> readers;
@@ -24,19 +24,19 @@ final class SourceQueries {
     /** @param readers called at the first question that brokers must answer */
     SourceQueries(
             Loop loop,
-            PendingResults open,
+            PendingResults pending,
             CommitHandle commits,
             Supplier<SourcePartitions> partitions,
             Supplier<ClusterReader> readers) {
         this.loop = loop;
-        this.open = open;
+        this.pending = pending;
         this.commits = commits;
         this.partitions = partitions;
         this.readers = readers;
     }
 
     <T> CompletionStage<T> ask(Supplier<T> query) {
-        CompletableFuture<T> answer = open.open();
+        CompletableFuture<T> answer = pending.open();
         loop.execute(() -> answer.completeAsync(query, Runnable::run));
         return answer;
     }
@@ -70,12 +70,12 @@ final class SourceQueries {
     }
 
     CompletionStage<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> some) {
-        return open.ask(loop, reply -> reader().committed(some, reply));
+        return pending.ask(loop, reply -> reader().committed(some, reply));
     }
 
     /** @param timestamps or {@link Locator#EARLIEST} or {@link Locator#LATEST} */
     CompletionStage<Map<TopicPartition, Locator.Found>> offsets(Map<TopicPartition, Long> timestamps) {
-        return open.ask(loop, reply -> reader().offsets(timestamps, reply));
+        return pending.ask(loop, reply -> reader().offsets(timestamps, reply));
     }
 
     private ClusterReader reader() {

@@ -44,7 +44,7 @@ record SourceSpec<K, V>(
                 ? enriched.withProperty(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed")
                         .resolve()
                 : enriched.resolve();
-        boolean shared = subscribed().isShared();
+        boolean shared = subscribed().isGroupManaged();
         if ((shared || elements.committable()) && !resolved.group().hasGroup()) {
             String what = shared ? "a subscription of topics" : "a source whose offsets are committed";
             throw ClientException.giveUp(

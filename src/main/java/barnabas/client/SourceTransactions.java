@@ -17,14 +17,14 @@ import org.apache.kafka.common.TopicPartition;
 final class SourceTransactions implements TransactionHandle {
     private final Loop loop;
     private final CommitHandle commits;
-    private final PendingResults open;
+    private final PendingResults pending;
     private final SourceCommits.Owner owner;
 
-    /** @param open the answers that fail when the source ends */
-    SourceTransactions(Loop loop, CommitHandle commits, PendingResults open, SourceCommits.Owner owner) {
+    /** @param pending the answers that fail when the source ends */
+    SourceTransactions(Loop loop, CommitHandle commits, PendingResults pending, SourceCommits.Owner owner) {
         this.loop = loop;
         this.commits = commits;
-        this.open = open;
+        this.pending = pending;
         this.owner = owner;
     }
 
@@ -41,14 +41,14 @@ final class SourceTransactions implements TransactionHandle {
     @Override
     public CompletionStage<Done> commit(TransactionalProducer by, Collection<TransactionalOffset> offsets) {
         if (commits.hasEnded()) {
-            return CompletableFuture.failedFuture(SourceCommits.ended());
+            return CompletableFuture.failedFuture(SourceCommits.endedError());
         }
         List<TransactionalOffset> all = List.copyOf(offsets);
-        return open.ask(loop, reply -> owner.consumption()
-                .commit(by, next(all), () -> all.stream().allMatch(TransactionalOffset::isOwned), reply));
+        return pending.ask(loop, reply -> owner.consumption()
+                .commit(by, nextOffsets(all), () -> all.stream().allMatch(TransactionalOffset::isOwned), reply));
     }
 
-    private static Map<TopicPartition, OffsetAndMetadata> next(Collection<TransactionalOffset> offsets) {
+    private static Map<TopicPartition, OffsetAndMetadata> nextOffsets(Collection<TransactionalOffset> offsets) {
         Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
         offsets.forEach(offset -> next.put(offset.partition(), offset.next()));
         return next;
@@ -58,7 +58,7 @@ final class SourceTransactions implements TransactionHandle {
     public void committed(Collection<TransactionalOffset> offsets) {
         List<TransactionalOffset> all = List.copyOf(offsets);
         loop.execute(() -> owner.onTransactionCommitted(
-                next(all.stream().filter(TransactionalOffset::isOwned).toList())));
+                nextOffsets(all.stream().filter(TransactionalOffset::isOwned).toList())));
     }
 
     @Override

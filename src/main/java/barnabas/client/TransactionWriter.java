@@ -35,7 +35,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
     private final CallbackQueue decisions = CallbackQueue.inOrder();
     private final Set<TransactionHandle> sources = new HashSet<>();
     /** Envelopes that have arrived while the transaction before them was ending. */
-    private final ArrayDeque<Slot<K, V, TransactionalOffset>> early = new ArrayDeque<>();
+    private final ArrayDeque<Slot<K, V, TransactionalOffset>> queued = new ArrayDeque<>();
     /** Always the same object, because the sources recognize the committer by it. */
     private final Runnable commitNow = this::requestCommit;
 
@@ -76,7 +76,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
 
     @Override
     void onEnvelope(Slot<K, V, TransactionalOffset> slot) {
-        early.add(slot);
+        queued.add(slot);
         advance();
     }
 
@@ -114,14 +114,14 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
     @Override
     public CompletionStage<Done> finish() {
         return drain().thenCompose(drained -> {
-            onStreamFailure(SourceActor.terminating());
+            onStreamFailure(SourceActor.terminatingError());
             return stopped().thenApply(reason -> drained);
         });
     }
 
     private void advance() {
-        while (cycle.accepts() && !early.isEmpty()) {
-            addToTransaction(early.removeFirst());
+        while (cycle.accepts() && !queued.isEmpty()) {
+            addToTransaction(queued.removeFirst());
         }
         switch (cycle.next()) {
             case FLUSH -> sender.flush();
@@ -155,7 +155,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
         }
         boolean full =
                 gathering.slots().size() >= settings.parallelism() || gathering.bytes() >= settings.bufferBytes();
-        if (full || (early.isEmpty() && (flushing || source.wantsCommitNow()))) {
+        if (full || (queued.isEmpty() && (flushing || source.wantsCommitNow()))) {
             cycle.due();
         }
     }

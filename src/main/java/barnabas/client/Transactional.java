@@ -80,14 +80,14 @@ public final class Transactional {
     public static <K, V, IN extends Envelope<K, V, ?>>
             Sink<Pair<IN, TransactionalOffset>, CompletionStage<Done>> sinkWithOffsetContext(
                     ProducerSettings<K, V> settings, String transactionalId) {
-        return Transactional.<K, V, IN>pairs(settings, () -> transactionalId).toMat(Sink.ignore(), Keep.right());
+        return Transactional.<K, V, IN>pairFlow(settings, () -> transactionalId).toMat(Sink.ignore(), Keep.right());
     }
 
     /** Like {@link #sink(ProducerSettings)}, with the offset as the stream's context. */
     public static <K, V, IN extends Envelope<K, V, ?>>
             Sink<Pair<IN, TransactionalOffset>, CompletionStage<Done>> sinkWithOffsetContext(
                     ProducerSettings<K, V> settings) {
-        return Transactional.<K, V, IN>pairs(settings, random(settings)).toMat(Sink.ignore(), Keep.right());
+        return Transactional.<K, V, IN>pairFlow(settings, randomIds(settings)).toMat(Sink.ignore(), Keep.right());
     }
 
     /**
@@ -103,7 +103,7 @@ public final class Transactional {
     /** The same with a random transactional id, which begins with {@link ProducerSettings#transactionIdPrefix}. */
     public static <K, V, IN extends Envelope<K, V, TransactionalOffset>>
             Flow<IN, Results<K, V, TransactionalOffset>, NotUsed> flow(ProducerSettings<K, V> settings) {
-        return Flow.<IN>create().via(Transactional.<K, V, IN>stage(settings, random(settings)));
+        return Flow.<IN>create().via(Transactional.<K, V, IN>stage(settings, randomIds(settings)));
     }
 
     /** Like {@link #flow(ProducerSettings, String)}, with the offset as the stream's context. */
@@ -127,7 +127,7 @@ public final class Transactional {
                             TransactionalOffset,
                             NotUsed>
                     flowWithOffsetContext(ProducerSettings<K, V> settings) {
-        return withContext(settings, random(settings));
+        return withContext(settings, randomIds(settings));
     }
 
     private static <K, V>
@@ -138,12 +138,13 @@ public final class Transactional {
                             TransactionalOffset,
                             NotUsed>
                     withContext(ProducerSettings<K, V> settings, Supplier<String> transactionalId) {
-        return FlowWithContext.fromPairs(Transactional.<K, V, Envelope<K, V, NotUsed>>pairs(settings, transactionalId)
-                .map(results -> Pair.create(results, results.passThrough())));
+        return FlowWithContext.fromPairs(
+                Transactional.<K, V, Envelope<K, V, NotUsed>>pairFlow(settings, transactionalId)
+                        .map(results -> Pair.create(results, results.passThrough())));
     }
 
     private static <K, V, IN extends Envelope<K, V, ?>>
-            Flow<Pair<IN, TransactionalOffset>, Results<K, V, TransactionalOffset>, NotUsed> pairs(
+            Flow<Pair<IN, TransactionalOffset>, Results<K, V, TransactionalOffset>, NotUsed> pairFlow(
                     ProducerSettings<K, V> settings, Supplier<String> transactionalId) {
         return Flow.<Pair<IN, TransactionalOffset>>create()
                 .map(pair -> pair.first().withPassThrough(pair.second()))
@@ -161,7 +162,7 @@ public final class Transactional {
     }
 
     /** Each running stream needs its own id. */
-    private static Supplier<String> random(ProducerSettings<?, ?> settings) {
+    private static Supplier<String> randomIds(ProducerSettings<?, ?> settings) {
         return () -> settings.transactionIdPrefix() + UUID.randomUUID();
     }
 }

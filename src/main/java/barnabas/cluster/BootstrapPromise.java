@@ -66,7 +66,7 @@ class BootstrapPromise {
 
     private static final long WAIT_MIN_MS = 500;
 
-    private static final Comparator<Set<String>> STRENGTH =
+    private static final Comparator<Set<String>> BY_PRECEDENCE =
             Comparator.<Set<String>>comparingInt(Set::size).thenComparing(Collections::min, Comparator.reverseOrder());
 
     private final String self;
@@ -81,7 +81,7 @@ class BootstrapPromise {
     private boolean postponed;
     private boolean begun;
     private Set<String> joining = Set.of();
-    private boolean beside;
+    private boolean sawOtherCluster;
 
     /**
      * @param self this broker's address
@@ -106,8 +106,8 @@ class BootstrapPromise {
     }
 
     /** The seeds whose ports must be tested. This broker need not wait for a seed whose port refuses connections. */
-    synchronized List<String> seedsToProbe(long nowMs) {
-        return seeds.seedsToProbe(nowMs);
+    synchronized List<String> takeSeedsToProbe(long nowMs) {
+        return seeds.takeSeedsToProbe(nowMs);
     }
 
     // promises to other brokers
@@ -121,7 +121,8 @@ class BootstrapPromise {
     synchronized Reply onRequest(Request request, Set<String> cluster, long nowMs) {
         seeds.onPromiseRequest(request.candidate(), nowMs);
         known.add(request.candidate());
-        boolean promised = isFree(request.candidate(), cluster, nowMs) && mayPromise(request, round, promisedTo);
+        boolean promised =
+                isFreeToPromise(request.candidate(), cluster, nowMs) && mayPromise(request, round, promisedTo);
         if (promised) {
             promise(request);
             postponeAttempt(nowMs);
@@ -142,7 +143,7 @@ class BootstrapPromise {
     /**
      * A broker that has just started has forgotten its promises. So it first finds out which seeds may be in a cluster.
      */
-    private boolean isFree(String candidate, Set<String> cluster, long nowMs) {
+    private boolean isFreeToPromise(String candidate, Set<String> cluster, long nowMs) {
         return !begun
                 && cluster.isEmpty()
                 && (joining.isEmpty() || joining.contains(candidate))
@@ -189,7 +190,7 @@ class BootstrapPromise {
         known.addAll(seeds.present(nowMs));
         return seeds.clusters(nowMs).stream()
                 .filter(members -> !members.equals(Set.of(self)))
-                .max(STRENGTH)
+                .max(BY_PRECEDENCE)
                 .map(this::join)
                 .orElseGet(() -> beginAttempt(nowMs));
     }
@@ -317,11 +318,11 @@ class BootstrapPromise {
     synchronized Optional<String> reasonToLeave(Collection<Reply> replies, Set<String> cluster) {
         Optional<Set<String>> stronger = replies.stream()
                 .map(Reply::members)
-                .filter(members -> !members.isEmpty() && !cluster.isEmpty() && !isSame(members, cluster))
-                .filter(members -> STRENGTH.compare(members, cluster) > 0)
+                .filter(members -> !members.isEmpty() && !cluster.isEmpty() && !sharesMember(members, cluster))
+                .filter(members -> BY_PRECEDENCE.compare(members, cluster) > 0)
                 .findFirst();
-        boolean again = beside;
-        beside = stronger.isPresent();
+        boolean again = sawOtherCluster;
+        sawOtherCluster = stronger.isPresent();
         return stronger.filter(members -> again)
                 .map(members ->
                         "the same seeds have formed another cluster, which this broker joins: " + hostPorts(members));
@@ -331,7 +332,7 @@ class BootstrapPromise {
      * Whether both sets contain the same member. This broker does not count, because its address may stand for its
      * previous process.
      */
-    private boolean isSame(Set<String> members, Set<String> cluster) {
+    private boolean sharesMember(Set<String> members, Set<String> cluster) {
         return members.stream().anyMatch(member -> !member.equals(self) && cluster.contains(member));
     }
 

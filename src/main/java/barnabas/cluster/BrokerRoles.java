@@ -2,7 +2,7 @@ package barnabas.cluster;
 
 import akka.cluster.Member;
 import barnabas.broker.Shards;
-import barnabas.log.directory.KnownPeers.Place;
+import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import java.util.Collection;
@@ -48,12 +48,12 @@ public final class BrokerRoles {
     }
 
     /** The address where other brokers reach a member. Empty if it has no port for replication. */
-    public static Optional<Place> replicationAddress(Member member) {
+    public static Optional<Address> replicationAddress(Member member) {
         Optional<String> host = member.address().getHost();
         Optional<Integer> port = member.address().getPort();
         OptionalInt replication = number(member.getRoles(), REPLICATION);
         return host.isPresent() && port.isPresent() && replication.isPresent()
-                ? Optional.of(new Place(host.get(), port.get(), replication.getAsInt()))
+                ? Optional.of(new Address(host.get(), port.get(), replication.getAsInt()))
                 : Optional.empty();
     }
 

@@ -88,7 +88,7 @@ final class ClusterFormation {
     }
 
     private Step tryToFound() {
-        List<Voter> founders = new ArrayList<>();
+        List<Voter> initialVoters = new ArrayList<>();
         List<BrokerId> missing = new ArrayList<>();
         for (BrokerId voter : configured) {
             List<Introduced> introduction = introductionsOf(voter);
@@ -105,13 +105,13 @@ final class ClusterFormation {
                         "barnabas.cluster.voters is " + introduction.get(0).configured() + " on broker " + voter
                                 + ", but " + configured + " on this broker: make them equal");
             }
-            founders.add(introduction.get(0).self());
+            initialVoters.add(introduction.get(0).self());
         }
         if (!missing.isEmpty()) {
             return new Wait("voters " + missing + " of " + configured + " are missing");
         }
         return configured.get(0).equals(self.broker())
-                ? new Found(founders)
+                ? new Found(initialVoters)
                 : new Wait("broker " + configured.get(0) + ", the first voter, has not created the cluster yet");
     }
 

@@ -98,7 +98,7 @@ public final class ClusterFormationActor {
     public static final String NAME = "forming";
 
     private static final Duration TICK = Duration.ofMillis(200);
-    private static final Duration FRESH = Duration.ofSeconds(3);
+    private static final Duration INTRODUCTION_TTL = Duration.ofSeconds(3);
     /** Brokers start faster than this. After this time, the log says what the broker waits for. */
     private static final Duration REPORT_AFTER = Duration.ofSeconds(5);
 
@@ -108,11 +108,11 @@ public final class ClusterFormationActor {
     private static final Duration VERIFY_MAX = Duration.ofSeconds(5);
 
     /** The states of a member between its admission and its departure. */
-    public static final Set<MemberStatus> LET_IN =
+    public static final Set<MemberStatus> ADMITTED_STATUSES =
             Set.of(MemberStatus.joining(), MemberStatus.weaklyUp(), MemberStatus.up());
 
     /** Longer than it takes to notice that a process is gone which this broker replaces. */
-    private static final Duration TWIN_MAX = Duration.ofSeconds(6);
+    private static final Duration DUPLICATE_ID_GRACE = Duration.ofSeconds(6);
 
     private final ActorContext<Command> context;
     private final Cluster cluster;
@@ -122,7 +122,7 @@ public final class ClusterFormationActor {
     private final Executor blocking;
     private final Listener listener;
     private final ClusterFormation formation;
-    private final PeerHandshakes introductions;
+    private final PeerHandshakes handshakes;
     /**
      * The brokers that answer at the contact points. They introduce themselves even before it is decided which broker
      * begins the cluster.
@@ -131,7 +131,7 @@ public final class ClusterFormationActor {
 
     private final long began = System.nanoTime();
     private long reportAt = began + REPORT_AFTER.toNanos();
-    private @Nullable Long memberSince;
+    private @Nullable Long admittedNanos;
     private @Nullable Long duplicateSince;
     private boolean recording;
     private boolean verified;
@@ -149,9 +149,9 @@ public final class ClusterFormationActor {
         this.directory = directory;
         this.blocking = blocking;
         this.listener = listener;
-        this.introductions = new PeerHandshakes(directory.meta().isFormed());
-        this.formation =
-                new ClusterFormation(directory.meta().self(), settings.voters(), settings.founder(), FRESH.toMillis());
+        this.handshakes = new PeerHandshakes(directory.meta().isFormed());
+        this.formation = new ClusterFormation(
+                directory.meta().self(), settings.voters(), settings.founder(), INTRODUCTION_TTL.toMillis());
     }
 
     public static Behavior<Command> create(
@@ -168,7 +168,7 @@ public final class ClusterFormationActor {
             listener.formed();
         }
         if (settings.alone() && new KnownPeers(directory).read().isEmpty()) {
-            verify();
+            markVerified();
         }
         timers.startTimerWithFixedDelay(new Tick(), TICK);
         ActorRef<QuorumJoinDecider.Present> seen =
@@ -202,12 +202,12 @@ public final class ClusterFormationActor {
         CurrentClusterState state = cluster.state();
         Set<Member> others = otherBrokers(state);
         Set<String> known = knownNodes(others);
-        introductions.retainOnly(known);
-        known.stream().filter(introductions::needsReplyFrom).forEach(this::introduceTo);
+        handshakes.retainOnly(known);
+        known.stream().filter(handshakes::needsReplyFrom).forEach(this::introduceTo);
         if (!directory.meta().isFormed()) {
             form();
         }
-        if (!verified && memberSince() != null) {
+        if (!verified && trackAdmission() != null) {
             checkMembership(state, others);
         }
         return Behaviors.same();
@@ -254,7 +254,7 @@ public final class ClusterFormationActor {
         theirs.tell(
                 new Introduction(
                         cluster.selfAddress().toString(),
-                        introductions.needsReplyFrom(address),
+                        handshakes.needsReplyFrom(address),
                         meta.brokerId().value(),
                         meta.directoryId().toString(),
                         settings.voters().stream().map(BrokerId::value).toList(),
@@ -286,7 +286,7 @@ public final class ClusterFormationActor {
                                         new Voter(new BrokerId(founder.broker()), Uuid.fromString(founder.directory())))
                                 .toList()),
                 nowMs());
-        if (introductions.onIntroduction(introduction.from(), introduction.asks())) {
+        if (handshakes.onIntroduction(introduction.from(), introduction.asks())) {
             introduceTo(introduction.from());
         }
         if (!directory.meta().isFormed()) {
@@ -320,10 +320,10 @@ public final class ClusterFormationActor {
         }
     }
 
-    private void storeClusterId(String clusterId, List<Voter> founders) {
+    private void storeClusterId(String clusterId, List<Voter> initialVoters) {
         recording = true;
         context.pipeToSelf(
-                CompletableFuture.runAsync(() -> directory.joinCluster(clusterId, founders), blocking),
+                CompletableFuture.runAsync(() -> directory.joinCluster(clusterId, initialVoters), blocking),
                 (done, failure) -> new Recorded(failure));
     }
 
@@ -342,7 +342,7 @@ public final class ClusterFormationActor {
                         directory.meta().founders().stream().map(Voter::broker).toList());
         status.waitsFor(null);
         logIfVotersDiffer();
-        introductions.formed();
+        handshakes.markFormed();
         knownNodes(otherBrokers(cluster.state())).forEach(this::introduceTo);
         listener.formed();
         return Behaviors.same();
@@ -363,15 +363,15 @@ public final class ClusterFormationActor {
         }
         boolean allIntroduced = others.stream()
                 .filter(member -> !state.getUnreachable().contains(member))
-                .noneMatch(member -> introductions.needsReplyFrom(node(member)));
+                .noneMatch(member -> handshakes.needsReplyFrom(node(member)));
         if (directory.meta().isFormed()
                 && duplicateSince == null
-                && (allIntroduced || elapsed(memberSince(), VERIFY_MAX))) {
-            verify();
+                && (allIntroduced || elapsed(trackAdmission(), VERIFY_MAX))) {
+            markVerified();
         }
     }
 
-    private void verify() {
+    private void markVerified() {
         verified = true;
         listener.verified();
     }
@@ -391,7 +391,7 @@ public final class ClusterFormationActor {
         if (duplicateSince == null) {
             duplicateSince = System.nanoTime();
         }
-        return elapsed(duplicateSince, TWIN_MAX)
+        return elapsed(duplicateSince, DUPLICATE_ID_GRACE)
                 ? Optional.of("broker-id " + directory.meta().brokerId() + " is already used by the broker at "
                         + duplicate.get().address().hostPort() + ": set another barnabas.broker-id for this broker")
                 : Optional.empty();
@@ -405,11 +405,11 @@ public final class ClusterFormationActor {
         return others.stream().allMatch(member -> member.isOlderThan(cluster.selfMember()));
     }
 
-    private @Nullable Long memberSince() {
-        if (memberSince == null && isAdmitted(cluster)) {
-            memberSince = System.nanoTime();
+    private @Nullable Long trackAdmission() {
+        if (admittedNanos == null && isAdmitted(cluster)) {
+            admittedNanos = System.nanoTime();
         }
-        return memberSince;
+        return admittedNanos;
     }
 
     /**
@@ -417,7 +417,7 @@ public final class ClusterFormationActor {
      * have seen it, and that waits as long as one of them is unreachable.
      */
     public static boolean isAdmitted(Cluster cluster) {
-        return LET_IN.contains(cluster.selfMember().status());
+        return ADMITTED_STATUSES.contains(cluster.selfMember().status());
     }
 
     private static boolean elapsed(@Nullable Long since, Duration duration) {

@@ -60,7 +60,7 @@ public final class ClusterPort extends AbstractActor {
     private final CompletableFuture<Done> bound;
     private final CompletableFuture<Done> unbound;
     private final ConnectedSockets sockets = new ConnectedSockets();
-    private final Unauthenticated unauthenticated = new Unauthenticated("cluster", Unauthenticated.FEW);
+    private final Unauthenticated unauthenticated = new Unauthenticated("cluster", Unauthenticated.INTERNAL_PORT_MAX);
     private @Nullable ActorRef socket;
     private int connections;
 

@@ -41,7 +41,7 @@ public final class Joining {
             return management.get().thenAccept(answers -> Bootstrap.begin(system, tls.get()));
         }
         Cluster cluster = Cluster.get(system.classicSystem());
-        List<Address> seeds = selfAnd(known, cluster.selfAddress());
+        List<Address> seeds = selfAndPeers(known, cluster.selfAddress());
         if (seeds.size() > 1) {
             return management.get().thenAccept(answers -> cluster.joinSeedNodes(seeds));
         }
@@ -50,7 +50,7 @@ public final class Joining {
     }
 
     /** This broker is the first of them, because Akka lets only the first one join itself. */
-    private static List<Address> selfAnd(KnownPeers known, Address self) {
+    private static List<Address> selfAndPeers(KnownPeers known, Address self) {
         List<Address> seeds = new ArrayList<>(List.of(self));
         known.read().values().stream()
                 .map(place -> new Address(self.protocol(), self.system(), place.host(), place.clusterPort()))

@@ -34,7 +34,7 @@ import scala.concurrent.duration.FiniteDuration;
 public class LinkDowning extends DowningProvider {
     private static final Logger LOG = LoggerFactory.getLogger(LinkDowning.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
-    private static final Set<MemberStatus> NOT_LET_IN = Set.of(MemberStatus.joining(), MemberStatus.weaklyUp());
+    private static final Set<MemberStatus> JOINING_STATUSES = Set.of(MemberStatus.joining(), MemberStatus.weaklyUp());
 
     /** Called by Akka. */
     public LinkDowning(ActorSystem system) {}
@@ -65,7 +65,7 @@ public class LinkDowning extends DowningProvider {
             return ID.get(system);
         }
 
-        public void is(BrokerId self, Supplier<Set<BrokerId>> voters, ReplicationLinks links) {
+        public void set(BrokerId self, Supplier<Set<BrokerId>> voters, ReplicationLinks links) {
             sources = new Sources(self, voters, links);
         }
     }
@@ -111,7 +111,7 @@ public class LinkDowning extends DowningProvider {
                         && !member.status().equals(MemberStatus.down())) {
                     String node = member.uniqueAddress().toString();
                     boolean unreachable = state.getUnreachable().contains(member);
-                    boolean up = !NOT_LET_IN.contains(member.status());
+                    boolean up = !JOINING_STATUSES.contains(member.status());
                     peers.put(node, new Downing.Peer(node, broker.get(), unreachable, up));
                     addresses.put(node, member.address());
                 }

@@ -14,22 +14,22 @@ import java.util.Set;
  */
 final class PeerHandshakes {
     private final Set<String> introduced = new HashSet<>();
-    private boolean formed;
+    private boolean hasCluster;
 
-    /** @param formed whether this broker already belongs to a cluster */
-    PeerHandshakes(boolean formed) {
-        this.formed = formed;
+    /** @param hasCluster whether this broker already belongs to a cluster */
+    PeerHandshakes(boolean hasCluster) {
+        this.hasCluster = hasCluster;
     }
 
     /** Earlier introductions no longer count, because they do not say which brokers belong to this cluster. */
-    void formed() {
-        formed = true;
+    void markFormed() {
+        hasCluster = true;
         introduced.clear();
     }
 
     /** Whether this broker must introduce itself to {@code node} and ask for an answer. */
     boolean needsReplyFrom(String node) {
-        return !formed || !introduced.contains(node);
+        return !hasCluster || !introduced.contains(node);
     }
 
     /**
@@ -40,7 +40,7 @@ final class PeerHandshakes {
      */
     boolean onIntroduction(String node, boolean wantsReply) {
         introduced.add(node);
-        return formed && wantsReply;
+        return hasCluster && wantsReply;
     }
 
     /** Forgets all other brokers. They introduce themselves again when they come back. */

@@ -67,7 +67,7 @@ public final class QuorumJoinDecider implements JoinDecider {
 
     static final String BLOCKING_DISPATCHER = "barnabas.blocking-dispatcher";
     private static final Duration OTHER_CLUSTER_CHECK_INTERVAL = Duration.ofSeconds(5);
-    private static final int OUTSIDE_MAX_MS = 2000;
+    private static final int QUERY_TIMEOUT_MS = 2000;
     private static final int CONNECT_MAX_MS = 500;
     /** Brokers start faster than this. After this time, the log says what the broker waits for. */
     private static final long REPORT_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -82,7 +82,7 @@ public final class QuorumJoinDecider implements JoinDecider {
     private final BootstrapPromise promise;
     private final SeedRequests requests;
     /** The seeds that are being asked why they do not answer. */
-    private final Set<String> diagnosed = ConcurrentHashMap.newKeySet();
+    private final Set<String> diagnosing = ConcurrentHashMap.newKeySet();
 
     private final long began = System.nanoTime();
     private long loggedNanos = began;
@@ -123,7 +123,7 @@ public final class QuorumJoinDecider implements JoinDecider {
         seeds.keySet().forEach(seed -> answers.put(seed, null));
         information.getSeedNodesObservations().forEach(seen -> answers.put(name(seen.contactPoint()), toAnswer(seen)));
         Step step = promise.nextStep(answers, members(), nowMs());
-        List<String> toProbe = promise.seedsToProbe(nowMs());
+        List<String> toProbe = promise.takeSeedsToProbe(nowMs());
         seeds.forEach((name, seed) -> {
             if (toProbe.contains(name)) {
                 tryPort(name, seed);
@@ -131,11 +131,11 @@ public final class QuorumJoinDecider implements JoinDecider {
         });
         return step instanceof Ask ask
                 ? FutureConverters.asScala(ask(ask.request(), ask.nodes(), ask.waitMs())
-                        .thenApply(replies -> decision(promise.onReplies(ask, replies, nowMs()))))
-                : Future.successful(decision(step));
+                        .thenApply(replies -> applyStep(promise.onReplies(ask, replies, nowMs()))))
+                : Future.successful(applyStep(step));
     }
 
-    private JoinDecision decision(Step step) {
+    private JoinDecision applyStep(Step step) {
         if (step instanceof BootstrapPromise.Begin) {
             LOG.info("this broker begins a cluster");
             status.waitsFor(null);
@@ -193,7 +193,7 @@ public final class QuorumJoinDecider implements JoinDecider {
         if (!cluster.isEmpty()) {
             promise.seedsOutside(cluster).forEach(this::identify);
         }
-        ask(BootstrapPromise.membershipQuery(self.toString()), outside, OUTSIDE_MAX_MS)
+        ask(BootstrapPromise.membershipQuery(self.toString()), outside, QUERY_TIMEOUT_MS)
                 .thenAccept(replies -> {
                     promise.reasonToLeave(replies.values(), members())
                             .ifPresentOrElse(
@@ -229,10 +229,10 @@ public final class QuorumJoinDecider implements JoinDecider {
 
     /** In the first seconds, seeds are just busy with their own start. */
     private void diagnose(String seed) {
-        if (nowMs() >= SeedStates.SILENT_MS && diagnosed.add(seed)) {
+        if (nowMs() >= SeedStates.SILENT_MS && diagnosing.add(seed)) {
             requests.failureReason(seed).thenAccept(failureReason -> {
                 failureReason.ifPresent(reason -> promise.onSeedFailed(seed, reason));
-                diagnosed.remove(seed);
+                diagnosing.remove(seed);
             });
         }
     }

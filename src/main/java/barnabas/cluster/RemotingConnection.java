@@ -64,7 +64,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
             RemotingSenders senders,
             LogThrottle<String> warnings) {
         void warn(InetAddress peer, String reason) {
-            if (warnings.admits(peer.getHostAddress(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+            if (warnings.tryAdmit(peer.getHostAddress(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
                 LOG.warn("cluster peer={} closed: {}", peer.getHostAddress(), reason);
             }
         }
@@ -175,7 +175,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
 
     private void requireBroker(BrokerCertificates brokers) throws ProtocolException {
         if (!brokers.isBrokerCertificate(peer.certificate())) {
-            throw refusal("its certificate does not contain the DNS name " + brokers.name()
+            throw reportRefusal("its certificate does not contain the DNS name " + brokers.name()
                     + ", so it is not that of a broker");
         }
     }
@@ -184,7 +184,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
         if (certificates != null) {
             for (BrokerId claimed : shared.senders().claimedBy(envelope)) {
                 if (!certificates.isCertificateOf(claimed.value(), peer.certificate())) {
-                    throw refusal("its certificate is not that of broker-id=" + claimed);
+                    throw reportRefusal("its certificate is not that of broker-id=" + claimed);
                 }
             }
         }
@@ -216,7 +216,7 @@ final class RemotingConnection extends AbstractActorWithTimers {
         remotingTcp = getSender();
         remotingTcp.tell(TcpMessage.register(self), self);
         BrokerCertificates own = certificates;
-        akka = (own == null ? Channels.PLAIN : Channels.tls(() -> own.files().toItself(true)))
+        akka = (own == null ? Channels.PLAIN : Channels.tls(() -> own.files().loopback(true)))
                 .open(socket, () -> self.tell(Signal.AKKA_READY, self));
         onSignal(Signal.AKKA_READY);
     }
@@ -244,13 +244,13 @@ final class RemotingConnection extends AbstractActorWithTimers {
         }
     }
 
-    private ProtocolException refusal(String reason) {
+    private ProtocolException reportRefusal(String reason) {
         reportFailedLogin(reason);
         return new ProtocolException(reason);
     }
 
     private void reportFailedLogin(String reason) {
-        shared.settings().events().tell(FailedLogin.event("cluster", accepted.from(), reason));
+        shared.settings().events().emit(FailedLogin.event("cluster", accepted.from(), reason));
     }
 
     private void close(String reason) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemotingFrames {
     private static final int MAGIC = 0x414B4B41;
-    private static final int CONNECTION_HEAD = 5;
+    private static final int PREAMBLE_BYTES = 5;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     /**
@@ -29,7 +29,7 @@ final class RemotingFrames {
     /** Only appended to, because the frames that were returned share its array. */
     private ByteBuffer received = NOTHING;
 
-    private int lengthAt = CONNECTION_HEAD;
+    private int lengthAt = PREAMBLE_BYTES;
 
     RemotingFrames(long envelopeMax) {
         this.envelopeMax = envelopeMax;

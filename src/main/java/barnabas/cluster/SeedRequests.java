@@ -48,10 +48,11 @@ final class SeedRequests {
 
     /** Why a seed with an open port gives no answer; empty if it does, or is only slow. Never fails. */
     CompletionStage<Optional<String>> failureReason(String seed) {
-        return ask(seed).handle((response, failure) -> response == null ? of(failure) : of(response));
+        return ask(seed)
+                .handle((response, failure) -> response == null ? describeFailure(failure) : describeFailure(response));
     }
 
-    private static Optional<String> of(Response response) {
+    private static Optional<String> describeFailure(Response response) {
         if (response.status().isSuccess()) {
             return Optional.empty();
         }
@@ -61,7 +62,7 @@ final class SeedRequests {
                 + response.status().intValue() + " (" + detail.substring(0, Math.min(detail.length(), TEXT_MAX)) + ")");
     }
 
-    private Optional<String> of(Throwable failure) {
+    private Optional<String> describeFailure(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLException handshake) {
                 return Optional.of("fails the handshake of TLS ("

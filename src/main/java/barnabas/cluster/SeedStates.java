@@ -32,7 +32,7 @@ final class SeedStates {
     static final long SILENT_MS = 3000;
 
     /** A seed that has not answered for this long may have ended. */
-    private static final long DOUBT_MS = 700;
+    private static final long PROBE_AFTER_MS = 700;
 
     private static final long TRY_EVERY_MS = 1000;
 
@@ -40,7 +40,7 @@ final class SeedStates {
      * {@link #update} is called several times a second. After a longer gap, this broker itself was paused, and the
      * silence of the others means nothing.
      */
-    private static final long ASLEEP_MS = 2500;
+    private static final long LOCAL_PAUSE_MS = 2500;
 
     private static final class Seed {
         private long sinceMs;
@@ -71,7 +71,7 @@ final class SeedStates {
         long before = updatedMs;
         long sleptMs = nowMs - before;
         updatedMs = nowMs;
-        if (sleptMs > ASLEEP_MS) {
+        if (sleptMs > LOCAL_PAUSE_MS) {
             seeds.values().forEach(seed -> seed.sinceMs += sleptMs);
             requesters.replaceAll((node, askedMs) -> askedMs > before ? askedMs : askedMs + sleptMs);
         }
@@ -151,10 +151,10 @@ final class SeedStates {
     }
 
     /** The seeds whose ports must be tested now, see {@link #onRefused}. */
-    List<String> seedsToProbe(long nowMs) {
+    List<String> takeSeedsToProbe(long nowMs) {
         List<String> toProbe = new ArrayList<>();
         seeds.forEach((name, seed) -> {
-            boolean quiet = seed.answer == null || nowMs - seed.sinceMs >= DOUBT_MS;
+            boolean quiet = seed.answer == null || nowMs - seed.sinceMs >= PROBE_AFTER_MS;
             if (quiet && nowMs - seed.triedMs >= TRY_EVERY_MS) {
                 seed.triedMs = nowMs;
                 toProbe.add(name);

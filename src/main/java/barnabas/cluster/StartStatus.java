@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class StartStatus implements Extension {
     private static final Id ID = new Id();
 
-    private volatile boolean serves;
+    private volatile boolean serving;
     private volatile @Nullable String waitsFor;
 
     public static StartStatus of(ActorSystem system) {
@@ -26,16 +26,16 @@ public final class StartStatus implements Extension {
     }
 
     public @Nullable String waitsFor() {
-        return serves ? null : waitsFor;
+        return serving ? null : waitsFor;
     }
 
     /** From now on, the broker serves clients. */
-    public void serves() {
-        serves = true;
+    public void markServing() {
+        serving = true;
     }
 
     public boolean isServing() {
-        return serves;
+        return serving;
     }
 
     private static final class Id extends AbstractExtensionId<StartStatus> {

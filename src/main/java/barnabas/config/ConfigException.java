@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean mayHeal;
+    private final boolean isTemporary;
 
     public ConfigException(String message) {
         this(message, null, false);
@@ -16,9 +16,9 @@ public final class ConfigException extends RuntimeException {
         this(message, cause, false);
     }
 
-    private ConfigException(String message, @Nullable Throwable cause, boolean mayHeal) {
+    private ConfigException(String message, @Nullable Throwable cause, boolean isTemporary) {
         super(message, cause);
-        this.mayHeal = mayHeal;
+        this.isTemporary = isTemporary;
     }
 
     /** A later start may succeed although nobody has changed anything, for example when the network is up. */
@@ -26,7 +26,7 @@ public final class ConfigException extends RuntimeException {
         return new ConfigException(message, cause, true);
     }
 
-    public boolean mayHeal() {
-        return mayHeal;
+    public boolean isTemporary() {
+        return isTemporary;
     }
 }

@@ -55,12 +55,12 @@ public final class DoubtfulTimes {
         String text = text(setting, node);
         Duration time = node.getDuration(setting.name());
         if (time.isNegative()) {
-            return negative(setting, text, time).map(meaning -> "is " + text + ", which " + meaning);
+            return negativeWarning(setting, text, time).map(meaning -> "is " + text + ", which " + meaning);
         }
         return lacksUnit(text) && !time.isZero() ? Optional.of(withoutUnit(text, "")) : Optional.empty();
     }
 
-    private static Optional<String> negative(Setting<?> setting, String text, Duration time) {
+    private static Optional<String> negativeWarning(Setting<?> setting, String text, Duration time) {
         if (!setting.type().equals(ValueType.TIME)) {
             String unlimited = setting.type().equals(ValueType.MILLIS_OR_UNLIMITED) ? "-1" : "0";
             return text.equals(unlimited)

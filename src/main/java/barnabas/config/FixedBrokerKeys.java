@@ -96,7 +96,7 @@ final class FixedBrokerKeys {
      * Kafka can change these while it runs, and Barnabas cannot. They are refused, because operators who set them rely
      * on them.
      */
-    private static final Set<String> ONLY_HERE = words(
+    private static final Set<String> DYNAMIC_IN_KAFKA = words(
             """
             config.providers cordoned.log.dirs listener.security.protocol.map listeners metric.reporters principal.builder.class
             """);
@@ -108,7 +108,7 @@ final class FixedBrokerKeys {
 
     static boolean contains(String name) {
         return OF_KAFKA.contains(name)
-                || ONLY_HERE.contains(name)
+                || DYNAMIC_IN_KAFKA.contains(name)
                 || PREFIXES.stream().anyMatch(name::startsWith);
     }
 

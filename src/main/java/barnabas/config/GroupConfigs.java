@@ -71,7 +71,7 @@ public final class GroupConfigs {
         }
 
         Outcome validateBounds(Map<String, String> configs, BrokerConfigLayers broker) {
-            Duration own = own(configs, setting);
+            Duration own = configuredTime(configs, setting);
             if (own != null && own.compareTo(broker.value(least)) < 0) {
                 return invalid(name() + " must not be below " + least.brokerName());
             }
@@ -87,10 +87,10 @@ public final class GroupConfigs {
 
     /** A time that is set for a group. Returns {@code otherwise} if none is set, or if it cannot be read. */
     public static Duration time(Map<String, String> configs, Setting<Duration> setting, Duration otherwise) {
-        return Objects.requireNonNullElse(own(configs, setting), otherwise);
+        return Objects.requireNonNullElse(configuredTime(configs, setting), otherwise);
     }
 
-    private static @Nullable Duration own(Map<String, String> configs, Setting<Duration> setting) {
+    private static @Nullable Duration configuredTime(Map<String, String> configs, Setting<Duration> setting) {
         ConfigKey key = Objects.requireNonNull(setting.groupKey());
         return setting.parsed(key, configs.get(key.name));
     }

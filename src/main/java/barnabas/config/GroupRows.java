@@ -109,7 +109,7 @@ public final class GroupRows {
 
     public static final Setting<List<String>> CONSUMER_ASSIGNORS = ROWS.setting(
                     "groups.consumer.assignors", ValueType.LIST, List.of("uniform", "range"))
-            .shown("group.consumer.assignors")
+            .toolsName("group.consumer.assignors")
             .doc("The assignors that members can choose. The first one is the default.");
 
     public static final Setting<String> CONSUMER_MIGRATION_POLICY = ROWS.setting(
@@ -120,7 +120,7 @@ public final class GroupRows {
 
     static {
         ROWS.onlyKafka(ValueType.INTEGER, 1_000)
-                .shown("group.consumer.assignment.interval.ms")
+                .toolsName("group.consumer.assignment.interval.ms")
                 .changeable(Change.SINCE_LEVEL_2)
                 .group(
                         "consumer.assignment.interval.ms",

@@ -12,7 +12,7 @@ import java.util.Set;
 /** Finds unknown settings below {@code barnabas} in a user's configuration, and the names that were probably meant. */
 public final class KnownKeys {
     /** Akka checks its own settings, so everything below these is left to it. */
-    private static final Set<String> OPEN = Set.of("akka", "blocking-dispatcher");
+    private static final Set<String> UNCHECKED = Set.of("akka", "blocking-dispatcher");
 
     /** The settings of each listener in {@code kafka.listeners}, whatever its name is. */
     public static final Config LISTENER = ConfigFactory.parseString(
@@ -20,7 +20,7 @@ public final class KnownKeys {
                     + " client-certificates = \"\", mechanisms = [],"
                     + " tls { certificate = \"\", key = \"\", key-password = \"\", ca = \"\", ca-password = \"\" }");
 
-    private static final String LISTENERS = "kafka.listeners.";
+    private static final String LISTENERS_PREFIX = "kafka.listeners.";
 
     private KnownKeys() {}
 
@@ -38,10 +38,10 @@ public final class KnownKeys {
      * the user.
      */
     private static void requireInside(ConfigObject given, ConfigObject own) {
-        Set<String> known = below("");
+        Set<String> known = keysBelow("");
         for (Map.Entry<String, ConfigValue> entry : given.entrySet()) {
             String key = entry.getKey();
-            if (known.contains(key) && !OPEN.contains(key) && !own.containsKey(key)) {
+            if (known.contains(key) && !UNCHECKED.contains(key) && !own.containsKey(key)) {
                 throw new ConfigException(
                         "'" + key + "' (" + entry.getValue().origin().description()
                                 + ") is outside of 'barnabas'; did you mean 'barnabas." + key + "'?");
@@ -51,28 +51,28 @@ public final class KnownKeys {
 
     /** @param section empty, or a path that ends with a dot */
     private static void require(String section, ConfigObject given) {
-        Set<String> known = below(section);
+        Set<String> known = keysBelow(section);
         for (Map.Entry<String, ConfigValue> entry : given.entrySet()) {
-            if (!known.contains(entry.getKey()) && !section.equals(LISTENERS)) {
+            if (!known.contains(entry.getKey()) && !section.equals(LISTENERS_PREFIX)) {
                 throw new ConfigException(unknown("barnabas." + section, entry, known));
             }
             String inner = section + entry.getKey() + ".";
             if (entry.getValue() instanceof ConfigObject values
-                    && (inner.equals(LISTENERS) || !below(inner).isEmpty())) {
+                    && (inner.equals(LISTENERS_PREFIX) || !keysBelow(inner).isEmpty())) {
                 require(inner, values);
             }
         }
     }
 
     /** The next parts of all names in a section. There are none below a setting. */
-    private static Set<String> below(String section) {
-        if (section.startsWith(LISTENERS)) {
-            String inside = section.substring(section.indexOf('.', LISTENERS.length()) + 1);
+    private static Set<String> keysBelow(String section) {
+        if (section.startsWith(LISTENERS_PREFIX)) {
+            String inside = section.substring(section.indexOf('.', LISTENERS_PREFIX.length()) + 1);
             ConfigValue values =
                     inside.isEmpty() ? LISTENER.root() : LISTENER.root().get(inside.substring(0, inside.length() - 1));
             return values instanceof ConfigObject names ? names.keySet() : Set.of();
         }
-        Set<String> names = new LinkedHashSet<>(section.isEmpty() ? OPEN : Set.of());
+        Set<String> names = new LinkedHashSet<>(section.isEmpty() ? UNCHECKED : Set.of());
         Settings.ofFile()
                 .map(Setting::name)
                 .filter(name -> name.startsWith(section))

@@ -27,13 +27,13 @@ public final class LimitRows {
 
     public static final Setting<Integer> CONNECTIONS = ROWS.integer("limits.connections", 10_000)
             .limits(atLeast(1))
-            .unusable("max.connections")
+            .refusedInFile("max.connections")
             .changeable(Change.SINCE_LEVEL_2)
             .doc("The largest number of connections from Kafka clients at a time, on each listener.");
 
     public static final Setting<Integer> CONNECTIONS_PER_IP = ROWS.integer("limits.connections-per-ip", 5_000)
             .limits(atLeast(1))
-            .unusable("max.connections.per.ip")
+            .refusedInFile("max.connections.per.ip")
             .changeable(Change.SINCE_LEVEL_2)
             .doc("The largest number of connections from one address.");
 
@@ -68,7 +68,7 @@ public final class LimitRows {
             .doc("Idempotent producers that one partition remembers.");
 
     public static final Setting<Duration> PRODUCER_AGE = ROWS.time("limits.producer-age", Duration.ofDays(1))
-            .shown("producer.id.expiration.ms")
+            .toolsName("producer.id.expiration.ms")
             .changeable(Change.SINCE_LEVEL_2)
             .kafkaLimits(Range.atLeast(1))
             .doc("How long an idempotent producer is remembered after its last batch.");
@@ -84,7 +84,7 @@ public final class LimitRows {
     private static Setting<Long> throttled(String name) {
         return ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
                 .limits(atLeast(0L))
-                .shown(name)
+                .toolsName(name)
                 .changeable(Change.SINCE_FIRST_RELEASE)
                 .doc("Limit in bytes per second for replicas that are new to their partition and listed in the topic's "
                         + name.replace(".rate", ".replicas") + ".");

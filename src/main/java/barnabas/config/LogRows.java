@@ -20,7 +20,7 @@ public final class LogRows {
 
     public static final Setting<String> FLUSH = ROWS.text("log.flush", TopicConfigs.FLUSH_ACKED)
             .limits(Limits.oneOf(TopicConfigs.FLUSH_ACKED, TopicConfigs.FLUSH_OS))
-            .shown(TopicConfigs.FLUSH)
+            .toolsName(TopicConfigs.FLUSH)
             .topic(TopicConfigs.FLUSH)
             .kafkaDoc(
                     "acked: a batch counts as written on a replica when it is flushed to the disk, and no consumer sees"
@@ -69,7 +69,7 @@ public final class LogRows {
 
     public static final Setting<Integer> CLEANER_THREADS = ROWS.integer("log.cleaner.threads", 1)
             .limits(atLeast(1))
-            .shown("log.cleaner.threads")
+            .toolsName("log.cleaner.threads")
             .changeable(Change.SINCE_LEVEL_2)
             .doc("How many logs are compacted at a time.");
 
@@ -106,18 +106,18 @@ public final class LogRows {
 
     static final Setting<Integer> INDEX_INTERVAL_BYTES = ROWS.onlyKafka(ValueType.INTEGER, 4096)
             .limits(atLeast(0))
-            .shown("log.index.interval.bytes")
+            .toolsName("log.index.interval.bytes")
             .topic(INDEX_INTERVAL_BYTES_CONFIG)
             .doc(INDEX_INTERVAL_BYTES_DOC);
 
     static final Setting<Long> FLUSH_MESSAGES = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(1L))
-            .shown("log.flush.interval.messages")
+            .toolsName("log.flush.interval.messages")
             .topic(FLUSH_MESSAGES_INTERVAL_CONFIG)
             .doc("1 means " + TopicConfigs.FLUSH + "=" + TopicConfigs.FLUSH_ACKED + ". Other values have no effect.");
 
     static final Setting<List<String>> CLEANUP_POLICY = ROWS.onlyKafka(ValueType.LIST, List.of(CLEANUP_POLICY_DELETE))
-            .shown("log.cleanup.policy")
+            .toolsName("log.cleanup.policy")
             .topic(CLEANUP_POLICY_CONFIG)
             .kafkaLimits(ValidList.in(CLEANUP_POLICY_COMPACT, CLEANUP_POLICY_DELETE))
             .doc(CLEANUP_POLICY_DOC);
@@ -125,25 +125,25 @@ public final class LogRows {
     static final Setting<Long> DELETE_RETENTION_MS = ROWS.onlyKafka(
                     ValueType.LONG, ofDays(1).toMillis())
             .limits(atLeast(0L))
-            .shown("log.cleaner.delete.retention.ms")
+            .toolsName("log.cleaner.delete.retention.ms")
             .topic(DELETE_RETENTION_MS_CONFIG)
             .doc(DELETE_RETENTION_MS_DOC);
 
     static final Setting<Long> MIN_COMPACTION_LAG_MS = ROWS.onlyKafka(ValueType.LONG, 0L)
             .limits(atLeast(0L))
-            .shown("log.cleaner.min.compaction.lag.ms")
+            .toolsName("log.cleaner.min.compaction.lag.ms")
             .topic(MIN_COMPACTION_LAG_MS_CONFIG)
             .doc(MIN_COMPACTION_LAG_MS_DOC);
 
     static final Setting<Long> MAX_COMPACTION_LAG_MS = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(1L))
-            .shown("log.cleaner.max.compaction.lag.ms")
+            .toolsName("log.cleaner.max.compaction.lag.ms")
             .topic(MAX_COMPACTION_LAG_MS_CONFIG)
             .doc(MAX_COMPACTION_LAG_MS_DOC);
 
     static final Setting<Double> MIN_CLEANABLE_DIRTY_RATIO = ROWS.onlyKafka(ValueType.FRACTION, 0.5)
             .kafkaLimits(Range.between(0, 1))
-            .shown("log.cleaner.min.cleanable.ratio")
+            .toolsName("log.cleaner.min.cleanable.ratio")
             .topic(MIN_CLEANABLE_DIRTY_RATIO_CONFIG)
             .doc(MIN_CLEANABLE_DIRTY_RATIO_DOC);
 

@@ -71,11 +71,11 @@ public final class NodeRows {
 
     static {
         ROWS.onlyKafka(ValueType.LIST, List.of())
-                .shown("listeners")
+                .toolsName("listeners")
                 .kafkaDefault(null)
                 .doc("The address on which this broker listens for Kafka clients.");
         ROWS.onlyKafka(ValueType.LIST, List.of())
-                .shown("advertised.listeners")
+                .toolsName("advertised.listeners")
                 .kafkaDefault(null)
                 .doc("The address at which Kafka clients reach this broker.");
     }

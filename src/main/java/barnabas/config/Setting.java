@@ -92,7 +92,7 @@ public record Setting<T>(
     }
 
     /** A setting of the same kind at another place of the file. */
-    public Setting<T> at(String place) {
+    public Setting<T> withName(String place) {
         return new Setting<>(
                 place,
                 type,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *         .kafka("log.roll.ms")       // also a name in the file, and the name in kafka-configs
  *         .alias("log.roll.hours")    // also a name in the file, in another unit
  *         .topic("segment.ms")        // the name for a single topic
- *         .says("A segment of this age is closed even if it is not full.");
+ *         .doc("A segment of this age is closed even if it is not full.");
  * }</pre>
  */
 final class SettingBuilder<T> {
@@ -34,7 +34,7 @@ final class SettingBuilder<T> {
     private Limits<? super T> limits = value -> null;
     private List<String> variables = List.of();
     private final List<KafkaName> aliases = new ArrayList<>();
-    private final List<KafkaName> unusable = new ArrayList<>();
+    private final List<KafkaName> refusedInFile = new ArrayList<>();
     private final List<Key> brokerKeys = new ArrayList<>();
     private @Nullable Key topicKey;
     private @Nullable Key groupKey;
@@ -65,7 +65,7 @@ final class SettingBuilder<T> {
 
     /** Kafka's name in the configuration file and in Kafka's tools, which see the type {@code kafkas}. */
     SettingBuilder<T> kafka(String kafka, ConfigDef.Type kafkas) {
-        return alias(kafka).shown(kafka, kafkas);
+        return alias(kafka).toolsName(kafka, kafkas);
     }
 
     SettingBuilder<T> kafka(String kafka) {
@@ -79,19 +79,19 @@ final class SettingBuilder<T> {
     }
 
     /** A name of Kafka's that only Kafka's tools can use. */
-    SettingBuilder<T> shown(String kafka, ConfigDef.Type kafkas) {
+    SettingBuilder<T> toolsName(String kafka, ConfigDef.Type kafkas) {
         brokerKeys.add(new Key(kafka, kafkas));
         return this;
     }
 
-    SettingBuilder<T> shown(String kafka) {
-        return shown(kafka, type.ofKafka());
+    SettingBuilder<T> toolsName(String kafka) {
+        return toolsName(kafka, type.ofKafka());
     }
 
     /** The same for a name that HOCON would confuse with another. The configuration file refuses it with our name. */
-    SettingBuilder<T> unusable(String kafka) {
-        unusable.add(KafkaName.of(kafka, name));
-        return shown(kafka);
+    SettingBuilder<T> refusedInFile(String kafka) {
+        refusedInFile.add(KafkaName.of(kafka, name));
+        return toolsName(kafka);
     }
 
     /** The name of the setting for a single topic. */
@@ -149,7 +149,7 @@ final class SettingBuilder<T> {
                 limits,
                 variables,
                 List.copyOf(aliases),
-                List.copyOf(unusable),
+                List.copyOf(refusedInFile),
                 Collections.unmodifiableMap(definitions),
                 topicKey == null ? null : defined(topicKey, validator, documentation),
                 groupKey == null ? null : defined(groupKey, validator, groupDocumentation),

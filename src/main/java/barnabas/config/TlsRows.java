@@ -20,11 +20,11 @@ public final class TlsRows {
         /** The same settings in another section of the file. */
         public Files in(String section) {
             return new Files(
-                    certificate.at(section + ".certificate"),
-                    key.at(section + ".key"),
-                    keyPassword.at(section + ".key-password"),
-                    ca.at(section + ".ca"),
-                    caPassword.at(section + ".ca-password"));
+                    certificate.withName(section + ".certificate"),
+                    key.withName(section + ".key"),
+                    keyPassword.withName(section + ".key-password"),
+                    ca.withName(section + ".ca"),
+                    caPassword.withName(section + ".ca-password"));
         }
     }
 

@@ -145,7 +145,7 @@ public final class TopicConfigs {
      * @param topicConfigs what is set for the topic, by topic key
      */
     public static TopicSettings settings(Map<String, String> topicConfigs, BrokerConfigLayers broker) {
-        InForce topic = new InForce(topicConfigs, broker);
+        Layers topic = new Layers(topicConfigs, broker);
         return new TopicSettings(
                 cleanup(topic.value(LogRows.CLEANUP_POLICY)),
                 flush(topic),
@@ -170,7 +170,7 @@ public final class TopicConfigs {
     }
 
     /** What is set for a topic, and the layers below. */
-    private record InForce(Map<String, String> topicConfigs, BrokerConfigLayers broker) {
+    private record Layers(Map<String, String> topicConfigs, BrokerConfigLayers broker) {
         <T> T value(Setting<T> setting) {
             ConfigKey key = Objects.requireNonNull(setting.topicKey());
             T value = setting.parsed(key, topicConfigs.get(key.name));
@@ -179,13 +179,13 @@ public final class TopicConfigs {
     }
 
     /** In Kafka, an interval of one message means that every record is flushed before it is acknowledged. */
-    private static Flush flush(InForce topic) {
+    private static Flush flush(Layers topic) {
         return topic.value(LogRows.FLUSH).equals(FLUSH_OS) && topic.value(LogRows.FLUSH_MESSAGES) != 1
                 ? Flush.OS
                 : Flush.ACKED;
     }
 
-    private static TopicSettings.Compression compression(InForce topic) {
+    private static TopicSettings.Compression compression(Layers topic) {
         String type = topic.value(TopicRows.COMPRESSION_TYPE);
         int level =
                 switch (type) {

@@ -30,49 +30,49 @@ public final class TopicRows {
 
     static final Setting<String> TIMESTAMP_TYPE = ROWS.onlyKafka(ValueType.TEXT, "CreateTime")
             .limits(oneOf("CreateTime", "LogAppendTime"))
-            .shown("log.message.timestamp.type")
+            .toolsName("log.message.timestamp.type")
             .topic(MESSAGE_TIMESTAMP_TYPE_CONFIG)
             .doc(MESSAGE_TIMESTAMP_TYPE_DOC);
 
     static final Setting<Long> TIMESTAMP_BEFORE_MAX_MS = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(0L))
-            .shown("log.message.timestamp.before.max.ms")
+            .toolsName("log.message.timestamp.before.max.ms")
             .topic(MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG)
             .doc(MESSAGE_TIMESTAMP_BEFORE_MAX_MS_DOC);
 
     static final Setting<Long> TIMESTAMP_AFTER_MAX_MS = ROWS.onlyKafka(ValueType.LONG, 3_600_000L)
             .limits(atLeast(0L))
-            .shown("log.message.timestamp.after.max.ms")
+            .toolsName("log.message.timestamp.after.max.ms")
             .topic(MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG)
             .doc(MESSAGE_TIMESTAMP_AFTER_MAX_MS_DOC);
 
     static final Setting<String> COMPRESSION_TYPE = ROWS.onlyKafka(ValueType.TEXT, "producer")
             .limits(oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"))
-            .shown(COMPRESSION_TYPE_CONFIG)
+            .toolsName(COMPRESSION_TYPE_CONFIG)
             .topic(COMPRESSION_TYPE_CONFIG)
             .doc(COMPRESSION_TYPE_DOC);
 
     static final Setting<Integer> GZIP_LEVEL = ROWS.onlyKafka(ValueType.INTEGER, -1)
             .kafkaLimits(new TopicValidators.GzipLevel())
-            .shown(COMPRESSION_GZIP_LEVEL_CONFIG)
+            .toolsName(COMPRESSION_GZIP_LEVEL_CONFIG)
             .topic(COMPRESSION_GZIP_LEVEL_CONFIG)
             .doc(COMPRESSION_GZIP_LEVEL_DOC);
 
     static final Setting<Integer> LZ4_LEVEL = ROWS.onlyKafka(ValueType.INTEGER, 9)
             .limits(between(1, 17))
-            .shown(COMPRESSION_LZ4_LEVEL_CONFIG)
+            .toolsName(COMPRESSION_LZ4_LEVEL_CONFIG)
             .topic(COMPRESSION_LZ4_LEVEL_CONFIG)
             .doc(COMPRESSION_LZ4_LEVEL_DOC);
 
     static final Setting<Integer> ZSTD_LEVEL = ROWS.onlyKafka(ValueType.INTEGER, 3)
             .limits(between(-131_072, 22))
-            .shown(COMPRESSION_ZSTD_LEVEL_CONFIG)
+            .toolsName(COMPRESSION_ZSTD_LEVEL_CONFIG)
             .topic(COMPRESSION_ZSTD_LEVEL_CONFIG)
             .doc(COMPRESSION_ZSTD_LEVEL_DOC);
 
     static final Setting<Integer> MIN_IN_SYNC_REPLICAS = ROWS.onlyKafka(ValueType.INTEGER, 1)
             .limits(atLeast(1))
-            .shown(MIN_IN_SYNC_REPLICAS_CONFIG)
+            .toolsName(MIN_IN_SYNC_REPLICAS_CONFIG)
             .topic(MIN_IN_SYNC_REPLICAS_CONFIG)
             .doc(MIN_IN_SYNC_REPLICAS_DOC);
 

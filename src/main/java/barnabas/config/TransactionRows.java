@@ -40,14 +40,14 @@ public final class TransactionRows {
             .kafka("transactional.id.expiration.ms", INT)
             .doc("A transactional id is forgotten after this time without a transaction.");
 
-    public static final Setting<Duration> WAIT_MAX = ROWS.time("transactions.wait-max", Duration.ofSeconds(5))
+    public static final Setting<Duration> END_WAIT_MAX = ROWS.time("transactions.wait-max", Duration.ofSeconds(5))
             .doc("How long a request waits for the end of the producer's previous transaction.");
 
-    public static final Setting<Integer> IDS = ROWS.integer("transactions.ids-per-partition", 100_000)
+    public static final Setting<Integer> IDS_MAX = ROWS.integer("transactions.ids-per-partition", 100_000)
             .limits(atLeast(1))
             .doc("Transactional ids that one partition of __transaction_state holds.");
 
-    public static final Setting<Boolean> REPAIR = ROWS.bool("transactions.repair", true)
+    public static final Setting<Boolean> REPAIR_ENABLED = ROWS.bool("transactions.repair", true)
             .doc(
                     "Whether brokers abort hanging transactions, which no coordinator knows. Otherwise they only report them.");
 

@@ -224,7 +224,7 @@ public final class Controller {
             return;
         }
         long now = clock.millis();
-        MetadataEvents.refused(request, decision.answer(), now).forEach(settings.events()::tell);
+        MetadataEvents.refusalEvents(request, decision.answer(), now).forEach(settings.events()::emit);
         List<Event> newEvents = MetadataEvents.changes(request, decision.records(), plan.image(), now);
         if (plan.isEmpty() && decision.records().isEmpty()) {
             respond(replyTo, decision.answer());
@@ -322,7 +322,7 @@ public final class Controller {
         }
         plan.sendAnswers(appliedOffset);
         long now = clock.millis();
-        plan.events().forEach(event -> settings.events().tell(event.took(now - event.timeMs())));
+        plan.events().forEach(event -> settings.events().emit(event.took(now - event.timeMs())));
         if (plan.isSnapshot()) {
             snapshotDue = false; // may have been requested before the replayer had read this snapshot
             deleteBeforeSnapshot(leadership, plan.firstOffset());

@@ -71,7 +71,7 @@ public final class ControllerClient implements ControllerApi {
     public CompletionStage<List<Outcome>> deleteTopics(List<Uuid> topicIds, Duration timeout) {
         return askInChunks(
                 topicIds,
-                id -> RequestBytes.OBJECT,
+                id -> RequestBytes.OBJECT_BYTES,
                 timeout,
                 (piece, left) -> askForOutcomes(new ControllerRequest.DeleteTopics(piece), piece.size(), left));
     }

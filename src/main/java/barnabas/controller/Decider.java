@@ -26,14 +26,14 @@ import org.apache.kafka.common.Uuid;
 /** Passes each request to the class of {@code barnabas.metadata} that decides on it. Used by one actor. */
 final class Decider {
     private final TopicDefaults defaults;
-    private final List<BrokerId> founders;
+    private final List<BrokerId> initialVoters;
     private final Map<String, String> nodeConfigs;
     private final FeatureSupport features;
     private final Placement placement;
 
     Decider(ControllerSettings settings, Placement placement) {
         this.defaults = settings.defaults();
-        this.founders = settings.founders();
+        this.initialVoters = settings.founders();
         this.nodeConfigs = settings.nodeConfigs();
         this.features = settings.features();
         this.placement = placement;
@@ -81,13 +81,13 @@ final class Decider {
         if (request instanceof ControllerRequest.ChangeMetadataVoters change) {
             return mapAnswer(
                     change.add()
-                            ? MetadataVoters.add(image, founders, change.broker())
-                            : MetadataVoters.remove(image, founders, change.broker()),
+                            ? MetadataVoters.add(image, initialVoters, change.broker())
+                            : MetadataVoters.remove(image, initialVoters, change.broker()),
                     Decider::singleOutcome);
         }
         if (request instanceof ControllerRequest.RaiseFeatureLevel raise) {
             return mapAnswer(
-                    FeatureLevelChange.raise(image, founders, raise.level(), features), Decider::singleOutcome);
+                    FeatureLevelChange.raise(image, initialVoters, raise.level(), features), Decider::singleOutcome);
         }
         if (request instanceof ControllerRequest.ChangeAccess change) {
             return mapAnswer(
@@ -110,9 +110,9 @@ final class Decider {
         }
         List<MetadataRecord> records = new ArrayList<>(registered.records());
         if (image.brokers().isEmpty() && registered.answer().succeeded()) {
-            records.addAll(FeatureLevelChange.ofNewCluster(founders, features));
+            records.addAll(FeatureLevelChange.ofNewCluster(initialVoters, features));
         }
-        records.addAll(MetadataVoters.changesAtThreeBrokers(after, founders));
+        records.addAll(MetadataVoters.changesAtThreeBrokers(after, initialVoters));
         return new Decision<>(records, registered.answer());
     }
 

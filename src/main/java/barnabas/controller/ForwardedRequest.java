@@ -37,7 +37,7 @@ final class ForwardedRequest {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(25);
 
     /** A follower applies committed records within a few milliseconds (rule A6). */
-    private static final Duration APPLIED_EVERY = Duration.ofMillis(4);
+    private static final Duration APPLY_POLL_INTERVAL = Duration.ofMillis(4);
 
     /** After this time without an answer, a request that can be repeated is sent again. Remoting can lose messages. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
@@ -125,14 +125,14 @@ final class ForwardedRequest {
                 : Errors.NONE;
         boolean again = refusal == Errors.NOT_CONTROLLER
                 || (forward.request().repeatable() && refusal == Errors.REQUEST_TIMED_OUT);
-        return again ? seeking() : apply(answered.answer());
+        return again ? seeking() : awaitApplied(answered.answer());
     }
 
-    private Behavior<Command> apply(Controller.Answer answer) {
+    private Behavior<Command> awaitApplied(Controller.Answer answer) {
         if (route.applied().getAsLong() >= answer.reached()) {
             return answer(answer.answer());
         }
-        timers.startTimerWithFixedDelay(Wake.CHECK, APPLIED_EVERY);
+        timers.startTimerWithFixedDelay(Wake.CHECK, APPLY_POLL_INTERVAL);
         return phase(Errors.REQUEST_TIMED_OUT)
                 .onMessageEquals(
                         Wake.CHECK,

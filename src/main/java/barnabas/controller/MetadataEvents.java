@@ -146,7 +146,7 @@ final class MetadataEvents {
     }
 
     /** One event for each part of {@code request} that was refused. */
-    static List<Event> refused(ControllerRequest request, ControllerAnswer answer, long nowMs) {
+    static List<Event> refusalEvents(ControllerRequest request, ControllerAnswer answer, long nowMs) {
         if (request instanceof ControllerRequest.CreatePartitions question
                 && question.validateOnly()
                 && question.topics().stream().anyMatch(topic -> topic.totalCount() == 0)) {

@@ -163,37 +163,37 @@ final class MetadataFields extends SimpleModule {
             if (number < 0) {
                 return context.reportInputMismatch(PartitionImage.class, "a partition without a number");
             }
-            List<BrokerId> replicas = numbers(in);
+            List<BrokerId> replicas = readBrokerIds(in);
             if (in.currentToken() == JsonToken.END_ARRAY) {
                 return new PartitionImage(number, replicas);
             }
             byte[] ids = in.getBinaryValue();
             boolean moved = in.nextToken() == JsonToken.START_ARRAY;
-            List<BrokerId> founders = moved ? numbers(in) : replicas;
-            if (ids.length != ID_BYTES * founders.size()) {
+            List<BrokerId> initialVoters = moved ? readBrokerIds(in) : replicas;
+            if (ids.length != ID_BYTES * initialVoters.size()) {
                 return context.reportInputMismatch(
                         PartitionImage.class,
                         "expected 16 bytes for each of %d replicas, actual %d",
-                        founders.size(),
+                        initialVoters.size(),
                         ids.length);
             }
-            PartitionImage founded = new PartitionImage(number, founders, directories(ByteBuffer.wrap(ids)));
-            return moved ? moved(founded, replicas, in) : founded;
+            PartitionImage founded = new PartitionImage(number, initialVoters, directories(ByteBuffer.wrap(ids)));
+            return moved ? readReassignment(founded, replicas, in) : founded;
         }
 
-        private static PartitionImage moved(PartitionImage founded, List<BrokerId> replicas, JsonParser in)
+        private static PartitionImage readReassignment(PartitionImage founded, List<BrokerId> replicas, JsonParser in)
                 throws IOException {
             in.nextToken();
-            List<BrokerId> adding = numbers(in);
+            List<BrokerId> adding = readBrokerIds(in);
             in.nextToken();
-            List<BrokerId> removing = numbers(in);
+            List<BrokerId> removing = readBrokerIds(in);
             int epoch = in.nextIntValue(0);
             in.nextToken();
             return new PartitionImage(founded.partition(), replicas, founded.founders(), adding, removing, epoch);
         }
 
         /** Reads numbers up to the first token that is none. The parser stays at that token. */
-        private static List<BrokerId> numbers(JsonParser in) throws IOException {
+        private static List<BrokerId> readBrokerIds(JsonParser in) throws IOException {
             List<BrokerId> numbers = new ArrayList<>();
             while (in.nextToken() == JsonToken.VALUE_NUMBER_INT) {
                 numbers.add(new BrokerId(in.getIntValue()));

@@ -142,7 +142,7 @@ public final class MetadataReplayer {
         }
         context.getLog().info("metadata replay continues with the snapshot at={} after={}", logStart, appliedOffset);
         appliedOffset = logStart;
-        replay.skip();
+        replay.markGap();
         context.getSelf().tell(Wake.CONTINUE);
     }
 

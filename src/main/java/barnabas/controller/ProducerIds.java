@@ -47,7 +47,7 @@ public final class ProducerIds {
     }
 
     /** Requests a block if few ids are left. */
-    public void prepare() {
+    public void prefetch() {
         synchronized (this) {
             if (requestPending || remaining() > LEFT_MIN) {
                 return;
@@ -72,7 +72,7 @@ public final class ProducerIds {
                 answer.complete(ProducerId.refused(Errors.COORDINATOR_LOAD_IN_PROGRESS));
             }
         }
-        prepare();
+        prefetch();
         return answer;
     }
 
@@ -94,7 +94,7 @@ public final class ProducerIds {
         }
         answers.forEach(Runnable::run);
         if (allocated) {
-            prepare();
+            prefetch();
         }
     }
 

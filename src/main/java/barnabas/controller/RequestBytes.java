@@ -16,60 +16,65 @@ import org.jspecify.annotations.Nullable;
 
 /** Estimates the memory that a waiting request takes: its characters and numbers, and an allowance for each object. */
 final class RequestBytes {
-    static final long OBJECT = 64;
-    private static final long NUMBER = 24;
+    static final long OBJECT_BYTES = 64;
+    private static final long NUMBER_BYTES = 24;
 
     private RequestBytes() {}
 
     static long of(ControllerRequest request) {
         if (request instanceof ControllerRequest.CreateTopics create) {
-            return OBJECT + create.topics().stream().mapToLong(RequestBytes::of).sum();
+            return OBJECT_BYTES
+                    + create.topics().stream().mapToLong(RequestBytes::of).sum();
         }
         if (request instanceof ControllerRequest.DeleteTopics delete) {
-            return OBJECT + OBJECT * delete.topicIds().size();
+            return OBJECT_BYTES + OBJECT_BYTES * delete.topicIds().size();
         }
         if (request instanceof ControllerRequest.CreatePartitions create) {
-            return OBJECT + create.topics().stream().mapToLong(RequestBytes::of).sum();
+            return OBJECT_BYTES
+                    + create.topics().stream().mapToLong(RequestBytes::of).sum();
         }
         if (request instanceof ControllerRequest.ChangeConfigs change) {
-            return OBJECT
+            return OBJECT_BYTES
                     + change.changes().stream().mapToLong(RequestBytes::of).sum();
         }
         if (request instanceof ControllerRequest.AlterReassignments alter) {
-            return OBJECT
+            return OBJECT_BYTES
                     + alter.reassignments().stream().mapToLong(RequestBytes::of).sum();
         }
         if (request instanceof ControllerRequest.ChangeAccess change) {
-            return OBJECT
+            return OBJECT_BYTES
                     + change.changes().stream().mapToLong(RequestBytes::of).sum();
         }
         if (request instanceof ControllerRequest.EndReassignments end) {
-            return OBJECT + end.moved().stream().mapToLong(RequestBytes::of).sum();
+            return OBJECT_BYTES
+                    + end.moved().stream().mapToLong(RequestBytes::of).sum();
         }
-        return OBJECT;
+        return OBJECT_BYTES;
     }
 
     static long of(AccessChange change) {
         if (change instanceof AccessChange.SetCredential set) {
-            return 4 * OBJECT + set.user().length() + set.credential().value().length();
+            return 4 * OBJECT_BYTES
+                    + set.user().length()
+                    + set.credential().value().length();
         }
         if (change instanceof AccessChange.DeleteCredential delete) {
-            return 2 * OBJECT + delete.user().length();
+            return 2 * OBJECT_BYTES + delete.user().length();
         }
         if (change instanceof AccessChange.SetQuotas set) {
             QuotaEntity entity = set.entity();
-            return 4 * OBJECT
+            return 4 * OBJECT_BYTES
                     + length(entity.user())
                     + length(entity.clientId())
                     + length(entity.ip())
                     + set.limits().keySet().stream()
-                            .mapToLong(key -> OBJECT + key.length())
+                            .mapToLong(key -> OBJECT_BYTES + key.length())
                             .sum();
         }
         Acl acl = change instanceof AccessChange.CreateAcl create
                 ? create.acl()
                 : ((AccessChange.DeleteAcl) change).acl();
-        return 4 * OBJECT
+        return 4 * OBJECT_BYTES
                 + acl.name().length()
                 + acl.principal().length()
                 + acl.host().length();
@@ -81,26 +86,31 @@ final class RequestBytes {
 
     static long of(Reassignment reassignment) {
         List<BrokerId> replicas = reassignment.replicas();
-        return OBJECT + reassignment.topic().length() + ofBrokers(replicas == null ? List.of() : List.of(replicas));
+        return OBJECT_BYTES
+                + reassignment.topic().length()
+                + ofBrokers(replicas == null ? List.of() : List.of(replicas));
     }
 
     static long of(ReplicasMoved moved) {
-        return OBJECT + ofBrokers(List.of(moved.voters()));
+        return OBJECT_BYTES + ofBrokers(List.of(moved.voters()));
     }
 
     static long of(NewTopic topic) {
-        return OBJECT + topic.name().length() + ofBrokers(topic.assignment().values()) + of(topic.configs());
+        return OBJECT_BYTES
+                + topic.name().length()
+                + ofBrokers(topic.assignment().values())
+                + of(topic.configs());
     }
 
     static long of(MorePartitions more) {
-        return OBJECT + more.topic().length() + ofBrokers(more.assignment());
+        return OBJECT_BYTES + more.topic().length() + ofBrokers(more.assignment());
     }
 
     static long of(ConfigChanges changes) {
-        return OBJECT
+        return OBJECT_BYTES
                 + changes.name().length()
                 + changes.changes().stream()
-                        .mapToLong(change -> OBJECT + length(change))
+                        .mapToLong(change -> OBJECT_BYTES + length(change))
                         .sum();
     }
 
@@ -111,14 +121,15 @@ final class RequestBytes {
 
     private static long ofBrokers(Collection<List<BrokerId>> partitions) {
         return partitions.stream()
-                .mapToLong(brokers -> OBJECT + NUMBER * brokers.size())
+                .mapToLong(brokers -> OBJECT_BYTES + NUMBER_BYTES * brokers.size())
                 .sum();
     }
 
     private static long of(Map<String, String> configs) {
         return configs.entrySet().stream()
-                .mapToLong(entry ->
-                        OBJECT + entry.getKey().length() + entry.getValue().length())
+                .mapToLong(entry -> OBJECT_BYTES
+                        + entry.getKey().length()
+                        + entry.getValue().length())
                 .sum();
     }
 }

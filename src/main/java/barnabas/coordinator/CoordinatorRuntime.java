@@ -69,7 +69,7 @@ public final class CoordinatorRuntime<Q extends CoordinatorRequest<R>, R, W exte
 
     /** The error for requests at this moment. */
     public Errors refusal() {
-        if (!lead.holds()) {
+        if (!lead.isValid()) {
             return Errors.NOT_COORDINATOR;
         }
         return uncertain ? Errors.COORDINATOR_LOAD_IN_PROGRESS : Errors.NONE;
@@ -217,14 +217,14 @@ public final class CoordinatorRuntime<Q extends CoordinatorRequest<R>, R, W exte
     }
 
     void onTime() {
-        if (time.isDue() && refusal() == Errors.NONE) {
+        if (time.pollDue() && refusal() == Errors.NONE) {
             machine.onTime(lead.clock().trustedMillis().isPresent());
         }
     }
 
     /** The time after which {@link #onTime} has to be called. Null if the timer need not be set. */
-    @Nullable Duration newlyDue() {
-        return time.newlyDue(machine.dueMs(), refusal() == Errors.NONE);
+    @Nullable Duration updateTimer() {
+        return time.updateTimer(machine.dueMs(), refusal() == Errors.NONE);
     }
 
     /** Refuses all waiting requests, so that the clients look for the coordinator again. */

@@ -19,14 +19,14 @@ final class CoordinatorTime {
     private static final long GRACE_MS = 1000;
 
     /** If the wall clock differs from the coordinator's time by this much, it was changed after the takeover. */
-    private static final long SET_MS = 60_000;
+    private static final long CLOCK_JUMP_MS = 60_000;
 
     private final WallClock clock;
     private final LongSupplier nanos;
     private long anchorMs;
     private long anchorNanos;
     private long timerMs = Long.MAX_VALUE;
-    private boolean graced;
+    private boolean inGracePeriod;
 
     CoordinatorTime(WallClock clock, LongSupplier nanos) {
         this.clock = clock;
@@ -46,31 +46,31 @@ final class CoordinatorTime {
     /** Whether the broker's clock was wrong at the takeover, so that times in the state are wrong. */
     boolean wasWrong() {
         // This runs with each request, so it asks the shared clock watch only if the time looks wrong.
-        return Math.abs(clock.millis() - nowMs()) > SET_MS
+        return Math.abs(clock.millis() - nowMs()) > CLOCK_JUMP_MS
                 && clock.trustedMillis().isPresent();
     }
 
     /** Whether to handle what is due. Right after a pause of the broker, that has to wait for a second. */
-    boolean isDue() {
+    boolean pollDue() {
         long now = nowMs();
         if (timerMs > now) {
             return false;
         }
-        boolean late = now - timerMs > LATE_MS && !graced;
+        boolean late = now - timerMs > LATE_MS && !inGracePeriod;
         timerMs = Long.MAX_VALUE;
-        graced = late;
+        inGracePeriod = late;
         return !late;
     }
 
     /**
-     * The time after which {@link #isDue} has to be called. Null if the timer need not be set.
+     * The time after which {@link #pollDue} has to be called. Null if the timer need not be set.
      *
      * @param nextMs when something is due next
      * @param holds whether this broker may act as the coordinator now
      */
-    @Nullable Duration newlyDue(long nextMs, boolean holds) {
+    @Nullable Duration updateTimer(long nextMs, boolean holds) {
         long now = nowMs();
-        long due = graced || !holds ? now + GRACE_MS : nextMs;
+        long due = inGracePeriod || !holds ? now + GRACE_MS : nextMs;
         if (due >= timerMs || due == Long.MAX_VALUE) {
             return null;
         }

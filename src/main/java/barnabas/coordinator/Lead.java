@@ -16,7 +16,7 @@ public record Lead(Replica replica, int epoch, Work work, WallClock clock, LongS
     }
 
     /** Whether responses may be sent at this moment. */
-    public boolean holds() {
+    public boolean isValid() {
         Replica.Snapshot now = replica.snapshot();
         return now.leading() && now.leaderEpoch() == epoch;
     }

@@ -210,7 +210,7 @@ public final class PartitionCoordinator {
             if (!runtime.proceed()) {
                 return resign();
             }
-            Duration due = runtime.newlyDue();
+            Duration due = runtime.updateTimer();
             if (due != null) {
                 timers.startSingleTimer(Wake.TIME, due);
             }

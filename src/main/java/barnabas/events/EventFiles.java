@@ -104,7 +104,7 @@ final class EventFiles implements AutoCloseable {
     }
 
     /** Appends events, whose sequence numbers begin at {@link #nextSequence}. If this fails, they are lost. */
-    void append(List<KeptEvent> events) throws IOException {
+    void append(List<StoredEvent> events) throws IOException {
         if (events.isEmpty()) {
             return;
         }
@@ -117,8 +117,8 @@ final class EventFiles implements AutoCloseable {
         dropOldest();
     }
 
-    private static byte[] line(KeptEvent kept) {
-        return (EventJson.encode(kept) + "\n").getBytes(StandardCharsets.UTF_8);
+    private static byte[] line(StoredEvent stored) {
+        return (EventJson.encode(stored) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Appends as many events as fit into one file, but at least one. */
@@ -183,7 +183,7 @@ final class EventFiles implements AutoCloseable {
     /**
      * The events that match the filter, in the order of their sequence numbers. Reads only as many files as necessary.
      */
-    List<KeptEvent> find(EventFilter filter) throws IOException {
+    List<StoredEvent> find(EventFilter filter) throws IOException {
         List<Path> all;
         synchronized (files) {
             all = List.copyOf(files);
@@ -191,8 +191,8 @@ final class EventFiles implements AutoCloseable {
         return filter.after() >= 0 ? first(all, filter) : last(all, filter);
     }
 
-    private static List<KeptEvent> first(List<Path> all, EventFilter filter) throws IOException {
-        List<KeptEvent> found = new ArrayList<>();
+    private static List<StoredEvent> first(List<Path> all, EventFilter filter) throws IOException {
+        List<StoredEvent> found = new ArrayList<>();
         for (int i = 0; i < all.size() && found.size() < filter.limit(); i++) {
             boolean isBefore = i + 1 < all.size() && firstSequence(all.get(i + 1)) <= filter.after() + 1;
             if (!isBefore) {
@@ -205,10 +205,10 @@ final class EventFiles implements AutoCloseable {
         return found;
     }
 
-    private static List<KeptEvent> last(List<Path> all, EventFilter filter) throws IOException {
-        Deque<KeptEvent> found = new ArrayDeque<>();
+    private static List<StoredEvent> last(List<Path> all, EventFilter filter) throws IOException {
+        Deque<StoredEvent> found = new ArrayDeque<>();
         for (int i = all.size() - 1; i >= 0 && found.size() < filter.limit(); i--) {
-            List<KeptEvent> events = read(all.get(i));
+            List<StoredEvent> events = read(all.get(i));
             for (int j = events.size() - 1; j >= 0 && found.size() < filter.limit(); j--) {
                 if (filter.matches(events.get(j))) {
                     found.addFirst(events.get(j));
@@ -218,7 +218,7 @@ final class EventFiles implements AutoCloseable {
         return List.copyOf(found);
     }
 
-    private static List<KeptEvent> read(Path file) throws IOException {
+    private static List<StoredEvent> read(Path file) throws IOException {
         try {
             return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
         } catch (NoSuchFileException dropped) {
@@ -226,7 +226,7 @@ final class EventFiles implements AutoCloseable {
         }
     }
 
-    private static List<KeptEvent> parse(String lines) {
+    private static List<StoredEvent> parse(String lines) {
         return lines.lines().map(EventJson::decode).flatMap(Optional::stream).toList();
     }
 

@@ -42,9 +42,9 @@ public record EventFilter(
         return new EventFilter(topic, partition, group, kinds, ms, after, limit);
     }
 
-    boolean matches(KeptEvent kept) {
-        Event event = kept.event();
-        return kept.sequence() > after
+    boolean matches(StoredEvent stored) {
+        Event event = stored.event();
+        return stored.sequence() > after
                 && event.timeMs() >= sinceMs
                 && (kinds.isEmpty() || kinds.contains(event.kind()))
                 && (topic == null || topic.equals(event.topic()))

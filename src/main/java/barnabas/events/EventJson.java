@@ -24,12 +24,12 @@ public final class EventJson {
     private EventJson() {}
 
     /** The line without its line break. */
-    public static String encode(KeptEvent kept) {
-        Event event = kept.event();
+    public static String encode(StoredEvent stored) {
+        Event event = stored.event();
         ObjectNode json = MAPPER.createObjectNode();
-        json.put("sequence", kept.sequence());
+        json.put("sequence", stored.sequence());
         json.put("time", Instant.ofEpochMilli(event.timeMs()).toString());
-        json.put("broker", kept.broker());
+        json.put("broker", stored.broker());
         json.put("kind", event.kind().label());
         if (event.topic() != null) {
             json.put("topic", event.topic());
@@ -52,12 +52,12 @@ public final class EventJson {
     }
 
     /** Empty if the line is not an event, or is of a kind that only a newer version knows. */
-    public static Optional<KeptEvent> decode(String line) {
+    public static Optional<StoredEvent> decode(String line) {
         try {
             JsonNode json = MAPPER.readTree(line);
             long timeMs = Instant.parse(json.path("time").asText()).toEpochMilli();
             return EventKind.of(json.path("kind").asText())
-                    .map(kind -> new KeptEvent(
+                    .map(kind -> new StoredEvent(
                             json.path("sequence").asLong(), json.path("broker").asInt(), event(json, kind, timeMs)));
         } catch (JsonProcessingException | DateTimeException damaged) {
             return Optional.empty();

@@ -131,7 +131,7 @@ public enum EventKind {
      * Whether clients or a failing disk can cause any number of such events. If so, repetitions are counted instead of
      * kept.
      */
-    boolean isGathered() {
+    boolean isSummarized() {
         return gathered;
     }
 

@@ -24,7 +24,7 @@ public final class EventLog implements Events, AutoCloseable {
     static final int QUEUED_MAX = 10_000;
 
     /** The newest events stay in memory, for clients that poll for new ones. */
-    private static final int REMEMBERED = 1000;
+    private static final int CACHED_MAX = 1000;
 
     private static final int WRITTEN_AT_ONCE = 500;
     private static final long POLL_MS = 1000;
@@ -38,7 +38,7 @@ public final class EventLog implements Events, AutoCloseable {
     private final BlockingQueue<Event> queue = new ArrayBlockingQueue<>(QUEUED_MAX);
     private final AtomicLong lost = new AtomicLong();
     private final Repetitions repetitions = new Repetitions();
-    private final Deque<KeptEvent> newest = new ArrayDeque<>();
+    private final Deque<StoredEvent> newest = new ArrayDeque<>();
     private final Thread writer;
     private long end;
     private boolean failed;
@@ -65,8 +65,8 @@ public final class EventLog implements Events, AutoCloseable {
     }
 
     @Override
-    public void tell(Event event) {
-        if ((!event.kind().isGathered() || repetitions.isFirst(event)) && !queue.offer(event)) {
+    public void emit(Event event) {
+        if ((!event.kind().isSummarized() || repetitions.admit(event)) && !queue.offer(event)) {
             lost.incrementAndGet();
         }
     }
@@ -76,7 +76,7 @@ public final class EventLog implements Events, AutoCloseable {
      *
      * @param end the sequence number of the newest event of all
      */
-    public record Found(List<KeptEvent> events, long end) {}
+    public record Found(List<StoredEvent> events, long end) {}
 
     /** Finds events. Blocks to read files, unless the newest events in memory suffice. */
     public Found find(EventFilter filter) {
@@ -131,7 +131,7 @@ public final class EventLog implements Events, AutoCloseable {
 
     private void addCounted(List<Event> taken) {
         long now = clock.millis();
-        taken.addAll(repetitions.dueSummaries(now));
+        taken.addAll(repetitions.takeSummaries(now));
         long missed = lost.getAndSet(0);
         if (missed > 0) {
             taken.add(Event.of(EventKind.EVENTS_LOST, now, "more events happened than could be written")
@@ -141,9 +141,9 @@ public final class EventLog implements Events, AutoCloseable {
 
     private void store(List<Event> taken) {
         long sequence = files.nextSequence();
-        List<KeptEvent> events = new ArrayList<>(taken.size());
+        List<StoredEvent> events = new ArrayList<>(taken.size());
         for (Event event : taken) {
-            events.add(new KeptEvent(sequence++, broker, event));
+            events.add(new StoredEvent(sequence++, broker, event));
         }
         try {
             files.append(events);
@@ -157,7 +157,7 @@ public final class EventLog implements Events, AutoCloseable {
         synchronized (newest) {
             newest.addAll(events);
             end = sequence - 1;
-            while (newest.size() > REMEMBERED) {
+            while (newest.size() > CACHED_MAX) {
                 newest.removeFirst();
             }
         }

@@ -6,5 +6,5 @@ public interface Events {
     /** Ignores all events. */
     Events NONE = event -> {};
 
-    void tell(Event event);
+    void emit(Event event);
 }

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
  */
 public final class Printable {
     /** Control characters, characters that change the direction of text or are invisible, and line breaks. */
-    private static final Pattern OBEYED = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private Printable() {}
 
     /** The text, with {@code ?} in place of each such character. */
     public static String of(String text) {
-        return OBEYED.matcher(text).replaceAll("?");
+        return UNPRINTABLE.matcher(text).replaceAll("?");
     }
 }

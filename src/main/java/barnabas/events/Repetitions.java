@@ -44,7 +44,7 @@ final class Repetitions {
     private final Map<Key, Window> windows = new HashMap<>();
 
     /** Whether the event is new and must be stored. */
-    synchronized boolean isFirst(Event event) {
+    synchronized boolean admit(Event event) {
         Key key = new Key(
                 event.kind(),
                 event.topic(),
@@ -72,7 +72,7 @@ final class Repetitions {
     }
 
     /** One event for each window that has ended and had repetitions. */
-    synchronized List<Event> dueSummaries(long nowMs) {
+    synchronized List<Event> takeSummaries(long nowMs) {
         List<Event> due = new ArrayList<>();
         windows.values().removeIf(window -> {
             boolean over = Math.abs(nowMs - window.first.timeMs()) >= WINDOW_MS;

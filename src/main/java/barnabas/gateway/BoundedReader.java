@@ -32,32 +32,32 @@ final class BoundedReader implements Readable {
 
     @Override
     public byte readByte() {
-        return field(1).get();
+        return countField(1).get();
     }
 
     @Override
     public short readShort() {
-        return field(2).getShort();
+        return countField(2).getShort();
     }
 
     @Override
     public int readInt() {
-        return field(4).getInt();
+        return countField(4).getInt();
     }
 
     @Override
     public long readLong() {
-        return field(8).getLong();
+        return countField(8).getLong();
     }
 
     @Override
     public double readDouble() {
-        return field(8).getDouble();
+        return countField(8).getDouble();
     }
 
     @Override
     public byte[] readArray(int length) {
-        field(length);
+        countField(length);
         byte[] bytes = new byte[length];
         buffer.get(bytes);
         return bytes;
@@ -65,12 +65,12 @@ final class BoundedReader implements Readable {
 
     @Override
     public int readUnsignedVarint() {
-        return ByteUtils.readUnsignedVarint(field(1));
+        return ByteUtils.readUnsignedVarint(countField(1));
     }
 
     @Override
     public ByteBuffer readByteBuffer(int length) {
-        field(length);
+        countField(length);
         ByteBuffer slice = buffer.slice(buffer.position(), length);
         buffer.position(buffer.position() + length);
         return slice;
@@ -78,12 +78,12 @@ final class BoundedReader implements Readable {
 
     @Override
     public int readVarint() {
-        return ByteUtils.readVarint(field(1));
+        return ByteUtils.readVarint(countField(1));
     }
 
     @Override
     public long readVarlong() {
-        return ByteUtils.readVarlong(field(1));
+        return ByteUtils.readVarlong(countField(1));
     }
 
     /**
@@ -103,12 +103,12 @@ final class BoundedReader implements Readable {
     @Override
     public @Nullable List<RawTaggedField> readUnknownTaggedField(
             @Nullable List<RawTaggedField> fields, int tag, int size) {
-        field(size);
+        countField(size);
         buffer.position(buffer.position() + size);
         return fields;
     }
 
-    private ByteBuffer field(int bytes) {
+    private ByteBuffer countField(int bytes) {
         if (bytes < 0 || bytes > buffer.remaining()) {
             throw new BadRequestException("length=" + bytes + " beyond remaining=" + buffer.remaining());
         }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * it, and the caller closes it. Thread-safe.
  */
 final class ByteBudget {
-    /** A connection that waits for bytes. After {@link #wake} it calls {@link #mayRead} again. */
+    /** A connection that waits for bytes. After {@link #wake} it calls {@link #admitReader} again. */
     interface Waiter {
         void wake();
 
@@ -83,7 +83,7 @@ final class ByteBudget {
         requests.addAndGet(-bytes);
         release(bytes);
         if (hasWaiters && completing == null) {
-            completeNext();
+            allowNextToComplete();
         }
     }
 
@@ -113,8 +113,8 @@ final class ByteBudget {
     }
 
     /** Whether {@code waiter} may read now. If not, it is woken later. */
-    boolean mayRead(Waiter waiter, boolean midFrame) {
-        return hasCapacity() || waiter.equals(completing) || mayReadAnyway(waiter, midFrame);
+    boolean admitReader(Waiter waiter, boolean midFrame) {
+        return hasCapacity() || waiter.equals(completing) || admitOrEnqueue(waiter, midFrame);
     }
 
     private boolean hasCapacity() {
@@ -122,7 +122,7 @@ final class ByteBudget {
     }
 
     /** Adds {@code waiter} to those that wait, unless it may read although there seemed to be no room. */
-    private synchronized boolean mayReadAnyway(Waiter waiter, boolean midFrame) {
+    private synchronized boolean admitOrEnqueue(Waiter waiter, boolean midFrame) {
         waiters.put(waiter, midFrame);
         hasWaiters = true; // BEFORE the checks, so that a thread that releases bytes meanwhile wakes the waiter
         if (hasCapacity()) {
@@ -130,7 +130,7 @@ final class ByteBudget {
             return true;
         }
         if (midFrame && mayCompleteAnother()) {
-            complete(waiter);
+            allowToComplete(waiter);
             return true;
         }
         return false;
@@ -147,7 +147,7 @@ final class ByteBudget {
         waiters.remove(waiter);
         if (waiter.equals(completing)) {
             completing = null;
-            completeNext();
+            allowNextToComplete();
         }
     }
 
@@ -155,21 +155,21 @@ final class ByteBudget {
         return completing == null && requests.get() < reserved;
     }
 
-    private synchronized void completeNext() {
+    private synchronized void allowNextToComplete() {
         if (!mayCompleteAnother()) {
             return;
         }
         for (Map.Entry<Waiter, Boolean> waiting : waiters.entrySet()) {
             if (waiting.getValue()) {
                 Waiter next = waiting.getKey();
-                complete(next);
+                allowToComplete(next);
                 next.wake();
                 return;
             }
         }
     }
 
-    private void complete(Waiter waiter) {
+    private void allowToComplete(Waiter waiter) {
         waiters.remove(waiter);
         completing = waiter;
         delayingSince = null;

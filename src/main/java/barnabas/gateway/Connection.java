@@ -73,14 +73,14 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     private final ResponseQueue responses = new ResponseQueue();
     private final Throttle throttle;
     private final Responder responder;
-    private Cancellable pauseEnds = Cancellable.alreadyCancelled();
+    private Cancellable pauseTimer = Cancellable.alreadyCancelled();
 
     /** Bytes of the budget held by requests that are not answered yet. */
     private long requestBytes;
     /** The connection waits until the socket takes more bytes. */
     private boolean writing;
     /** The connection will get {@link Command#WRITE}. */
-    private boolean gathering;
+    private boolean writeScheduled;
     /** The connection reads nothing more. */
     private boolean finishing;
     /** The connection also ignores what it has already read. */
@@ -94,7 +94,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     /** The newest request, if its handler wants to know when another one follows ({@link Reply#onNext}). */
     private @Nullable PendingRequest waiting;
     /** The thread that is running this actor. Responses given on it need no message. */
-    private @Nullable Thread inside;
+    private @Nullable Thread actorThread;
 
     Connection(ActorRef tcp, SocketChannel socket, InetSocketAddress peer, ListenerContext shared, AtomicLong deadline)
             throws IOException {
@@ -119,7 +119,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
 
     @Override
     public void postStop() throws IOException {
-        pauseEnds.cancel();
+        pauseTimer.cancel();
         deadlines.close();
         channel.close();
         dispatcher.close();
@@ -141,12 +141,12 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
 
     @Override
     public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-        inside = Thread.currentThread();
+        actorThread = Thread.currentThread();
         long began = throttle.countsTime() ? System.nanoTime() : 0;
         try {
             super.aroundReceive(receive, message);
         } finally {
-            inside = null;
+            actorThread = null;
             if (began != 0) {
                 throttle.recordBusyTime(System.nanoTime() - began);
             }
@@ -184,8 +184,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         }
         if (responses.inFlight() == 0) {
             advance();
-        } else if (!gathering) {
-            gathering = true;
+        } else if (!writeScheduled) {
+            writeScheduled = true;
             getSelf().tell(Command.WRITE, ActorRef.noSender());
         }
     }
@@ -209,7 +209,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
                 advance();
             }
             case WRITE -> {
-                gathering = false;
+                writeScheduled = false;
                 advance();
             }
             case DRAIN -> {
@@ -252,7 +252,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
             return;
         }
         if (refused && responses.isIdle()) {
-            awaitEnd();
+            halfCloseAndDrain();
             return;
         }
         if (finishing && responses.isIdle()) {
@@ -260,7 +260,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
             close(TcpMessage.close());
             return;
         }
-        if (!dispatcher.mayHold(input.heldBytes() + requestBytes)) {
+        if (!dispatcher.chargeBudget(input.heldBytes() + requestBytes)) {
             abort("the clients that have not authenticated use too much memory");
             return;
         }
@@ -284,7 +284,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
                 if (frame == null) {
                     return true;
                 }
-                deadlines.request();
+                deadlines.onRequest();
                 handle(frame);
             }
         } catch (UnsupportedApiException e) {
@@ -352,8 +352,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     private void pause(long millis) {
         shared.meters().throttled(millis);
         ActorSystem system = getContext().getSystem();
-        pauseEnds.cancel();
-        pauseEnds = system.scheduler()
+        pauseTimer.cancel();
+        pauseTimer = system.scheduler()
                 .scheduleOnce(
                         Duration.ofMillis(millis),
                         getSelf(),
@@ -417,7 +417,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         refused = true;
     }
 
-    private void awaitEnd() {
+    private void halfCloseAndDrain() {
         try {
             if (!outputClosed) {
                 outputClosed = true;
@@ -448,7 +448,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
 
     @Override
     public void onAnswered(PendingRequest pending, PendingRequest.Answer answer) {
-        if (Thread.currentThread().equals(inside)) {
+        if (Thread.currentThread().equals(actorThread)) {
             queueAnswer(pending, answer);
         } else {
             getSelf().tell(pending, ActorRef.noSender());

@@ -20,7 +20,7 @@ final class Deadlines {
         FOR_THE_END
     }
 
-    private static final Duration REFUSED_MAX = Duration.ofSeconds(1);
+    private static final Duration LINGER_TIMEOUT = Duration.ofSeconds(1);
 
     private final Limits limits;
     private final BooleanSupplier authenticated;
@@ -65,7 +65,7 @@ final class Deadlines {
     }
 
     /** A complete request has arrived. */
-    void request() {
+    void onRequest() {
         anyRequest = true;
         midFrame = false;
         lastRequest = System.nanoTime();
@@ -82,7 +82,7 @@ final class Deadlines {
     /** The client was refused, and gets a moment to read why. */
     void onRefused() {
         waiting = Waiting.FOR_THE_END;
-        publish(System.nanoTime() + REFUSED_MAX.toNanos());
+        publish(System.nanoTime() + LINGER_TIMEOUT.toNanos());
     }
 
     void onClosing() {
@@ -155,7 +155,7 @@ final class Deadlines {
                     + limits.frameTimeout();
             case FOR_A_REQUEST -> "idle for " + limits.idleTimeout();
             case FOR_A_HANDLER -> null;
-            case FOR_THE_END -> "client has not closed the connection after " + REFUSED_MAX;
+            case FOR_THE_END -> "client has not closed the connection after " + LINGER_TIMEOUT;
         };
     }
 

@@ -35,8 +35,8 @@ final class Listener extends AbstractActorWithTimers {
     /** While others wait for memory, a request must arrive within this part of the usual time. */
     private static final int TIMEOUT_SHARE = 10;
 
-    private static final Duration HELD = Duration.ofSeconds(1);
-    private static final int HELD_MAX = 1_000;
+    private static final Duration CLOSE_DELAY = Duration.ofSeconds(1);
+    private static final int DELAYED_CLOSES_MAX = 1_000;
 
     /** Accept no more connections, and let the open ones finish. */
     enum Drain {
@@ -66,7 +66,7 @@ final class Listener extends AbstractActorWithTimers {
     private LimitConnections limit;
     private boolean draining;
     /** Connections that wait to be closed, because their addresses have opened too many. */
-    private int held;
+    private int delayedCloses;
 
     Listener(
             GatewayConfig config,
@@ -137,7 +137,7 @@ final class Listener extends AbstractActorWithTimers {
         ActorRef tcp = getSender();
         InetSocketAddress peer = connected.remoteAddress();
         SocketChannel accepted = sockets.take(peer);
-        String refusal = refusalReason(peer.getAddress());
+        String refusal = evictOrRefuse(peer.getAddress());
         if (refusal != null || accepted == null) {
             shared.meters().connectionRefused();
             shared.log().warn(peer, "refused: " + (refusal == null ? "its socket is closed already" : refusal));
@@ -164,21 +164,21 @@ final class Listener extends AbstractActorWithTimers {
     private void delayThrottled(ActorRef tcp, InetSocketAddress peer) {
         shared.meters().connectionRefused();
         shared.log().warn(peer, "refused: its address has exceeded the quota for new connections");
-        if (held < HELD_MAX) {
-            held++;
-            getTimers().startSingleTimer(tcp, new Release(tcp), HELD);
+        if (delayedCloses < DELAYED_CLOSES_MAX) {
+            delayedCloses++;
+            getTimers().startSingleTimer(tcp, new Release(tcp), CLOSE_DELAY);
         } else {
             tcp.tell(TcpMessage.abort(), getSelf());
         }
     }
 
     private void onRelease(Release release) {
-        held--;
+        delayedCloses--;
         release.tcp().tell(TcpMessage.abort(), getSelf());
     }
 
     /** At a limit, a connection that has not authenticated is closed for the new one, if there is any. */
-    private @Nullable String refusalReason(InetAddress from) {
+    private @Nullable String evictOrRefuse(InetAddress from) {
         if (draining) {
             return "shutting down";
         }

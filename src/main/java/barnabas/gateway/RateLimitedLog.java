@@ -56,7 +56,7 @@ final class RateLimitedLog {
     /** Logs that a connection was refused or closed. The line begins with the client's address. */
     void warn(InetSocketAddress peer, String reason) {
         String what = line(reason);
-        if (mayLog(peer, what)) {
+        if (tryAcquire(peer, what)) {
             log.warn("peer={} {}", peer, what);
             reportEvent(EventKind.CONNECTION_REFUSED, peer, what);
         }
@@ -69,14 +69,14 @@ final class RateLimitedLog {
      * @param detail the end of the line, which may differ each time
      */
     void warnOnce(InetSocketAddress peer, String reason, String detail) {
-        if (once.admits(new Cause(peer.getAddress(), line(reason)), 0)) {
+        if (once.tryAdmit(new Cause(peer.getAddress(), line(reason)), 0)) {
             warn(peer, reason + detail);
         }
     }
 
     void error(InetSocketAddress peer, String reason, @Nullable Throwable cause) {
         String what = line(reason);
-        if (mayLog(peer, what)) {
+        if (tryAcquire(peer, what)) {
             log.error("peer={} {}", peer, what, cause);
             reportEvent(EventKind.REQUEST_REFUSED, peer, cause == null ? what : what + ": " + cause);
         }
@@ -84,7 +84,7 @@ final class RateLimitedLog {
 
     /** Reports a failed login as an event. Its line follows when the connection is closed. */
     void loginFailed(InetAddress from, String reason) {
-        events.tell(FailedLogin.event("kafka", from, reason));
+        events.emit(FailedLogin.event("kafka", from, reason));
     }
 
     private static String line(String text) {
@@ -92,11 +92,11 @@ final class RateLimitedLog {
     }
 
     private void reportEvent(EventKind kind, InetSocketAddress peer, String what) {
-        events.tell(Event.of(kind, System.currentTimeMillis(), what)
+        events.emit(Event.of(kind, System.currentTimeMillis(), what)
                 .with("client", peer.getAddress().getHostAddress()));
     }
 
-    private synchronized boolean mayLog(InetSocketAddress peer, String what) {
+    private synchronized boolean tryAcquire(InetSocketAddress peer, String what) {
         long now = System.nanoTime();
         if (now - secondBegan >= SECOND_NANOS) {
             if (suppressed > 0) {

@@ -88,7 +88,7 @@ final class RequestDispatcher {
      *
      * @param received bytes of incomplete or unanswered requests
      */
-    boolean mayHold(long received) {
+    boolean chargeBudget(long received) {
         long bytes = isAuthenticated() ? 0 : received + channel.heldBytes();
         if (bytes != unauthenticatedBytes) {
             shared.unauthenticatedBytes().acquire(bytes - unauthenticatedBytes);
@@ -125,7 +125,7 @@ final class RequestDispatcher {
                 && frame.remaining() >= Short.BYTES
                 && !UNAUTHENTICATED_APIS.contains(frame.getShort(frame.position()))) {
             throw new BadRequestException(
-                    login.isOver()
+                    login.needsReauth()
                             ? "the client has to authenticate again: its session has ended, or user='" + login.user()
                                     + "' has changed"
                             : "api-key=" + frame.getShort(frame.position())
@@ -184,7 +184,7 @@ final class RequestDispatcher {
         } catch (IllegalArgumentException noRule) {
             nameless = true;
             shared.log().loginFailed(address, "no principal rule fits the certificate");
-            SaslAuthenticateHandler.AFTER_FAILURE.execute(
+            SaslAuthenticateHandler.DELAYED_EXECUTOR.execute(
                     () -> pending.disconnect(String.valueOf(noRule.getMessage())));
             return false;
         }

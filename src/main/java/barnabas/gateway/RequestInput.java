@@ -53,7 +53,7 @@ final class RequestInput {
             return;
         }
         awaiting = false;
-        if (!discards && readOn()) {
+        if (!discards && readRestOfFrame()) {
             return;
         }
         ByteBuffer bytes = channel.receive(expectsLarge ? HEAD_BYTES : dispatcher.readMax());
@@ -70,7 +70,7 @@ final class RequestInput {
         heldBytes += bytes - counted;
     }
 
-    private void holdAhead() {
+    private void reserveRestOfFrame() {
         int missing = frames.missingBytes();
         boolean wanted = expectsLarge && aheadBytes == 0 && missing > 0 && missing <= AHEAD_BYTES_MAX;
         if (wanted && budget.tryAcquireAhead(missing)) {
@@ -85,7 +85,7 @@ final class RequestInput {
      */
     @Nullable ByteBuffer next() {
         ByteBuffer frame = frames.next();
-        if (frame == null && readOn()) {
+        if (frame == null && readRestOfFrame()) {
             frame = frames.next();
         }
         if (frame != null) {
@@ -98,13 +98,13 @@ final class RequestInput {
      * Reads the rest of a large request from the socket directly into its final place. Returns whether anything was
      * read.
      */
-    private boolean readOn() {
-        holdAhead();
+    private boolean readRestOfFrame() {
+        reserveRestOfFrame();
         int all = 0;
         try {
             int bytes;
             do {
-                bytes = frames.isMidFrame() && mayRead() ? frames.readFrom(channel) : 0;
+                bytes = frames.isMidFrame() && acquireRead() ? frames.readFrom(channel) : 0;
                 hold(bytes);
                 all += bytes;
             } while (bytes > 0 && all < READ_MAX);
@@ -114,13 +114,13 @@ final class RequestInput {
         return all > 0;
     }
 
-    private boolean mayRead() {
-        return !ended && !awaiting && budget.mayRead(connection, frames.isMidFrame());
+    private boolean acquireRead() {
+        return !ended && !awaiting && budget.admitReader(connection, frames.isMidFrame());
     }
 
     /** Reads when there are more bytes. If the budget does not allow it, it wakes the connection later. */
     void readMore() {
-        if (mayRead()) {
+        if (acquireRead()) {
             await();
         }
     }

@@ -18,7 +18,8 @@ import org.apache.kafka.common.protocol.Errors;
 /** Checks who the client is. */
 final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateRequestData, SaslAuthenticateResponseData> {
     /** Delays a refusal as Kafka does, so that nobody can try many passwords in a short time. */
-    static final Executor AFTER_FAILURE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
+    static final Executor DELAYED_EXECUTOR =
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final Events events;
 
@@ -71,8 +72,8 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
         } catch (SaslAuthenticationException wrong) {
             // Nobody may see the cause: it quotes the token, which contains the password if the client uses PLAIN.
             String reason = String.valueOf(wrong.getMessage());
-            events.tell(FailedLogin.event("kafka", request.peer(), reason));
-            AFTER_FAILURE.execute(() -> refuse(reply, Errors.SASL_AUTHENTICATION_FAILED, reason));
+            events.emit(FailedLogin.event("kafka", request.peer(), reason));
+            DELAYED_EXECUTOR.execute(() -> refuse(reply, Errors.SASL_AUTHENTICATION_FAILED, reason));
         } catch (KeysUnavailable noVerdict) {
             // Clients give up after a refusal, and try again after a closed connection.
             reply.disconnect(String.valueOf(noVerdict.getMessage()));

@@ -45,13 +45,13 @@ final class ClassicGroup {
     }
 
     /** A member that was never in a generation has this long to get into one, as in Kafka. */
-    static final long FRESH_MS = 5 * 60 * 1000;
+    static final long NEW_MEMBER_TIMEOUT_MS = 5 * 60 * 1000;
 
     /**
      * If all members are static and absent, the group waits at least this long for them, even if their rebalance
      * timeouts are shorter.
      */
-    private static final long ALL_AWAY_MS = 1000;
+    private static final long STATIC_WAIT_MIN_MS = 1000;
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -71,7 +71,7 @@ final class ClassicGroup {
     private @Nullable String leader;
     private long stateSinceMs;
     /** When the current rebalance began, if the group was empty before it; otherwise 0. */
-    private long beginningMs;
+    private long initialJoinMs;
 
     private long initialDelayUntilMs;
     private long phaseEndsMs = NEVER;
@@ -200,20 +200,20 @@ final class ClassicGroup {
     }
 
     private static void refuseWaiting(ClassicMember member, Errors error, StepBuilder out) {
-        if (member.joining != null) {
+        if (member.pendingJoin != null) {
             out.answer(
-                    member.joining.ticket(),
+                    member.pendingJoin.ticket(),
                     new JoinGroupResponseData().setErrorCode(error.code()).setMemberId(member.id));
-            member.joining = null;
+            member.pendingJoin = null;
         }
         HeldHeartbeats.answer(member, error, out);
         refuseSyncing(member, error, out);
     }
 
     private static void refuseSyncing(ClassicMember member, Errors error, StepBuilder out) {
-        if (member.syncing != null) {
-            out.answer(member.syncing.ticket(), new SyncGroupResponseData().setErrorCode(error.code()));
-            member.syncing = null;
+        if (member.pendingSync != null) {
+            out.answer(member.pendingSync.ticket(), new SyncGroupResponseData().setErrorCode(error.code()));
+            member.pendingSync = null;
         }
     }
 
@@ -223,7 +223,7 @@ final class ClassicGroup {
      */
     private void refuseAllSyncing(Errors error, long nowMs, StepBuilder out) {
         for (ClassicMember member : members.values()) {
-            if (member.syncing != null) {
+            if (member.pendingSync != null) {
                 refuseSyncing(member, error, out);
                 member.renewSession(nowMs);
             }
@@ -238,9 +238,9 @@ final class ClassicGroup {
             completeIfAllJoined(nowMs, out);
             return;
         }
-        rebalances.began(cause, by, nowMs);
+        rebalances.begin(cause, by, nowMs);
         refuseAllSyncing(Errors.REBALANCE_IN_PROGRESS, nowMs, out);
-        beginningMs = state == State.EMPTY ? nowMs : 0;
+        initialJoinMs = state == State.EMPTY ? nowMs : 0;
         initialDelayUntilMs = state == State.EMPTY ? settings.initialDelay().untilMs(members.size(), nowMs, nowMs) : 0;
         transitionTo(State.PREPARING, nowMs);
         heartbeats.answerAll(Errors.REBALANCE_IN_PROGRESS, out);
@@ -250,13 +250,13 @@ final class ClassicGroup {
 
     /** A new group waits for members that start at the same time. */
     void extendInitialDelay(long nowMs) {
-        if (state == State.PREPARING && beginningMs > 0) {
-            initialDelayUntilMs = settings.initialDelay().untilMs(members.size(), beginningMs, nowMs);
+        if (state == State.PREPARING && initialJoinMs > 0) {
+            initialDelayUntilMs = settings.initialDelay().untilMs(members.size(), initialJoinMs, nowMs);
         }
     }
 
     void completeIfAllJoined(long nowMs, StepBuilder out) {
-        boolean all = pending.isEmpty() && members.values().stream().allMatch(member -> member.joining != null);
+        boolean all = pending.isEmpty() && members.values().stream().allMatch(member -> member.pendingJoin != null);
         if (state == State.PREPARING && ((all && nowMs >= initialDelayUntilMs) || nowMs >= phaseEndsMs)) {
             nextGeneration(nowMs, out);
         }
@@ -264,13 +264,13 @@ final class ClassicGroup {
 
     private void nextGeneration(long nowMs, StepBuilder out) {
         List<ClassicMember> absent = members.values().stream()
-                .filter(member -> member.joining == null && member.instanceId == null)
+                .filter(member -> member.pendingJoin == null && member.instanceId == null)
                 .toList();
         absent.forEach(member -> remove(member, Errors.UNKNOWN_MEMBER_ID, out));
-        if (!members.isEmpty() && !leaderHasJoined()) {
+        if (!members.isEmpty() && !ensureJoinedLeader()) {
             // Only static members are left, and none of them has joined again. Wait for them until their sessions
             // expire.
-            phaseEndsMs = nowMs + Math.max(ALL_AWAY_MS, rebalanceTimeoutMs());
+            phaseEndsMs = nowMs + Math.max(STATIC_WAIT_MIN_MS, rebalanceTimeoutMs());
             return;
         }
         generation++;
@@ -282,8 +282,8 @@ final class ClassicGroup {
         transitionTo(State.COMPLETING, nowMs);
         phaseEndsMs = nowMs + rebalanceTimeoutMs();
         for (ClassicMember member : members.values()) {
-            Caller joining = member.joining;
-            member.joining = null;
+            Caller joining = member.pendingJoin;
+            member.pendingJoin = null;
             member.fresh = false;
             member.renewSession(nowMs);
             if (joining != null) {
@@ -292,16 +292,16 @@ final class ClassicGroup {
         }
     }
 
-    private boolean leaderHasJoined() {
+    private boolean ensureJoinedLeader() {
         ClassicMember leaderMember = leader == null ? null : members.get(leader);
-        if (leaderMember == null || leaderMember.joining == null) {
+        if (leaderMember == null || leaderMember.pendingJoin == null) {
             members.values().stream()
-                    .filter(member -> member.joining != null)
+                    .filter(member -> member.pendingJoin != null)
                     .findFirst()
                     .ifPresent(member -> leader = member.id);
             leaderMember = leader == null ? null : members.get(leader);
         }
-        return leaderMember != null && leaderMember.joining != null;
+        return leaderMember != null && leaderMember.pendingJoin != null;
     }
 
     private void becomeEmpty(long nowMs, StepBuilder out) {
@@ -309,7 +309,7 @@ final class ClassicGroup {
         leader = null;
         transitionTo(State.EMPTY, nowMs);
         phaseEndsMs = NEVER;
-        out.rebalanced(id, rebalances.ended(generation, nowMs));
+        out.rebalanced(id, rebalances.end(generation, nowMs));
         store(List.of(), out);
     }
 
@@ -352,7 +352,7 @@ final class ClassicGroup {
         }
         transitionTo(State.STABLE, nowMs);
         phaseEndsMs = NEVER;
-        out.rebalanced(id, rebalances.ended(generation, nowMs));
+        out.rebalanced(id, rebalances.end(generation, nowMs));
         for (ClassicMemberStored stored : record.members()) {
             ClassicMember member = members.get(stored.memberId());
             if (member != null) {
@@ -361,8 +361,8 @@ final class ClassicGroup {
             }
         }
         for (ClassicMember member : members.values()) {
-            Caller syncing = member.syncing;
-            member.syncing = null;
+            Caller syncing = member.pendingSync;
+            member.pendingSync = null;
             if (syncing != null) {
                 out.answer(syncing.ticket(), syncResponse(member));
             }
@@ -436,7 +436,7 @@ final class ClassicGroup {
     /** Removes the members that have not sent SyncGroup in time (KAFKA-9752, which follows up on KIP-394). */
     private void removeUnsyncedMembers(long nowMs, StepBuilder out) {
         List<ClassicMember> missing = members.values().stream()
-                .filter(member -> member.syncing == null)
+                .filter(member -> member.pendingSync == null)
                 .toList();
         phaseEndsMs = NEVER;
         if (!missing.isEmpty()) {

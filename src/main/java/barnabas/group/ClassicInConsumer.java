@@ -64,7 +64,7 @@ final class ClassicInConsumer {
         } else if (unknown && !isStatic && caller.version() >= ClassicJoin.MEMBER_ID_REQUIRED_SINCE) {
             error = Errors.MEMBER_ID_REQUIRED;
         } else if (!unknown) {
-            error = fenceJoin(memberId, request.groupInstanceId());
+            error = validateJoin(memberId, request.groupInstanceId());
         }
         if (error != Errors.NONE || subscription == null) {
             out.answer(
@@ -79,10 +79,12 @@ final class ClassicInConsumer {
      * A member may join with an id that is not in use yet, or with its own. It may not use the id of a member that uses
      * the consumer protocol.
      */
-    private Errors fenceJoin(String memberId, @Nullable String instanceId) {
-        Errors fence = instanceId == null ? Errors.NONE : fence(memberId, instanceId);
+    private Errors validateJoin(String memberId, @Nullable String instanceId) {
+        Errors memberError = instanceId == null ? Errors.NONE : validateMember(memberId, instanceId);
         ConsumerMember member = consumer.state().member(memberId);
-        return fence == Errors.NONE && member != null && member.classic() == null ? Errors.UNKNOWN_MEMBER_ID : fence;
+        return memberError == Errors.NONE && member != null && member.classic() == null
+                ? Errors.UNKNOWN_MEMBER_ID
+                : memberError;
     }
 
     private @Nullable ConsumerProtocolSubscription subscription(JoinGroupRequestData request) {
@@ -93,7 +95,7 @@ final class ClassicInConsumer {
 
     /** Whether all other classic members support one of its protocols. */
     private boolean isSupported(JoinGroupRequestData request) {
-        Map<String, Long> support = Conversion.support(consumer.state());
+        Map<String, Long> support = Conversion.protocolCounts(consumer.state());
         long classic = consumer.state().members().stream()
                 .filter(member -> member.classic() != null)
                 .count();
@@ -121,7 +123,7 @@ final class ClassicInConsumer {
                 consumer.mayDifferFrom(topics, nowMs),
                 caller.mayKnow());
         int epoch = draft.state().current(memberId).epoch();
-        if (Conversion.isDue(draft.state(), group.settings())) {
+        if (Conversion.shouldDowngrade(draft.state(), group.settings())) {
             // A static member has come back with the classic protocol. It was the last one that used the consumer
             // protocol.
             Conversion.toClassic(draft, Set.of());
@@ -173,7 +175,7 @@ final class ClassicInConsumer {
 
     // SyncGroup and Heartbeat
 
-    private Errors fence(String memberId, @Nullable String instanceId) {
+    private Errors validateMember(String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
             Refusal refusal = ConsumerHeartbeat.validateInstanceOwner(
                     consumer.state().memberOfInstance(instanceId), instanceId, memberId);
@@ -183,17 +185,17 @@ final class ClassicInConsumer {
     }
 
     /** NONE if the member uses the classic protocol and is in this generation. */
-    private Errors fence(String memberId, @Nullable String instanceId, int generation) {
-        Errors fence = fence(memberId, instanceId);
+    private Errors validateMember(String memberId, @Nullable String instanceId, int generation) {
+        Errors memberError = validateMember(memberId, instanceId);
         ConsumerMember member = consumer.state().member(memberId);
-        if (fence != Errors.NONE || member == null || member.classic() == null) {
-            return fence == Errors.NONE ? Errors.UNKNOWN_MEMBER_ID : fence;
+        if (memberError != Errors.NONE || member == null || member.classic() == null) {
+            return memberError == Errors.NONE ? Errors.UNKNOWN_MEMBER_ID : memberError;
         }
         return consumer.state().current(memberId).epoch() == generation ? Errors.NONE : Errors.ILLEGAL_GENERATION;
     }
 
     void sync(SyncGroupRequestData request) {
-        Errors error = fence(request.memberId(), request.groupInstanceId(), request.generationId());
+        Errors error = validateMember(request.memberId(), request.groupInstanceId(), request.generationId());
         ConsumerMember member = consumer.state().member(request.memberId());
         if (error == Errors.NONE && member != null) {
             error = validateSync(request, member);
@@ -232,7 +234,7 @@ final class ClassicInConsumer {
     }
 
     void heartbeat(HeartbeatRequestData request) {
-        Errors error = fence(request.memberId(), request.groupInstanceId(), request.generationId());
+        Errors error = validateMember(request.memberId(), request.groupInstanceId(), request.generationId());
         ConsumerMember member = consumer.state().member(request.memberId());
         if (error == Errors.NONE && member != null) {
             consumer.renewSession(member.id(), nowMs);
@@ -272,7 +274,7 @@ final class ClassicInConsumer {
         String reason = "";
         for (MemberIdentity identity : request.members()) {
             ConsumerMember member = findMember(identity);
-            Errors error = validateSync(identity, member);
+            Errors error = validateLeave(identity, member);
             if (error == Errors.NONE && member != null && !leaving.contains(member.id())) {
                 leaving.add(member.id());
                 reason = identity.reason() == null || identity.reason().isEmpty() ? "" : ": " + identity.reason();
@@ -302,7 +304,7 @@ final class ClassicInConsumer {
                 : consumer.state().memberOfInstance(identity.groupInstanceId());
     }
 
-    private static Errors validateSync(MemberIdentity identity, @Nullable ConsumerMember member) {
+    private static Errors validateLeave(MemberIdentity identity, @Nullable ConsumerMember member) {
         if (member == null) {
             return Errors.UNKNOWN_MEMBER_ID;
         }

@@ -56,9 +56,9 @@ final class ClassicJoin {
         ClassicMember member = group.members.get(request.memberId());
         return switch (group.state()) {
             case EMPTY -> false;
-            case PREPARING -> (member == null || member.joining == null)
+            case PREPARING -> (member == null || member.pendingJoin == null)
                     && group.members.values().stream()
-                                    .filter(other -> other.joining != null)
+                                    .filter(other -> other.pendingJoin != null)
                                     .count()
                             >= most;
             case COMPLETING, STABLE -> member == null && group.members.size() >= most;
@@ -102,10 +102,10 @@ final class ClassicJoin {
             }
             return;
         }
-        Errors fence = ClassicRequests.fence(group, memberId, request.groupInstanceId());
+        Errors memberError = ClassicRequests.validateMember(group, memberId, request.groupInstanceId());
         ClassicMember member = group.members.get(memberId);
-        if (fence != Errors.NONE || member == null) {
-            refuse(fence != Errors.NONE ? fence : Errors.UNKNOWN_MEMBER_ID);
+        if (memberError != Errors.NONE || member == null) {
+            refuse(memberError != Errors.NONE ? memberError : Errors.UNKNOWN_MEMBER_ID);
             return;
         }
         switch (group.state()) {
@@ -137,8 +137,8 @@ final class ClassicJoin {
     private void add(String memberId) {
         ClassicMember member = ClassicMember.of(memberId, caller, request);
         member.fresh = true;
-        member.joining = caller;
-        member.sessionEndsMs = nowMs + ClassicGroup.FRESH_MS;
+        member.pendingJoin = caller;
+        member.sessionEndsMs = nowMs + ClassicGroup.NEW_MEMBER_TIMEOUT_MS;
         group.add(member, request.protocolType());
         group.extendInitialDelay(nowMs);
         String reason = request.reason() == null || request.reason().isEmpty() ? "" : ": " + request.reason();
@@ -148,13 +148,13 @@ final class ClassicJoin {
     private void rejoin(ClassicMember member, String cause) {
         refuseFormer(member);
         member.update(caller, request);
-        member.joining = caller;
+        member.pendingJoin = caller;
         group.rebalance(cause, member.id, nowMs, out);
     }
 
     /** The member has lost its connection and sent the request again on another one. Answers the old request. */
     private void refuseFormer(ClassicMember member) {
-        Caller former = member.joining;
+        Caller former = member.pendingJoin;
         if (former != null) {
             out.answer(
                     former.ticket(),
@@ -180,7 +180,7 @@ final class ClassicJoin {
             group.store(List.of(new Answer(caller.ticket(), response)), out);
             return;
         }
-        renamed.joining = caller;
+        renamed.pendingJoin = caller;
         group.rebalance("static member " + former.instanceId + " restarted", memberId, nowMs, out);
     }
 

@@ -25,9 +25,9 @@ final class ClassicMember {
 
     byte[] assignment = NOTHING;
     /** The JoinGroup request that waits for the next generation, or null. */
-    @Nullable Caller joining;
+    @Nullable Caller pendingJoin;
     /** The SyncGroup request that waits for the assignment of this generation, or null. */
-    @Nullable Caller syncing;
+    @Nullable Caller pendingSync;
     /** The heartbeat that is held until there is news for the member, or null: see {@link HeldHeartbeats}. */
     @Nullable Caller heldHeartbeat;
     /** When the held heartbeat is answered at the latest. */
@@ -111,7 +111,7 @@ final class ClassicMember {
     }
 
     boolean hasPendingRequest() {
-        return joining != null || syncing != null;
+        return pendingJoin != null || pendingSync != null;
     }
 
     void renewSession(long nowMs) {

@@ -28,7 +28,7 @@ final class ClassicRequests {
      * Checks the identity of a member. Returns NONE, UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another member has
      * taken over its instance id.
      */
-    static Errors fence(ClassicGroup group, String memberId, @Nullable String instanceId) {
+    static Errors validateMember(ClassicGroup group, String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
             String now = group.memberOfInstance(instanceId);
             if (now == null) {
@@ -39,13 +39,14 @@ final class ClassicRequests {
         return group.members.containsKey(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
     }
 
-    private static Errors fence(ClassicGroup group, String memberId, @Nullable String instanceId, int generation) {
-        Errors fence = fence(group, memberId, instanceId);
-        return fence == Errors.NONE && generation != group.generation() ? Errors.ILLEGAL_GENERATION : fence;
+    private static Errors validateMember(
+            ClassicGroup group, String memberId, @Nullable String instanceId, int generation) {
+        Errors memberError = validateMember(group, memberId, instanceId);
+        return memberError == Errors.NONE && generation != group.generation() ? Errors.ILLEGAL_GENERATION : memberError;
     }
 
     static void sync(ClassicGroup group, Caller caller, SyncGroupRequestData request, long nowMs, StepBuilder out) {
-        Errors error = fence(group, request.memberId(), request.groupInstanceId(), request.generationId());
+        Errors error = validateMember(group, request.memberId(), request.groupInstanceId(), request.generationId());
         if (error == Errors.NONE && isOfAnotherProtocol(group, request)) {
             error = Errors.INCONSISTENT_GROUP_PROTOCOL;
         }
@@ -65,12 +66,12 @@ final class ClassicRequests {
             out.answer(caller.ticket(), group.syncResponse(member));
             return;
         }
-        if (member.syncing != null) {
+        if (member.pendingSync != null) {
             out.answer(
-                    member.syncing.ticket(),
+                    member.pendingSync.ticket(),
                     new SyncGroupResponseData().setErrorCode(Errors.REBALANCE_IN_PROGRESS.code()));
         }
-        member.syncing = caller;
+        member.pendingSync = caller;
         if (group.isLeader(member)) {
             assign(group, request, out);
         }
@@ -93,7 +94,7 @@ final class ClassicRequests {
     static void heartbeat(
             ClassicGroup group, Caller caller, GroupRequest.Heartbeat heartbeat, long nowMs, StepBuilder out) {
         HeartbeatRequestData request = heartbeat.body();
-        Errors error = fence(group, request.memberId(), request.groupInstanceId(), request.generationId());
+        Errors error = validateMember(group, request.memberId(), request.groupInstanceId(), request.generationId());
         ClassicMember member = group.members.get(request.memberId());
         if (error == Errors.NONE && member != null) {
             member.renewSession(nowMs);
@@ -139,10 +140,10 @@ final class ClassicRequests {
             group.completeIfAllJoined(nowMs, out);
             return Errors.NONE;
         }
-        Errors fence = fence(group, memberId, instanceId);
+        Errors memberError = validateMember(group, memberId, instanceId);
         ClassicMember member = group.members.get(memberId);
-        if (fence != Errors.NONE || member == null) {
-            return fence == Errors.NONE ? Errors.UNKNOWN_MEMBER_ID : fence;
+        if (memberError != Errors.NONE || member == null) {
+            return memberError == Errors.NONE ? Errors.UNKNOWN_MEMBER_ID : memberError;
         }
         group.remove(member, Errors.UNKNOWN_MEMBER_ID, out);
         String reason = identity.reason() == null || identity.reason().isEmpty() ? "" : ": " + identity.reason();
@@ -154,13 +155,13 @@ final class ClassicRequests {
      * Whether a member may commit offsets now. Returns NONE, or the error for each of the offsets. If the member may
      * commit, its session is extended.
      */
-    static Errors mayCommit(ClassicGroup group, OffsetCommitRequestData request, long nowMs) {
+    static Errors validateAndRenew(ClassicGroup group, OffsetCommitRequestData request, long nowMs) {
         int generation = request.generationIdOrMemberEpoch();
         if (generation < 0 && group.state() == State.EMPTY) {
             // A consumer that assigns partitions to itself keeps its offsets here, or an administrator sets them.
             return Errors.NONE;
         }
-        Errors error = fence(group, request.memberId(), request.groupInstanceId(), generation);
+        Errors error = validateMember(group, request.memberId(), request.groupInstanceId(), generation);
         ClassicMember member = group.members.get(request.memberId());
         if (error != Errors.NONE || member == null) {
             return error;
@@ -178,12 +179,12 @@ final class ClassicRequests {
      * The same for offsets that are part of a transaction. A rebalance is no reason to refuse them, and old clients name
      * no member (KIP-447, rule X40).
      */
-    static Errors mayCommitInTransaction(ClassicGroup group, OffsetCommitRequestData request) {
+    static Errors validateTxnCommit(ClassicGroup group, OffsetCommitRequestData request) {
         int generation = request.generationIdOrMemberEpoch();
         boolean namesNobody = request.memberId().isEmpty() && request.groupInstanceId() == null;
         return generation < 0 && (namesNobody || group.state() == State.EMPTY)
                 ? Errors.NONE
-                : fence(group, request.memberId(), request.groupInstanceId(), generation);
+                : validateMember(group, request.memberId(), request.groupInstanceId(), generation);
     }
 
     static DescribedGroup describe(ClassicGroup group) {

@@ -90,7 +90,7 @@ final class ConsumerDraft {
         // epoch.
         if (subscribes || topicsChanged || state.epoch() > state.assignmentEpoch()) {
             resolveRegexes(mayKnow);
-            bump(subscribes);
+            bumpEpoch(subscribes);
         }
         if (state.epoch() > state.assignmentEpoch()) {
             assign();
@@ -108,36 +108,36 @@ final class ConsumerDraft {
      * heartbeats.
      */
     void remove(List<String> memberIds) {
-        memberIds.forEach(this::forget);
+        memberIds.forEach(this::addTombstones);
         forgetUnusedRegexes();
-        bump(true);
+        bumpEpoch(true);
     }
 
     /** A static member has restarted under another id. It keeps its target assignment. */
     void replace(ConsumerMember former, ConsumerMember renamed) {
         Set<TopicIdPartition> target = state.target(former.id());
-        forget(former.id());
+        addTombstones(former.id());
         add(new MemberSubscribed(group, renamed));
         add(new MemberTargeted(group, renamed.id(), target));
     }
 
-    private void forget(String memberId) {
+    private void addTombstones(String memberId) {
         add(new Forgotten(group, Kind.CURRENT, memberId));
         add(new Forgotten(group, Kind.TARGET, memberId));
         add(new Forgotten(group, Kind.MEMBER, memberId));
     }
 
     /** Deletes the whole group. The tombstones are in the same order as in Kafka. */
-    void forgetAll() {
+    void deleteGroup() {
         List<String> ids = state.members().stream().map(ConsumerMember::id).toList();
-        ids.forEach(this::forget);
+        ids.forEach(this::addTombstones);
         List.copyOf(state.regexes().keySet()).forEach(regex -> add(new Forgotten(group, Kind.REGEX, regex)));
         add(new Forgotten(group, Kind.ASSIGNMENT, ""));
         add(new Forgotten(group, Kind.GROUP, ""));
     }
 
     /** Begins a new epoch if the topics have changed, or in any case. */
-    private void bump(boolean inAnyCase) {
+    private void bumpEpoch(boolean inAnyCase) {
         long hash = TopicsHash.of(state.topics(), topics);
         if (inAnyCase || hash != state.metadataHash()) {
             add(new EpochBumped(group, state.epoch() + 1, hash));

@@ -29,12 +29,12 @@ final class ConsumerGroup {
 
     private static final class Deadlines {
         private long sessionMs = NEVER;
-        private long revokedMs = NEVER;
-        private long joinedMs = NEVER;
-        private long syncedMs = NEVER;
+        private long revokeDueMs = NEVER;
+        private long joinDueMs = NEVER;
+        private long syncDueMs = NEVER;
 
         private long first() {
-            return Math.min(Math.min(sessionMs, revokedMs), Math.min(joinedMs, syncedMs));
+            return Math.min(Math.min(sessionMs, revokeDueMs), Math.min(joinDueMs, syncDueMs));
         }
     }
 
@@ -90,7 +90,7 @@ final class ConsumerGroup {
     }
 
     /** Records that the group's topics were compared with these and have not changed. */
-    void isAsIn(Topics topics, long nowMs) {
+    void markCompared(Topics topics, long nowMs) {
         compared = topics;
         comparedMs = nowMs;
     }
@@ -126,14 +126,14 @@ final class ConsumerGroup {
         } else if (record instanceof Forgotten forgotten && forgotten.kind() == Kind.MEMBER) {
             deadlines.remove(forgotten.key());
         } else if (record instanceof EpochBumped) {
-            rebalances.began(cause, by, nowMs);
+            rebalances.begin(cause, by, nowMs);
         }
     }
 
     /** Called when all records of a write were applied. */
     void onReplayed(long nowMs, StepBuilder out) {
         if (state.isStable()) {
-            out.rebalanced(id, rebalances.ended(state.epoch(), nowMs));
+            out.rebalanced(id, rebalances.end(state.epoch(), nowMs));
         }
     }
 
@@ -145,7 +145,7 @@ final class ConsumerGroup {
 
     // Time
 
-    private Deadlines of(String memberId) {
+    private Deadlines deadlinesOf(String memberId) {
         return deadlines.computeIfAbsent(memberId, named -> new Deadlines());
     }
 
@@ -156,30 +156,30 @@ final class ConsumerGroup {
     }
 
     void renewSession(String memberId, long nowMs) {
-        of(memberId).sessionMs = nowMs + sessionMs(state.member(memberId));
+        deadlinesOf(memberId).sessionMs = nowMs + sessionMs(state.member(memberId));
     }
 
     private void waitForRevocation(String memberId, long nowMs) {
         ConsumerMember member = state.member(memberId);
         boolean revokes = state.current(memberId).state() == State.UNREVOKED_PARTITIONS;
-        of(memberId).revokedMs = revokes && member != null ? nowMs + member.rebalanceTimeoutMs() : NEVER;
+        deadlinesOf(memberId).revokeDueMs = revokes && member != null ? nowMs + member.rebalanceTimeoutMs() : NEVER;
     }
 
     /** Called when a classic member was told to join again. */
     void awaitJoin(ConsumerMember member, long nowMs) {
-        Deadlines own = of(member.id());
-        own.joinedMs = Math.min(own.joinedMs, nowMs + member.rebalanceTimeoutMs());
+        Deadlines own = deadlinesOf(member.id());
+        own.joinDueMs = Math.min(own.joinDueMs, nowMs + member.rebalanceTimeoutMs());
     }
 
     /** Called when a classic member has joined, and has to fetch its assignment. */
     void awaitSync(ConsumerMember member, long nowMs) {
-        Deadlines own = of(member.id());
-        own.joinedMs = NEVER;
-        own.syncedMs = nowMs + member.rebalanceTimeoutMs();
+        Deadlines own = deadlinesOf(member.id());
+        own.joinDueMs = NEVER;
+        own.syncDueMs = nowMs + member.rebalanceTimeoutMs();
     }
 
     void onSynced(String memberId) {
-        of(memberId).syncedMs = NEVER;
+        deadlinesOf(memberId).syncDueMs = NEVER;
     }
 
     /** When {@link #overdue} has to be called next. {@link Long#MAX_VALUE} if there is no deadline. */
@@ -199,11 +199,11 @@ final class ConsumerGroup {
             if (own.sessionMs <= nowMs) {
                 long ms = sessionMs(state.member(memberId));
                 return new Overdue(memberId, "member " + memberId + " sent no heartbeat for " + ms + " ms");
-            } else if (own.revokedMs <= nowMs) {
+            } else if (own.revokeDueMs <= nowMs) {
                 return new Overdue(memberId, "member " + memberId + " did not revoke its partitions in time");
-            } else if (own.joinedMs <= nowMs) {
+            } else if (own.joinDueMs <= nowMs) {
                 return new Overdue(memberId, "member " + memberId + " did not join again in time");
-            } else if (own.syncedMs <= nowMs) {
+            } else if (own.syncDueMs <= nowMs) {
                 return new Overdue(memberId, "member " + memberId + " did not send SyncGroup in time");
             }
         }
@@ -216,7 +216,7 @@ final class ConsumerGroup {
      * Whether a member may read or write offsets with this epoch. Returns NONE, UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH
      * or ILLEGAL_GENERATION.
      */
-    Errors fence(@Nullable String memberId, int epoch) {
+    Errors validateEpoch(@Nullable String memberId, int epoch) {
         ConsumerMember member = memberId == null ? null : state.member(memberId);
         if (member == null) {
             return Errors.UNKNOWN_MEMBER_ID;
@@ -231,14 +231,14 @@ final class ConsumerGroup {
      * The same for one partition. An older epoch is accepted if the partition has belonged to the member since then
      * (KIP-1251).
      */
-    Errors fence(String memberId, int epoch, TopicIdPartition partition) {
-        Errors fence = fence(memberId, epoch);
+    Errors validateEpoch(String memberId, int epoch, TopicIdPartition partition) {
+        Errors memberError = validateEpoch(memberId, epoch);
         CurrentAssignment current = state.current(memberId);
-        if (fence == Errors.UNKNOWN_MEMBER_ID || fence == Errors.NONE || epoch > current.epoch()) {
-            return fence;
+        if (memberError == Errors.UNKNOWN_MEMBER_ID || memberError == Errors.NONE || epoch > current.epoch()) {
+            return memberError;
         }
         Integer since = current.assigned().get(partition);
         Integer losing = since == null ? current.revoking().get(partition) : since;
-        return losing != null && losing <= epoch ? Errors.NONE : fence;
+        return losing != null && losing <= epoch ? Errors.NONE : memberError;
     }
 }

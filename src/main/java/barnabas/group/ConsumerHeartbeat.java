@@ -44,7 +44,7 @@ final class ConsumerHeartbeat {
     void decide() {
         boolean isNew = draft.state().member(memberId) == null;
         boolean differs = group.consumer == null || group.consumer.mayDifferFrom(draft.topics(), draft.nowMs());
-        Refusal refusal = validateMember();
+        Refusal refusal = resolveMember();
         if (refusal != null) {
             out.answer(caller.ticket(), refused(body.memberId(), refusal));
             return;
@@ -57,10 +57,10 @@ final class ConsumerHeartbeat {
             group.consumer.renewSession(memberId, draft.nowMs());
         }
         if (differs && draft.state().epoch() == epochBefore && group.consumer != null) {
-            group.consumer.isAsIn(draft.topics(), draft.nowMs());
+            group.consumer.markCompared(draft.topics(), draft.nowMs());
         }
         Answer answer = new Answer(caller.ticket(), response(hadBefore));
-        group.write(draft, cause(member, isNew), memberId, answer, out);
+        group.write(draft, rebalanceReason(member, isNew), memberId, answer, out);
     }
 
     private ConsumerGroupHeartbeatResponseData response(Set<TopicIdPartition> hadBefore) {
@@ -82,7 +82,7 @@ final class ConsumerHeartbeat {
         return response;
     }
 
-    private String cause(ConsumerMember member, boolean isNew) {
+    private String rebalanceReason(ConsumerMember member, boolean isNew) {
         if (isNew) {
             return "member " + memberId + " joined";
         }
@@ -104,7 +104,7 @@ final class ConsumerHeartbeat {
      * UNKNOWN_MEMBER_ID, it joins again.
      */
     static Refusal withoutGroup(ConsumerGroupHeartbeatRequestData body) {
-        return body.memberEpoch() < HeartbeatValidation.JOINS
+        return body.memberEpoch() < HeartbeatValidation.JOIN_EPOCH
                 ? new Refusal(Errors.GROUP_ID_NOT_FOUND, "There is no consumer group " + body.groupId() + ".")
                 : unknown(body);
     }
@@ -116,26 +116,26 @@ final class ConsumerHeartbeat {
 
     // Identity
 
-    private @Nullable Refusal validateMember() {
+    private @Nullable Refusal resolveMember() {
         ConsumerState state = draft.state();
         int most = group.settings().consumer().maxSize();
         if (state.members().size() >= most && state.member(memberId) == null) {
             return new Refusal(Errors.GROUP_MAX_SIZE_REACHED, "The group is full: it may have " + most + " members.");
         }
-        return body.instanceId() == null ? validateDynamicMember() : validateStaticMember(body.instanceId());
+        return body.instanceId() == null ? resolveDynamicMember() : resolveStaticMember(body.instanceId());
     }
 
-    private @Nullable Refusal validateDynamicMember() {
+    private @Nullable Refusal resolveDynamicMember() {
         before = draft.state().member(memberId);
         if (before == null) {
-            return body.memberEpoch() == HeartbeatValidation.JOINS ? null : unknown(body);
+            return body.memberEpoch() == HeartbeatValidation.JOIN_EPOCH ? null : unknown(body);
         }
         return checkEpoch();
     }
 
-    private @Nullable Refusal validateStaticMember(String instanceId) {
+    private @Nullable Refusal resolveStaticMember(String instanceId) {
         ConsumerMember holder = draft.state().memberOfInstance(instanceId);
-        if (body.memberEpoch() != HeartbeatValidation.JOINS) {
+        if (body.memberEpoch() != HeartbeatValidation.JOIN_EPOCH) {
             Refusal refusal = validateInstanceOwner(holder, instanceId, memberId);
             before = holder;
             return refusal == null ? checkEpoch() : refusal;
@@ -174,7 +174,7 @@ final class ConsumerHeartbeat {
      * Checks the epoch of a known member. A member that joins again begins without partitions, whatever it had before.
      */
     private @Nullable Refusal checkEpoch() {
-        if (body.memberEpoch() == HeartbeatValidation.JOINS) {
+        if (body.memberEpoch() == HeartbeatValidation.JOIN_EPOCH) {
             return null;
         }
         if (before != null && before.classic() != null) {

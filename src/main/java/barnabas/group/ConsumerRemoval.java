@@ -66,7 +66,7 @@ final class ConsumerRemoval {
     void remove(List<String> memberIds, String cause, @Nullable Answer answer) {
         ConsumerDraft draft = consumer.draft(topics, nowMs);
         draft.remove(memberIds);
-        if (Conversion.isDue(draft.state(), group.settings())) {
+        if (Conversion.shouldDowngrade(draft.state(), group.settings())) {
             draft = consumer.draft(topics, nowMs);
             Conversion.toClassic(draft, memberIds);
         }

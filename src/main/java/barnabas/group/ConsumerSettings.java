@@ -24,7 +24,7 @@ public record ConsumerSettings(
         List<String> assignors,
         MigrationPolicy migrationPolicy) {
     /** Each member adds this much to the heartbeat interval of a small group. */
-    private static final Duration SHARE = Duration.ofMillis(50);
+    private static final Duration INTERVAL_PER_MEMBER = Duration.ofMillis(50);
 
     /** Kafka's defaults. */
     public static final ConsumerSettings DEFAULTS = new ConsumerSettings(
@@ -94,7 +94,7 @@ public record ConsumerSettings(
      * interval.
      */
     Duration heartbeatInterval(int members) {
-        Duration shared = SHARE.multipliedBy(members);
+        Duration shared = INTERVAL_PER_MEMBER.multipliedBy(members);
         Duration sooner = shared.compareTo(heartbeatIntervalLeast) < 0 ? heartbeatIntervalLeast : shared;
         return sooner.compareTo(heartbeatInterval) < 0 ? sooner : heartbeatInterval;
     }

@@ -104,7 +104,7 @@ final class Conversion {
     /**
      * Whether a consumer group has to become a classic group, because no member uses the consumer protocol any more.
      */
-    static boolean isDue(ConsumerState state, GroupSettings settings) {
+    static boolean shouldDowngrade(ConsumerState state, GroupSettings settings) {
         return !state.members().isEmpty()
                 && state.members().stream().allMatch(member -> member.classic() != null)
                 && state.members().size() <= settings.maxSize()
@@ -126,7 +126,7 @@ final class Conversion {
             stored.add(stored(member, protocol, state.current(member.id()), draft.topics()));
         }
         int generation = state.epoch();
-        draft.forgetAll();
+        draft.deleteGroup();
         draft.add(new ClassicGroupStored(
                 draft.group(),
                 Subscriptions.PROTOCOL_TYPE,
@@ -175,7 +175,7 @@ final class Conversion {
     }
 
     /** The names of the classic members' protocols, and how many of these members support each. */
-    static Map<String, Long> support(ConsumerState state) {
+    static Map<String, Long> protocolCounts(ConsumerState state) {
         return state.members().stream()
                 .filter(member -> member.classic() != null)
                 .flatMap(member ->

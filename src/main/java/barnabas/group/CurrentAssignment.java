@@ -89,7 +89,7 @@ public record CurrentAssignment(
         Map<TopicIdPartition, Integer> lost = new HashMap<>();
         assigned.forEach((partition, since) -> (target.contains(partition) ? kept : lost).put(partition, since));
         if (!lost.isEmpty() && keepsAny(lost, owned)) {
-            return at(reached, State.UNREVOKED_PARTITIONS, kept, lost);
+            return transitionTo(reached, State.UNREVOKED_PARTITIONS, kept, lost);
         }
         boolean unreleased = false;
         for (TopicIdPartition partition : target) {
@@ -101,10 +101,10 @@ public record CurrentAssignment(
                 }
             }
         }
-        return at(targetEpoch, unreleased ? State.UNRELEASED_PARTITIONS : State.STABLE, kept, Map.of());
+        return transitionTo(targetEpoch, unreleased ? State.UNRELEASED_PARTITIONS : State.STABLE, kept, Map.of());
     }
 
-    private CurrentAssignment at(
+    private CurrentAssignment transitionTo(
             int newEpoch, State newState, Map<TopicIdPartition, Integer> kept, Map<TopicIdPartition, Integer> lost) {
         return new CurrentAssignment(newEpoch, newEpoch == epoch ? previousEpoch : epoch, newState, kept, lost);
     }

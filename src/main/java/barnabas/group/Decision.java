@@ -40,7 +40,7 @@ final class Decision {
     void on(GroupRequest request, Supplier<String> uniqueIds) {
         if (request instanceof GroupRequest.ConsumerHeartbeat heartbeat) {
             heartbeat(heartbeat, uniqueIds);
-        } else if (group.consumer != null && ofClassicMember(group.consumer, request, uniqueIds)) {
+        } else if (group.consumer != null && tryHandleClassic(group.consumer, request, uniqueIds)) {
             return;
         } else if (request instanceof GroupRequest.Join join) {
             new ClassicJoin(group.classic, caller, join.body(), uniqueIds, nowMs, out).decide();
@@ -73,7 +73,7 @@ final class Decision {
         } else if (request instanceof GroupRequest.DeleteOffsets delete) {
             deleteOffsets(delete);
         } else if (request instanceof GroupRequest.ForgetTopic forget) {
-            forget(forget.topicId());
+            deleteTopicOffsets(forget.topicId());
         } else {
             throw new IllegalStateException("request=" + request + " is not known");
         }
@@ -82,14 +82,14 @@ final class Decision {
     private void heartbeat(GroupRequest.ConsumerHeartbeat heartbeat, Supplier<String> uniqueIds) {
         ConsumerGroupHeartbeatRequestData body = heartbeat.body();
         ConsumerGroup consumer = group.consumer;
-        if (body.memberEpoch() < HeartbeatValidation.JOINS && consumer != null) {
+        if (body.memberEpoch() < HeartbeatValidation.JOIN_EPOCH && consumer != null) {
             new ConsumerRemoval(group, consumer, topics, nowMs, out).leave(caller, body);
             return;
         }
         ConsumerDraft draft = (consumer == null ? new ConsumerGroup(group.id, group.consumerSettings) : consumer)
                 .draft(topics, nowMs);
         Refusal refusal = null;
-        if (consumer == null && body.memberEpoch() != HeartbeatValidation.JOINS) {
+        if (consumer == null && body.memberEpoch() != HeartbeatValidation.JOIN_EPOCH) {
             refusal = ConsumerHeartbeat.withoutGroup(body);
         } else if (consumer == null && group.classic.isKnown()) {
             refusal = Conversion.toConsumer(group.classic, draft);
@@ -105,7 +105,7 @@ final class Decision {
      * Handles the requests of classic members in a consumer group. Returns false for requests that are handled alike
      * for both protocols.
      */
-    private boolean ofClassicMember(ConsumerGroup consumer, GroupRequest request, Supplier<String> uniqueIds) {
+    private boolean tryHandleClassic(ConsumerGroup consumer, GroupRequest request, Supplier<String> uniqueIds) {
         ClassicInConsumer classic = new ClassicInConsumer(group, consumer, topics, caller, nowMs, out);
         if (request instanceof GroupRequest.Join join) {
             if (consumer.isEmpty()) {
@@ -147,7 +147,7 @@ final class Decision {
         boolean anybody = body.memberId() == null && body.memberEpoch() < 0;
         Errors error = anybody || group.consumer == null
                 ? Errors.NONE
-                : group.consumer.fence(body.memberId(), body.memberEpoch());
+                : group.consumer.validateEpoch(body.memberId(), body.memberEpoch());
         if (error != Errors.NONE) {
             out.answer(caller.ticket(), fetch.refused(error));
             return;
@@ -216,9 +216,9 @@ final class Decision {
             OffsetDeleteResponseTopic answer = new OffsetDeleteResponseTopic().setName(topic.name());
             Errors error = subscribed.contains(topic.name()) ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
             for (OffsetDeleteRequestPartition partition : topic.partitions()) {
-                TopicPartition of = new TopicPartition(topic.name(), partition.partitionIndex());
-                if (error == Errors.NONE && known.contains(of)) {
-                    records.add(new OffsetForgotten(group.id, of));
+                TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
+                if (error == Errors.NONE && known.contains(key)) {
+                    records.add(new OffsetForgotten(group.id, key));
                 }
                 answer.partitions()
                         .add(new OffsetDeleteResponsePartition()
@@ -230,7 +230,7 @@ final class Decision {
         write(true, records, response);
     }
 
-    private void forget(Uuid topicId) {
+    private void deleteTopicOffsets(Uuid topicId) {
         List<GroupRecord> records = new ArrayList<>();
         for (TopicPartition partition : group.partitions()) {
             // The tombstone would also delete what was committed for a new topic of the same name.

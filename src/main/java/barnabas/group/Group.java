@@ -44,7 +44,7 @@ final class Group {
     /** The cause of the consumer group's epoch that is being written, and the member behind it. */
     String nextCause = "";
 
-    String nextBy = "";
+    String nextCausedBy = "";
     /** When the group's timer is due. Timers with another time are obsolete. */
     long timerMs = Long.MAX_VALUE;
     /**
@@ -96,7 +96,7 @@ final class Group {
     void write(ConsumerDraft draft, String cause, String by, @Nullable Answer answer, StepBuilder out) {
         if (!draft.records().isEmpty()) {
             nextCause = cause;
-            nextBy = by;
+            nextCausedBy = by;
             out.write(new Write(id, true, draft.records(), answer == null ? List.of() : List.of(answer)));
         } else if (answer != null) {
             out.answer(answer.ticket(), answer.response());
@@ -152,7 +152,7 @@ final class Group {
         classic = ClassicGroup.of(stored, settings());
         classic.startSessions(nowMs);
         if (!classic.members.isEmpty()) {
-            classic.rebalance(nextCause, nextBy, nowMs, out);
+            classic.rebalance(nextCause, nextCausedBy, nowMs, out);
         }
     }
 
@@ -162,7 +162,7 @@ final class Group {
             return List.of(new GroupRecord.ClassicGroupForgotten(id));
         }
         ConsumerDraft draft = consumer.draft(topics, nowMs);
-        draft.forgetAll();
+        draft.deleteGroup();
         return draft.records();
     }
 

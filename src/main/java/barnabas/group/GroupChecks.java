@@ -83,7 +83,7 @@ final class GroupChecks {
             return join.body().memberId().isEmpty();
         }
         if (request instanceof GroupRequest.ConsumerHeartbeat heartbeat) {
-            return heartbeat.body().memberEpoch() == HeartbeatValidation.JOINS;
+            return heartbeat.body().memberEpoch() == HeartbeatValidation.JOIN_EPOCH;
         }
         if (request instanceof GroupRequest.CommitTransactionalOffsets commit) {
             return commit.body().generationIdOrMemberEpoch() < 0;

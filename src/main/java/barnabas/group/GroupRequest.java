@@ -137,7 +137,7 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         /** If a member joins, its classic group may become a consumer group as a whole. */
         @Override
         public boolean isExclusive() {
-            return body.memberEpoch() == HeartbeatValidation.JOINS;
+            return body.memberEpoch() == HeartbeatValidation.JOIN_EPOCH;
         }
     }
 

@@ -63,9 +63,9 @@ public final class Groups {
     /** Replays a committed record. Called in the order of the log, BEFORE {@link #serve}. */
     public void replay(GroupRecord record) {
         if (record instanceof ClassicGroupStored stored) {
-            group(stored.group(), 0).classic = ClassicGroup.of(stored, settings);
-        } else if (record instanceof ConsumerGroupRecord of) {
-            load(group(of.group(), 0), of);
+            getOrCreate(stored.group(), 0).classic = ClassicGroup.of(stored, settings);
+        } else if (record instanceof ConsumerGroupRecord consumerRecord) {
+            load(getOrCreate(consumerRecord.group(), 0), consumerRecord);
         } else {
             apply(record);
         }
@@ -74,7 +74,7 @@ public final class Groups {
     /** Replays a committed record that belongs to a transaction. The transaction may be open or decided. */
     public void replay(GroupRecord record, TransactionalProducer producer) {
         if (record instanceof OffsetCommitted committed) {
-            group(committed.group(), committed.offset().committedMs())
+            getOrCreate(committed.group(), committed.offset().committedMs())
                     .pending
                     .put(producer.id(), committed.partition(), committed.offset());
             byProducer.computeIfAbsent(producer.id(), id -> new HashSet<>()).add(committed.group());
@@ -101,7 +101,7 @@ public final class Groups {
 
     private void apply(GroupRecord record) {
         if (record instanceof OffsetCommitted committed) {
-            group(committed.group(), committed.offset().committedMs())
+            getOrCreate(committed.group(), committed.offset().committedMs())
                     .applyCommittedOffset(committed.partition(), committed.offset());
         } else if (record instanceof OffsetForgotten forgotten) {
             Group group = groups.get(forgotten.group());
@@ -120,14 +120,14 @@ public final class Groups {
     private void load(Group group, ConsumerGroupRecord record) {
         // Compaction may have left only a tombstone of a group.
         if (group.consumer != null || !(record instanceof ConsumerGroupRecord.Forgotten)) {
-            consumer(group).load(record);
+            ensureConsumer(group).load(record);
         }
-        if (isEnd(record)) {
+        if (isGroupTombstone(record)) {
             group.consumerEnded();
         }
     }
 
-    private ConsumerGroup consumer(Group group) {
+    private ConsumerGroup ensureConsumer(Group group) {
         if (group.consumer == null) {
             group.consumer = new ConsumerGroup(group.id, group.consumerSettings);
         }
@@ -135,11 +135,11 @@ public final class Groups {
     }
 
     /** The tombstone of the group itself is the last one. */
-    private static boolean isEnd(ConsumerGroupRecord record) {
+    private static boolean isGroupTombstone(ConsumerGroupRecord record) {
         return record instanceof ConsumerGroupRecord.Forgotten forgotten && forgotten.kind() == Kind.GROUP;
     }
 
-    private Group group(String id, long nowMs) {
+    private Group getOrCreate(String id, long nowMs) {
         return groups.computeIfAbsent(
                 id,
                 named -> new Group(
@@ -205,7 +205,7 @@ public final class Groups {
         return request instanceof GroupRequest.Heartbeat
                 || request instanceof GroupRequest.AnswerHeartbeat
                 || (request instanceof GroupRequest.ConsumerHeartbeat heartbeat
-                        && heartbeat.body().memberEpoch() > HeartbeatValidation.JOINS);
+                        && heartbeat.body().memberEpoch() > HeartbeatValidation.JOIN_EPOCH);
     }
 
     private void decide(@Nullable Group known, Caller caller, GroupRequest request, long nowMs, StepBuilder out) {
@@ -213,7 +213,7 @@ public final class Groups {
             out.answer(caller.ticket(), GroupChecks.ofNoGroup(request));
             return;
         }
-        Group group = known != null ? known : group(request.group(), nowMs);
+        Group group = known != null ? known : getOrCreate(request.group(), nowMs);
         new Decision(group, caller, topics.get(), nowMs, out).on(request, uniqueIds);
     }
 
@@ -269,8 +269,8 @@ public final class Groups {
                 } else {
                     group.classic.onCommitted(stored, nowMs, out);
                 }
-            } else if (record instanceof ConsumerGroupRecord of && group != null) {
-                replay(group, of, nowMs);
+            } else if (record instanceof ConsumerGroupRecord consumerRecord && group != null) {
+                replay(group, consumerRecord, nowMs);
             } else {
                 if (record instanceof ClassicGroupForgotten && group != null) {
                     group.classic.refuseAll(Errors.REBALANCE_IN_PROGRESS, out);
@@ -294,10 +294,10 @@ public final class Groups {
     }
 
     private void replay(Group group, ConsumerGroupRecord record, long nowMs) {
-        ConsumerGroup consumer = consumer(group);
-        consumer.setRebalanceCause(group.nextCause, group.nextBy);
+        ConsumerGroup consumer = ensureConsumer(group);
+        consumer.setRebalanceCause(group.nextCause, group.nextCausedBy);
         consumer.replay(record, nowMs);
-        if (isEnd(record)) {
+        if (isGroupTombstone(record)) {
             group.consumerEnded();
         }
     }

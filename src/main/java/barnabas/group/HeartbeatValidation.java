@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the fields of a ConsumerGroupHeartbeat, before its group is looked up (KIP-848). */
 final class HeartbeatValidation {
-    static final int JOINS = 0;
+    static final int JOIN_EPOCH = 0;
 
     /** Since this version, the client creates the member id (KIP-1082). */
     private static final short OWN_ID_SINCE = 1;
@@ -42,13 +42,13 @@ final class HeartbeatValidation {
             return "The instance id is blank.";
         } else if (isBlank(body.rackId())) {
             return "The rack is blank.";
-        } else if (isBlank(body.memberId()) && (epoch != JOINS || version >= OWN_ID_SINCE)) {
+        } else if (isBlank(body.memberId()) && (epoch != JOIN_EPOCH || version >= OWN_ID_SINCE)) {
             return "The member id is blank.";
         } else if (isTooLong(body)) {
             return "An id or a name in the request is too long.";
         }
         return switch (epoch) {
-            case JOINS -> validateJoin(body);
+            case JOIN_EPOCH -> validateJoin(body);
             case CurrentAssignment.LEFT_TEMPORARILY_EPOCH -> body.instanceId() == null
                     ? "Only a member with an instance id can leave for a while."
                     : "";
@@ -82,7 +82,7 @@ final class HeartbeatValidation {
 
     /** Whether the request has all fields. Members send them all if they are not sure what the coordinator knows. */
     static boolean isFullRequest(ConsumerGroupHeartbeatRequestData body) {
-        return body.memberEpoch() == JOINS
+        return body.memberEpoch() == JOIN_EPOCH
                 || (body.rebalanceTimeoutMs() != NOT_SET
                         && (body.subscribedTopicNames() != null || body.subscribedTopicRegex() != null)
                         && body.topicPartitions() != null);

@@ -13,12 +13,12 @@ final class HeldHeartbeats {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** A member sends at least this many heartbeats in a session timeout. */
-    private static final int IN_A_SESSION = 4;
+    private static final int PER_SESSION_MIN = 4;
 
     /**
      * Heartbeats that are due this soon are answered together, so that a large group is not searched for each of them.
      */
-    private static final long TOGETHER_MS = 250;
+    private static final long COALESCE_MS = 250;
 
     private final Collection<ClassicMember> members;
     /** When the first heartbeat is due. It may have been answered already. */
@@ -35,7 +35,7 @@ final class HeldHeartbeats {
      */
     void hold(ClassicMember member, Caller caller, Duration most, long nowMs, StepBuilder out) {
         answer(member, Errors.NONE, out);
-        long waitMs = Math.min(most.toMillis(), member.sessionTimeoutMs / IN_A_SESSION);
+        long waitMs = Math.min(most.toMillis(), member.sessionTimeoutMs / PER_SESSION_MIN);
         member.heldHeartbeat = caller;
         member.heldHeartbeatUntilMs = nowMs + waitMs;
         if (waitMs <= 0) {
@@ -69,7 +69,7 @@ final class HeldHeartbeats {
         }
         dueMs = NEVER;
         for (ClassicMember member : members) {
-            if (member.heldHeartbeat != null && member.heldHeartbeatUntilMs <= nowMs + TOGETHER_MS) {
+            if (member.heldHeartbeat != null && member.heldHeartbeatUntilMs <= nowMs + COALESCE_MS) {
                 answer(member, Errors.NONE, out);
             } else if (member.heldHeartbeat != null) {
                 dueMs = Math.min(dueMs, member.heldHeartbeatUntilMs);

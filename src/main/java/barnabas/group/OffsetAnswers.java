@@ -81,13 +81,14 @@ final class OffsetAnswers {
         if (request.topics() == null) {
             Stream.concat(offsets.keySet().stream(), unstable.stream())
                     .distinct()
-                    .filter(of -> unstable.contains(of) || of(topicId.apply(of.topic()), offsets.get(of)) != null)
+                    .filter(partition -> unstable.contains(partition)
+                            || unlessStale(topicId.apply(partition.topic()), offsets.get(partition)) != null)
                     .collect(Collectors.groupingBy(TopicPartition::topic))
                     .forEach((topic, partitions) -> answer.topics()
                             .add(new OffsetFetchResponseTopics()
                                     .setName(topic)
                                     .setPartitions(partitions.stream()
-                                            .map(of -> partition(of, offsets.get(of), unstable))
+                                            .map(partition -> partition(partition, offsets.get(partition), unstable))
                                             .toList())));
             return answer;
         }
@@ -95,8 +96,8 @@ final class OffsetAnswers {
             Uuid asked = topic.topicId().equals(Uuid.ZERO_UUID) ? topicId.apply(topic.name()) : topic.topicId();
             List<OffsetFetchResponsePartitions> partitions = new ArrayList<>();
             for (int index : topic.partitionIndexes()) {
-                TopicPartition of = new TopicPartition(topic.name(), index);
-                partitions.add(partition(of, of(asked, offsets.get(of)), unstable));
+                TopicPartition partition = new TopicPartition(topic.name(), index);
+                partitions.add(partition(partition, unlessStale(asked, offsets.get(partition)), unstable));
             }
             answer.topics()
                     .add(new OffsetFetchResponseTopics()
@@ -108,7 +109,7 @@ final class OffsetAnswers {
     }
 
     /** Null if the offset was committed for an earlier topic of the same name, which was deleted. */
-    private static @Nullable CommittedOffset of(Uuid topicId, @Nullable CommittedOffset offset) {
+    private static @Nullable CommittedOffset unlessStale(Uuid topicId, @Nullable CommittedOffset offset) {
         boolean ofAnother = offset != null
                 && !topicId.equals(Uuid.ZERO_UUID)
                 && !offset.topicId().equals(Uuid.ZERO_UUID)
@@ -117,14 +118,14 @@ final class OffsetAnswers {
     }
 
     private static OffsetFetchResponsePartitions partition(
-            TopicPartition of, @Nullable CommittedOffset offset, Set<TopicPartition> unstable) {
+            TopicPartition partition, @Nullable CommittedOffset offset, Set<TopicPartition> unstable) {
         OffsetFetchResponsePartitions answer = new OffsetFetchResponsePartitions()
-                .setPartitionIndex(of.partition())
+                .setPartitionIndex(partition.partition())
                 .setMetadata("");
-        if (unstable.contains(of)) {
+        if (unstable.contains(partition)) {
             answer.setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code());
         }
-        if (offset == null || unstable.contains(of)) {
+        if (offset == null || unstable.contains(partition)) {
             return answer.setCommittedOffset(NO_OFFSET).setCommittedLeaderEpoch(NO_EPOCH);
         }
         return answer.setCommittedOffset(offset.offset())

@@ -37,13 +37,13 @@ final class OffsetCommits {
 
     void commit() {
         List<GroupRecord> records = new ArrayList<>();
-        write(null, records, validateAndCollect(mayCommit(), records));
+        write(null, records, validateAndCollect(validateAndRenew(), records));
     }
 
     /** The offsets stay pending until the transaction of the producer ends (rule X38). */
     void commitIn(TransactionalProducer producer) {
         List<GroupRecord> records = new ArrayList<>();
-        OffsetCommitResponseData response = validateAndCollect(mayCommitInTransaction(), records);
+        OffsetCommitResponseData response = validateAndCollect(validateTxnCommit(), records);
         // TxnOffsetCommit has no error of its own for an old member epoch (rule X40).
         response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
@@ -78,10 +78,10 @@ final class OffsetCommits {
     }
 
     /** Whether the caller may commit offsets at all. */
-    private Errors mayCommit() {
+    private Errors validateAndRenew() {
         ConsumerGroup consumer = group.consumer;
         if (consumer == null) {
-            return ClassicRequests.mayCommit(group.classic, body, nowMs);
+            return ClassicRequests.validateAndRenew(group.classic, body, nowMs);
         }
         if (body.generationIdOrMemberEpoch() < 0 && consumer.isEmpty()) {
             return Errors.NONE;
@@ -90,31 +90,33 @@ final class OffsetCommits {
         if (member != null && member.classic() == null && caller.version() < MEMBER_EPOCH_SINCE) {
             return Errors.UNSUPPORTED_VERSION;
         }
-        return fence(consumer);
+        return validateEpoch(consumer);
     }
 
     /** The same for a transaction. The request comes from a producer, so no session is extended. */
-    private Errors mayCommitInTransaction() {
+    private Errors validateTxnCommit() {
         ConsumerGroup consumer = group.consumer;
         if (consumer == null) {
-            return ClassicRequests.mayCommitInTransaction(group.classic, body);
+            return ClassicRequests.validateTxnCommit(group.classic, body);
         }
         if (body.generationIdOrMemberEpoch() < 0 && consumer.isEmpty()) {
             return Errors.NONE;
         }
         String instanceId = body.groupInstanceId();
         ConsumerMember existing = instanceId == null ? null : consumer.state().memberOfInstance(instanceId);
-        return existing != null && !existing.id().equals(body.memberId()) ? Errors.FENCED_INSTANCE_ID : fence(consumer);
+        return existing != null && !existing.id().equals(body.memberId())
+                ? Errors.FENCED_INSTANCE_ID
+                : validateEpoch(consumer);
     }
 
-    private Errors fence(ConsumerGroup consumer) {
+    private Errors validateEpoch(ConsumerGroup consumer) {
         int epoch = body.generationIdOrMemberEpoch();
-        Errors fence = consumer.fence(body.memberId(), epoch);
+        Errors memberError = consumer.validateEpoch(body.memberId(), epoch);
         // An older epoch may be accepted for some of the partitions (KIP-1251).
-        boolean isOlder = fence != Errors.UNKNOWN_MEMBER_ID
+        boolean isOlder = memberError != Errors.UNKNOWN_MEMBER_ID
                 && epoch >= 0
                 && epoch < consumer.state().current(body.memberId()).epoch();
-        return isOlder ? Errors.NONE : fence;
+        return isOlder ? Errors.NONE : memberError;
     }
 
     /** Checks one partition of a commit. The caller may commit offsets. */
@@ -128,7 +130,7 @@ final class OffsetCommits {
         if (consumer == null || consumer.isEmpty()) {
             return Errors.NONE;
         }
-        return consumer.fence(
+        return consumer.validateEpoch(
                 body.memberId(),
                 body.generationIdOrMemberEpoch(),
                 new TopicIdPartition(topic.topicId(), partition.partitionIndex()));

@@ -53,7 +53,7 @@ final class RackSwaps {
 
     private void improve(Reader one) {
         for (TopicIdPartition remote : inOrder(one.partitions())) {
-            if (!isNear(one, remote)) {
+            if (!isInRack(one, remote)) {
                 swapWithBest(one, remote);
             }
         }
@@ -68,15 +68,15 @@ final class RackSwaps {
         TopicIdPartition against = null;
         int gained = 0;
         for (Reader other : readers) {
-            if (!isNear(other, remote) || !reads(other, remote)) {
+            if (!isInRack(other, remote) || !isSubscribed(other, remote)) {
                 continue;
             }
             for (TopicIdPartition offered : inOrder(other.partitions())) {
                 if (gained == 2 || pairs++ > PAIRS_MAX) {
                     break;
                 }
-                int gain = 1 + near(one, offered) - near(other, offered);
-                if (gain > gained && reads(one, offered)) {
+                int gain = 1 + rackScore(one, offered) - rackScore(other, offered);
+                if (gain > gained && isSubscribed(one, offered)) {
                     with = other;
                     against = offered;
                     gained = gain;
@@ -95,11 +95,11 @@ final class RackSwaps {
         return partitions.stream().sorted(IN_ORDER).toList();
     }
 
-    private int near(Reader reader, TopicIdPartition partition) {
-        return isNear(reader, partition) ? 1 : 0;
+    private int rackScore(Reader reader, TopicIdPartition partition) {
+        return isInRack(reader, partition) ? 1 : 0;
     }
 
-    private boolean isNear(Reader reader, TopicIdPartition partition) {
+    private boolean isInRack(Reader reader, TopicIdPartition partition) {
         Topic topic = topicOf(partition);
         return topic != null
                 && topic.racks()
@@ -107,7 +107,7 @@ final class RackSwaps {
                         .contains(reader.member().rackId());
     }
 
-    private boolean reads(Reader reader, TopicIdPartition partition) {
+    private boolean isSubscribed(Reader reader, TopicIdPartition partition) {
         Topic topic = topicOf(partition);
         return topic != null && reader.topics().contains(topic.name());
     }

@@ -21,7 +21,7 @@ public final class TopicRegex {
     private static final int INSTRUCTIONS_MAX = CHARS_MAX + 2;
 
     /** RE2/J expands counted repetitions in memory before it can count the instructions. */
-    private static final long WRITTEN_OUT_MAX = 50_000;
+    private static final long EXPANDED_CHARS_MAX = 50_000;
 
     /** Larger than any count that RE2 allows. */
     private static final int COUNT_MAX = 9999;
@@ -37,7 +37,7 @@ public final class TopicRegex {
             return "SubscribedTopicRegex has more than " + CHARS_MAX + " characters.";
         }
         try {
-            if (expandedLength(regex) <= WRITTEN_OUT_MAX) {
+            if (expandedLength(regex) <= EXPANDED_CHARS_MAX) {
                 Pattern pattern = Pattern.compile(regex);
                 if (pattern.programSize() <= INSTRUCTIONS_MAX) {
                     pattern.matches("");
@@ -58,7 +58,7 @@ public final class TopicRegex {
         long chars = regex.length();
         long copies = 1;
         Matcher found = REPETITION.matcher(regex);
-        while (found.find() && copies <= WRITTEN_OUT_MAX) {
+        while (found.find() && copies <= EXPANDED_CHARS_MAX) {
             int count = Math.max(1, Math.max(count(found.group(2)), count(found.group(3))));
             if (found.group(1) == null) {
                 chars += count;

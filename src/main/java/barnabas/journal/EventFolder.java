@@ -21,7 +21,7 @@ final class EventFolder {
      * The folder of a persistence id. Throws {@link barnabas.log.file.DataDirectoryException} if another plugin or
      * process has locked {@code dir/events}.
      */
-    synchronized Path of(String persistenceId) throws IOException {
+    synchronized Path lockAndResolve(String persistenceId) throws IOException {
         if (lock == null) {
             lock = FolderLock.acquire(folder);
         }

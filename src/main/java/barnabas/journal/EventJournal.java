@@ -88,7 +88,7 @@ final class EventJournal {
                     "persistenceId=" + persistenceId + " cannot be used, because its journal has stopped"));
         }
         EventLog log = log(persistenceId);
-        return work.then(persistenceId, () -> use.of(log));
+        return work.submit(persistenceId, () -> use.of(log));
     }
 
     private EventLog log(String persistenceId) {
@@ -117,7 +117,7 @@ final class EventJournal {
      * before.
      */
     private void close(String persistenceId, EventLog log) {
-        work.then(persistenceId, () -> {
+        work.submit(persistenceId, () -> {
             log.close();
             return persistenceId;
         });

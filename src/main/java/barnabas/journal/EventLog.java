@@ -94,7 +94,7 @@ final class EventLog {
         try {
             ByteBuffer batch = codec.encode(write);
             if (write.lowestSequenceNr() > highest + 1) {
-                batches.add(missing(highest, write.lowestSequenceNr() - 1));
+                batches.add(fillerBatch(highest, write.lowestSequenceNr() - 1));
             }
             batches.add(batch);
             return Optional.empty();
@@ -107,7 +107,7 @@ final class EventLog {
      * Fills the gap that rejected events have left in the sequence numbers. A log must not have gaps, so the gap gets
      * records without a value.
      */
-    private ByteBuffer missing(long highest, long last) {
+    private ByteBuffer fillerBatch(long highest, long last) {
         if (last - highest > MISSING_MAX) {
             throw new IllegalStateException("persistenceId=" + persistenceId + " sequenceNr=" + (last + 1)
                     + " is too far from highest=" + highest);
@@ -194,7 +194,8 @@ final class EventLog {
     private PartitionLog open() throws IOException {
         if (opened == null) {
             // Nothing records how far this log was flushed, so all of it is checked.
-            opened = PartitionLog.open(events.of(persistenceId), options, LogStart.NEW, files, InstantSource.system());
+            opened = PartitionLog.open(
+                    events.lockAndResolve(persistenceId), options, LogStart.NEW, files, InstantSource.system());
         }
         return opened;
     }

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A write that arrives while the partition is shut comes from an earlier incarnation of that actor, and is refused
  * (rule L6).
  *
- * <p>The journal's actor calls {@link #shut} and {@link #accepts} at any time. The other methods may wait for the disk.
- * Except for {@link #keep}, only one of them runs at a time.
+ * <p>The journal's actor calls {@link #fenceWriter} and {@link #accepts} at any time. The other methods may wait for the disk.
+ * Except for {@link #storeCheckpoint}, only one of them runs at a time.
  */
 final class JournaledPartition {
     private final PartitionPersistenceId id;
@@ -57,7 +57,7 @@ final class JournaledPartition {
         return id;
     }
 
-    void shut() {
+    void fenceWriter() {
         OpenLog before = open;
         open = null;
         if (before != null && before.writer() != null) {
@@ -164,19 +164,19 @@ final class JournaledPartition {
     }
 
     /** Stores a checkpoint. This touches no segment, so writes need not wait for it. */
-    @Nullable Void keep(OpenLog.TakeCheckpoint take) throws IOException {
+    @Nullable Void storeCheckpoint(OpenLog.TakeCheckpoint take) throws IOException {
         checkpoints.store(take.log().log(), take.checkpoint());
         return null;
     }
 
     @Nullable Void truncate(OpenLog.Truncate cut) throws IOException {
-        checkpoints.truncating(cut.endOffset());
+        checkpoints.beforeTruncation(cut.endOffset());
         cut.log().log().truncateTo(cut.endOffset());
         return null;
     }
 
-    @Nullable Void beginAnew(OpenLog.BeginAnew anew) throws IOException {
-        checkpoints.beginAnew(anew.log().log(), anew.origin(), anew.producers());
+    @Nullable Void reset(OpenLog.BeginAnew anew) throws IOException {
+        checkpoints.resetLog(anew.log().log(), anew.origin(), anew.producers());
         return null;
     }
 

@@ -121,7 +121,7 @@ public final class OpenLog {
      * Discards the log, and begins a new one at another origin (rule M6). The condition and the consequence are the
      * same as for {@link #truncate}.
      */
-    public CompletionStage<@Nullable Void> beginAnew(LogOrigin origin, ProducerStates.Snapshot producers) {
+    public CompletionStage<@Nullable Void> reset(LogOrigin origin, ProducerStates.Snapshot producers) {
         return ask(done -> new BeginAnew(this, origin, producers, done));
     }
 

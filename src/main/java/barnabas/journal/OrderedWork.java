@@ -19,19 +19,19 @@ final class OrderedWork {
         this.pool = pool;
     }
 
-    <T> CompletableFuture<T> then(String persistenceId, Callable<T> work) {
+    <T> CompletableFuture<T> submit(String persistenceId, Callable<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
-        then(persistenceId, work, done);
+        submit(persistenceId, work, done);
         return done;
     }
 
     /** @param done completed with the result. The callbacks that it has by then run BEFORE the next work for this id */
-    <T> void then(String persistenceId, Callable<T> work, CompletableFuture<T> done) {
-        then(persistenceId, work, done, pool);
+    <T> void submit(String persistenceId, Callable<T> work, CompletableFuture<T> done) {
+        submit(persistenceId, work, done, pool);
     }
 
     /** The same, but on other threads if the work need not wait for earlier work. */
-    <T> void then(String persistenceId, Callable<T> work, CompletableFuture<T> done, Executor ifFirst) {
+    <T> void submit(String persistenceId, Callable<T> work, CompletableFuture<T> done, Executor ifFirst) {
         CompletableFuture<?> end = new CompletableFuture<>();
         Runnable step = () -> {
             try {

@@ -100,9 +100,9 @@ public final class PartitionJournalActor extends AbstractActor {
         long requestedNanos = System.nanoTime();
         Callable<Integer> write = () -> append(partition, events, requestedNanos);
         if (work.isIdle(persistenceId) && (partition == null || partition.appendsAtOnce(events))) {
-            work.then(persistenceId, write, written, context().dispatcher());
+            work.submit(persistenceId, write, written, context().dispatcher());
         } else {
-            work.then(persistenceId, write, written);
+            work.submit(persistenceId, write, written);
         }
     }
 
@@ -158,9 +158,9 @@ public final class PartitionJournalActor extends AbstractActor {
         }
         JournaledPartition partition = partitions.computeIfAbsent(
                 persistenceId, unknown -> new JournaledPartition(id.get(), folder, openLogs, self()));
-        partition.shut();
+        partition.fenceWriter();
         EventRange range = new EventRange(request.fromSequenceNr(), request.toSequenceNr(), request.max());
-        work.then(
+        work.submit(
                 persistenceId,
                 () -> partition.recover(range, event -> writer.tell(new ReplayedMessage(event), ActorRef.noSender())),
                 recovered);
@@ -185,15 +185,15 @@ public final class PartitionJournalActor extends AbstractActor {
         if (request instanceof OpenLog.Exclusive<?> exclusive) {
             run(persistenceId, exclusive);
         } else if (request instanceof OpenLog.TakeCheckpoint take) {
-            checkpoints.then(persistenceId, () -> partition.keep(take), take.done());
+            checkpoints.submit(persistenceId, () -> partition.storeCheckpoint(take), take.done());
         } else if (request instanceof OpenLog.AdvanceStart advance) {
-            work.then(persistenceId, () -> partition.advanceStart(advance), advance.done());
+            work.submit(persistenceId, () -> partition.advanceStart(advance), advance.done());
         } else if (request instanceof OpenLog.Truncate truncate) {
-            partition.shut();
-            work.then(persistenceId, () -> partition.truncate(truncate), truncate.done());
+            partition.fenceWriter();
+            work.submit(persistenceId, () -> partition.truncate(truncate), truncate.done());
         } else if (request instanceof OpenLog.BeginAnew anew) {
-            partition.shut();
-            work.then(persistenceId, () -> partition.beginAnew(anew), anew.done());
+            partition.fenceWriter();
+            work.submit(persistenceId, () -> partition.reset(anew), anew.done());
         } else if (request instanceof OpenLog.Release release) {
             partitions.remove(persistenceId);
             close(partition, release.done());
@@ -201,13 +201,13 @@ public final class PartitionJournalActor extends AbstractActor {
     }
 
     private <T> void run(String persistenceId, OpenLog.Exclusive<T> exclusive) {
-        work.then(persistenceId, () -> exclusive.work().on(exclusive.log().log()), exclusive.done());
+        work.submit(persistenceId, () -> exclusive.work().on(exclusive.log().log()), exclusive.done());
     }
 
     private void close(JournaledPartition partition, CompletableFuture<@Nullable Void> done) {
         openLogs.forget(partition.id());
-        partition.shut();
-        work.then(partition.id().value(), partition::close, done);
+        partition.fenceWriter();
+        work.submit(partition.id().value(), partition::close, done);
     }
 
     @Override

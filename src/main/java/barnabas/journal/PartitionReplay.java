@@ -45,13 +45,13 @@ final class PartitionReplay {
     /** Returns the highest sequence number of the log, which may be beyond the requested range. */
     long run(Checkpoint checkpoint, PartitionLog log) throws IOException {
         long[] highest = {checkpoint.sequenceNr()};
-        if (highest[0] > 0 && isWanted(highest[0])) {
+        if (highest[0] > 0 && advanceIfWanted(highest[0])) {
             emit(new Restored(checkpoint));
         }
         log.view().forEachBatch(checkpoint.endOffset(), (header, batch) -> {
             EndMarker marker = header.isEndMarker() ? ControlBatches.readEndMarker(batch.read()) : null;
             log.replay(header, marker);
-            if (isWanted(++highest[0])) {
+            if (advanceIfWanted(++highest[0])) {
                 gather(header, marker);
             }
             return true;
@@ -60,7 +60,7 @@ final class PartitionReplay {
         return highest[0];
     }
 
-    private boolean isWanted(long next) {
+    private boolean advanceIfWanted(long next) {
         if (next < range.from() || next > range.to() || left == 0) {
             return false;
         }

@@ -84,7 +84,7 @@ final class AbortedIndex {
         long memoryFrom = Long.MAX_VALUE;
         for (AbortedTransaction next : unwritten.tailMap(from, true).values()) {
             memoryFrom = Math.min(memoryFrom, next.lastOffset());
-            if (!take(next, upTo, recent)) {
+            if (!addIfBelow(next, upTo, recent)) {
                 break;
             }
         }
@@ -98,14 +98,14 @@ final class AbortedIndex {
     private void findInFile(int rows, long from, long to, long upTo, List<AbortedTransaction> found)
             throws IOException {
         if (damaged) {
-            throw asDamaged();
+            throw markDamaged();
         }
         int next = firstEndingAt(from, rows);
         while (next < rows) {
             ByteBuffer some = read(next, Math.min(ROWS_PER_READ, rows - next));
             for (; some.hasRemaining(); next++) {
                 AbortedTransaction row = decode(some);
-                if (row.lastOffset() >= to || !take(row, upTo, found)) {
+                if (row.lastOffset() >= to || !addIfBelow(row, upTo, found)) {
                     return;
                 }
             }
@@ -113,7 +113,7 @@ final class AbortedIndex {
     }
 
     /** Returns false if no later transaction begins below {@code upTo}, because all of those had been decided. */
-    private static boolean take(AbortedTransaction next, long upTo, List<AbortedTransaction> found) {
+    private static boolean addIfBelow(AbortedTransaction next, long upTo, List<AbortedTransaction> found) {
         if (next.firstOffset() < upTo) {
             found.add(next);
         }
@@ -186,7 +186,7 @@ final class AbortedIndex {
     }
 
     /** From now on, readers get this exception instead of the rows of the file. */
-    DamagedIndexException asDamaged() {
+    DamagedIndexException markDamaged() {
         damaged = true;
         return new DamagedIndexException("file=" + reading.path() + " does not match its CRC");
     }

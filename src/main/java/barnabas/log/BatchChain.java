@@ -30,7 +30,7 @@ final class BatchChain {
     }
 
     /** Accepts the next batch. Returns false if it cannot follow the previous one. */
-    boolean take(BatchHeader header, int position) {
+    boolean accept(BatchHeader header, int position) {
         boolean follows = next != UNKNOWN ? follows(header, next) : position > 0 || begins(header);
         if (!follows || header.leaderEpoch() < epoch || header.leaderEpoch() > latestEpoch) {
             return false;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads whole batches from one segment without comparing their CRCs, usually with one system call. This is for batches
- * that were written recently. {@link IntactReader} reads all others.
+ * that were written recently. {@link VerifyingReader} reads all others.
  */
 final class BatchReader {
     /** Copying fewer bytes than this is faster than sending them from the file. */

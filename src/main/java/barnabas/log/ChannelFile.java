@@ -25,7 +25,7 @@ final class ChannelFile implements LogFile {
     /** A multiple of the size of a TLS record. */
     private static final int COPY_BYTES = 128 * 1024;
 
-    private static final ThreadLocal<ByteBuffer> COPIED =
+    private static final ThreadLocal<ByteBuffer> COPY_BUFFER =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(COPY_BYTES));
 
     private final FileChannel channel;
@@ -97,7 +97,7 @@ final class ChannelFile implements LogFile {
 
     /** Java would copy only 8 KiB at a time. */
     private long copy(WritableByteChannel to, long at, long count) throws IOException {
-        ByteBuffer buffer = COPIED.get();
+        ByteBuffer buffer = COPY_BUFFER.get();
         long copied = 0;
         while (copied < count) {
             buffer.clear().limit((int) Math.min(buffer.capacity(), count - copied));

@@ -67,7 +67,10 @@ public final class Checkpoints {
         return empty.isEmpty()
                 ? stored
                 : new Checkpoint(
-                        stored.position(), stored.sequenceNr(), producers.ending(empty), stored.voterOffsets());
+                        stored.position(),
+                        stored.sequenceNr(),
+                        producers.withoutTransactions(empty),
+                        stored.voterOffsets());
     }
 
     private static boolean isGone(long lastOffset, LogView log) throws IOException {
@@ -89,17 +92,17 @@ public final class Checkpoints {
     }
 
     /** Call this BEFORE the log is truncated. */
-    public synchronized void truncating(long endOffset) throws IOException {
+    public synchronized void beforeTruncation(long endOffset) throws IOException {
         if (endOffset < storedEnd) {
             delete();
         }
     }
 
     /** Resets the log (rule M6), and stores the producers that are known from batches below its new origin. */
-    public synchronized void beginAnew(PartitionLog log, LogOrigin origin, ProducerStates.Snapshot producers)
+    public synchronized void resetLog(PartitionLog log, LogOrigin origin, ProducerStates.Snapshot producers)
             throws IOException {
         delete();
-        log.beginAnew(origin);
+        log.reset(origin);
         if (!producers.isEmpty()) {
             // Sequence number 1, because a checkpoint with number 0 counts as none.
             CheckpointFile.write(folder, new Checkpoint(origin.position(), 1, producers));
@@ -118,17 +121,17 @@ public final class Checkpoints {
      */
     public synchronized void advanceStart(PartitionLog log, long newStart, List<Vote> voters, ProducerLimits limits)
             throws IOException {
-        log.advanceStart(newStart, voters, () -> cover(log, newStart, limits));
+        log.advanceStart(newStart, voters, () -> checkpointAt(log, newStart, limits));
     }
 
     /** Deleting is the way out of a full disk and of damaged segments, so it goes on without a checkpoint. */
-    private void cover(PartitionLog log, long newStart, ProducerLimits limits) throws IOException {
+    private void checkpointAt(PartitionLog log, long newStart, ProducerLimits limits) throws IOException {
         if (storedEnd >= newStart) {
             return;
         }
         try {
-            Checkpoint atStart = replay(log.view(), newStart, limits.aside());
-            log.files().toFreeSpace(() -> store(log, atStart));
+            Checkpoint atStart = replay(log.view(), newStart, limits.createUncounted());
+            log.files().runWithReserve(() -> store(log, atStart));
         } catch (IOException | CorruptBatchException e) {
             LOG.warn(
                     "log={} deletes the batches below offset={} without a checkpoint, so a crash would make it forget"

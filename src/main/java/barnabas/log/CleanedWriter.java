@@ -27,9 +27,9 @@ final class CleanedWriter {
         this.indexIntervalBytes = log.options().indexIntervalBytes();
         this.segment =
                 new Segment(log.directory(), log.files(), baseOffset, 0, indexIntervalBytes, SegmentSwap.CLEANED);
-        pass.inFolder(() -> {
+        pass.runUnlessCancelled(() -> {
             Files.deleteIfExists(segment.path());
-            segment.created();
+            segment.initEmptyIndex();
             return segment;
         });
     }
@@ -43,10 +43,10 @@ final class CleanedWriter {
     void append(ByteBuffer batch, @Nullable AbortedTransaction aborted) throws IOException {
         int bytes = batch.remaining();
         BatchHeader header = BatchHeader.read(batch, batch.position());
-        pass.inFolder(() -> {
+        pass.runUnlessCancelled(() -> {
             segment.activeIndex().onBatch(header, size, indexIntervalBytes);
             if (aborted != null && !header.hasDeleteHorizon()) {
-                segment.abortedToChange().add(aborted);
+                segment.ensureAbortedIndex().add(aborted);
             }
             size = Math.addExact(size, bytes);
             if (bytes > buffer.remaining()) {
@@ -82,7 +82,7 @@ final class CleanedWriter {
      * @param lastModifiedMs time of the newest segment that this one replaces, because retention by age may use it
      */
     Segment finish(long lastModifiedMs) throws IOException {
-        return pass.inFolder(() -> {
+        return pass.runUnlessCancelled(() -> {
             writeBuffer();
             segment.seal(size);
             segment.force();
@@ -93,7 +93,7 @@ final class CleanedWriter {
 
     /** Deletes the segment. */
     void discard() throws IOException {
-        pass.inFolder(() -> {
+        pass.runUnlessCancelled(() -> {
             segment.delete();
             return segment;
         });

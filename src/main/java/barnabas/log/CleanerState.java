@@ -18,18 +18,18 @@ final class CleanerState {
     static final Duration DELETE_DELAY = Duration.ofMinutes(1);
 
     /** A replaced segment. Its files have been renamed. */
-    private static final class Aside {
+    private static final class ReplacedSegment {
         final Segment segment;
         /** Time at which it was first known that readers see the new segment instead; -1 before that. */
         long sinceMs = -1;
 
-        Aside(Segment segment) {
+        ReplacedSegment(Segment segment) {
             this.segment = segment;
         }
     }
 
     private final Path directory;
-    private final List<Aside> aside = new ArrayList<>();
+    private final List<ReplacedSegment> aside = new ArrayList<>();
     private volatile CleanerCheckpoint checkpoint;
     private @Nullable CleaningPass pass;
 
@@ -45,16 +45,16 @@ final class CleanerState {
     /**
      * Raises the bounds of the checkpoint. Returns when they are on disk. Does nothing if they are high enough already.
      */
-    synchronized void allow(long gapsBelow, long tombstonesBelow) throws IOException {
-        keep(checkpoint.allowing(gapsBelow, tombstonesBelow));
+    synchronized void raiseBounds(long gapsBelow, long tombstonesBelow) throws IOException {
+        store(checkpoint.allowing(gapsBelow, tombstonesBelow));
     }
 
     /** Records that the log is clean below an offset. Returns when that is on disk. */
     synchronized void cleanedTo(long offset) throws IOException {
-        keep(checkpoint.cleanedTo(offset));
+        store(checkpoint.cleanedTo(offset));
     }
 
-    private void keep(CleanerCheckpoint next) throws IOException {
+    private void store(CleanerCheckpoint next) throws IOException {
         if (!next.equals(checkpoint)) {
             DurableFiles.createFolders(directory);
             CleanerCheckpointFile.write(directory, next);
@@ -97,7 +97,7 @@ final class CleanerState {
     }
 
     synchronized void replaced(List<Segment> segments) {
-        segments.forEach(segment -> aside.add(new Aside(segment)));
+        segments.forEach(segment -> aside.add(new ReplacedSegment(segment)));
     }
 
     /**
@@ -105,8 +105,8 @@ final class CleanerState {
      * newest view.
      */
     synchronized void deleteReplaced(long nowMs) throws IOException {
-        for (Iterator<Aside> each = aside.iterator(); each.hasNext(); ) {
-            Aside old = each.next();
+        for (Iterator<ReplacedSegment> each = aside.iterator(); each.hasNext(); ) {
+            ReplacedSegment old = each.next();
             if (old.sinceMs < 0) {
                 old.sinceMs = nowMs;
             } else if (nowMs - old.sinceMs >= DELETE_DELAY.toMillis()) {
@@ -117,7 +117,7 @@ final class CleanerState {
     }
 
     /** Closes the replaced segments. The next opening of the log deletes their files. */
-    synchronized void rest() {
-        aside.forEach(old -> old.segment.rest());
+    synchronized void closeReplaced() {
+        aside.forEach(old -> old.segment.releaseFiles());
     }
 }

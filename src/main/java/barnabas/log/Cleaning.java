@@ -23,7 +23,7 @@ import java.util.Set;
 final class Cleaning {
     /** Gets the number of bytes that were read or written. It may block, to limit the rate. */
     @FunctionalInterface
-    interface Moved {
+    interface RateLimiter {
         void bytes(long count) throws IOException;
     }
 
@@ -41,12 +41,12 @@ final class Cleaning {
     private final LogCleaner.Task task;
     private final PartitionLog log;
     private final CleaningPass pass;
-    private final Moved moved;
+    private final RateLimiter moved;
     private final Swap swap;
     private final LogView view;
     private final List<Segment> closed;
 
-    Cleaning(LogCleaner.Task task, CleaningPass pass, Moved moved, Swap swap) {
+    Cleaning(LogCleaner.Task task, CleaningPass pass, RateLimiter moved, Swap swap) {
         this.task = task;
         this.log = task.log();
         this.pass = pass;
@@ -58,7 +58,7 @@ final class Cleaning {
 
     /** Runs the pass. Returns {@link LogCleaner.Result#NOTHING} if none is due. */
     LogCleaner.Result run(long nowMs, int mapBytesMax, boolean continues) throws IOException {
-        List<Cleanable.Closed> facts = facts();
+        List<Cleanable.Closed> facts = describeSegments();
         long known = Math.min(log.cleaner().checkpoint().firstDirtyOffset(), view.endOffset());
         long firstDirty = facts.isEmpty() ? known : Math.max(known, facts.get(0).baseOffset());
         Cleanable cleanable = Cleanable.of(facts, firstDirty, task.lastStableOffset(), nowMs, task.options());
@@ -71,7 +71,7 @@ final class Cleaning {
         RetainedRecords survivors = new RetainedRecords(
                 map,
                 mappedTo,
-                ofProducers(mappedTo, nowMs),
+                producerOffsets(mappedTo, nowMs),
                 nowMs,
                 task.options().deleteRetentionMs());
         long before = 0;
@@ -80,14 +80,14 @@ final class Cleaning {
             before += group.stream().mapToLong(Segment::size).sum();
             after += rewrite(group, survivors, mappedTo);
         }
-        pass.inFolder(() -> {
+        pass.runUnlessCancelled(() -> {
             log.cleaner().cleanedTo(mappedTo);
             return mappedTo;
         });
         return new LogCleaner.Result(before, after, map.keys(), mappedTo < cleanable.endOffset());
     }
 
-    private List<Cleanable.Closed> facts() throws IOException {
+    private List<Cleanable.Closed> describeSegments() throws IOException {
         List<Cleanable.Closed> facts = new ArrayList<>();
         for (int i = 0; i < closed.size(); i++) {
             Segment segment = closed.get(i);
@@ -161,8 +161,8 @@ final class Cleaning {
     }
 
     /** The last offsets of the batches and markers that hold the state of each active producer (rule M7). */
-    private Set<Long> ofProducers(long to, long nowMs) throws IOException {
-        ProducerStates producers = task.producers().aside();
+    private Set<Long> producerOffsets(long to, long nowMs) throws IOException {
+        ProducerStates producers = task.producers().createUncounted();
         Map<Long, Long> lastMarkers = new HashMap<>();
         view.forEachBatch(closed.get(0).baseOffset(), (header, batch) -> {
             if (header.baseOffset() >= to) {
@@ -213,9 +213,9 @@ final class Cleaning {
                 return group.get(0).size();
             }
             cleaned = writer.finish(group.get(group.size() - 1).lastModifiedMs());
-            pass.inFolder(() -> {
+            pass.runUnlessCancelled(() -> {
                 // BEFORE the log has a gap or lacks a tombstone (rule M7).
-                log.cleaner().allow(mappedTo, survivors.tombstonesBelow());
+                log.cleaner().raiseBounds(mappedTo, survivors.tombstonesBelow());
                 return mappedTo;
             });
         } catch (IOException | RuntimeException failed) {
@@ -255,7 +255,7 @@ final class Cleaning {
                 requireCrc(segment, batches);
                 BatchHeader header = batches.header();
                 ByteBuffer batch = batches.batch();
-                ByteBuffer left = survivors.of(header, batch, aborted.contains(header), header.nextOffset() == end);
+                ByteBuffer left = survivors.filter(header, batch, aborted.contains(header), header.nextOffset() == end);
                 changed |= left != batch;
                 if (left != null) {
                     writer.append(left, header.isEndMarker() ? aborted.endedBy(header) : null);

@@ -20,7 +20,7 @@ final class CleaningPass {
      *
      * @throws CleaningEndedException if the permission was revoked
      */
-    synchronized <T> T inFolder(Work<T> work) throws IOException {
+    synchronized <T> T runUnlessCancelled(Work<T> work) throws IOException {
         if (cancelled) {
             throw new CleaningEndedException("the log was closed, deleted or reset");
         }

@@ -33,12 +33,12 @@ public final class FlushCounters {
     private final LongAccumulator longestAppendNanos = new LongAccumulator(Math::max, 0);
     private final Map<OwnFlush, LongAdder> ownFlushes = new ConcurrentHashMap<>();
 
-    void frame(int written) {
+    void recordFrame(int written) {
         frames.increment();
         bytes.add(written);
     }
 
-    void ownFlush(OwnFlush reason) {
+    void recordOwnFlush(OwnFlush reason) {
         count(reason).increment();
     }
 

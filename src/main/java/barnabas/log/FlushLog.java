@@ -133,7 +133,7 @@ public final class FlushLog implements AutoCloseable {
                         ChannelFile::open,
                         threads.frames(),
                         threads::later,
-                        threads::sideBySide,
+                        threads::runInParallel,
                         new SecureRandom(),
                         threads::stop),
                 new RecordedDoubts(stateLog, BootId.current()),
@@ -176,7 +176,7 @@ public final class FlushLog implements AutoCloseable {
     }
 
     /** Makes what was appended to a log safe, or tells it to flush its own files (rule B3). Never blocks. */
-    void secure(Request request) {
+    void makeDurable(Request request) {
         OwnFlush reason = whyNotCopied(request.log());
         if (reason == null) {
             writer.add(request);

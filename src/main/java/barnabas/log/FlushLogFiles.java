@@ -126,7 +126,7 @@ final class FlushLogFiles {
     }
 
     private boolean isNeeded(FlushLogFile file) throws IOException {
-        return file.isNeeded() || replay.findsClosedLogs();
+        return file.isNeeded() || replay.recheckClosedLogs();
     }
 
     private synchronized @Nullable FlushLogFile oldestRetired() {

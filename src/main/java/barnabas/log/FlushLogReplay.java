@@ -72,7 +72,7 @@ final class FlushLogReplay {
     }
 
     /** Like {@link #isDue()}, but looks at the disk, because a log may have been deleted or set aside since. */
-    synchronized boolean findsClosedLogs() throws IOException {
+    synchronized boolean recheckClosedLogs() throws IOException {
         for (Path folder : closedLogs) {
             if (tokenFiles(folder).isEmpty()) {
                 done(folder);
@@ -145,7 +145,7 @@ final class FlushLogReplay {
         boolean damaged = false;
         for (FlushLogFile file : files) {
             Optional<String> damage = file.read(entries -> writeBack(entries, byToken));
-            damage.ifPresent(how -> keep(file.path(), how));
+            damage.ifPresent(how -> reportDamage(file.path(), how));
             damaged |= damage.isPresent();
         }
         return damaged;
@@ -159,7 +159,7 @@ final class FlushLogReplay {
                 .forEach(ReplayedLog::write);
     }
 
-    private void keep(Path file, String damage) {
+    private void reportDamage(Path file, String damage) {
         if (!reported.add(file + damage)) {
             return;
         }

@@ -35,7 +35,7 @@ final class FlushLogThreads {
     }
 
     /** Throws if a task does, or if the threads were stopped. */
-    void sideBySide(List<Runnable> tasks) {
+    void runInParallel(List<Runnable> tasks) {
         CompletableFuture.allOf(tasks.stream()
                         .map(task -> CompletableFuture.runAsync(task, flushes))
                         .toArray(CompletableFuture[]::new))

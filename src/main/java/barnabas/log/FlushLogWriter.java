@@ -162,7 +162,7 @@ final class FlushLogWriter {
         boolean written = append(file);
         for (Copy copy : copies) {
             FlushLog.Request request = copy.request();
-            if (written && request.log().flushes().token().secured(copy.end())) {
+            if (written && request.log().flushes().token().advanceSafeEnd(copy.end())) {
                 request.safeUpTo(copy.end().offset());
             } else {
                 request.flushOwnFiles(written ? OwnFlush.NO_TOKEN : OwnFlush.UNAVAILABLE);
@@ -178,7 +178,7 @@ final class FlushLogWriter {
         List<PartitionLog> logs = new ArrayList<>(copies.size());
         copies.forEach(copy -> logs.add(copy.request().log()));
         try {
-            counters.frame(file.append(frame.buffer(), logs));
+            counters.recordFrame(file.append(frame.buffer(), logs));
             files.written(file, file.freeBytes() < FlushLogFrame.bytesFor(copyBytesMax));
             return true;
         } catch (IOException e) {

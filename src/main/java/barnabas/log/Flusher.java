@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Flushes logs on its own threads, so that actors do not wait for the disk. Only one thread flushes a log at a time,
  * and all callers that ask meanwhile share the next flush. Each log has at most one place in the queue, which bounds
- * it. {@link #flush} and {@link #secure} may be called from any thread and never block.
+ * it. {@link #flush} and {@link #makeDurable} may be called from any thread and never block.
  */
 public final class Flusher implements AutoCloseable {
 
@@ -36,7 +36,7 @@ public final class Flusher implements AutoCloseable {
      *
      * @return the offset up to which the log is safe, at least {@code upTo}
      */
-    public CompletionStage<Long> secure(PartitionLog log, long upTo) {
+    public CompletionStage<Long> makeDurable(PartitionLog log, long upTo) {
         FlushLog flushLog = log.flushes().flushLog();
         if (flushLog == null) {
             return flush(log, upTo);
@@ -46,7 +46,7 @@ public final class Flusher implements AutoCloseable {
             return CompletableFuture.completedFuture(safe);
         }
         Securing request = new Securing(this, log, upTo, flushLog.counters(), new CompletableFuture<>());
-        flushLog.secure(request);
+        flushLog.makeDurable(request);
         return request.done();
     }
 
@@ -60,7 +60,7 @@ public final class Flusher implements AutoCloseable {
 
         @Override
         public void flushOwnFiles(OwnFlush reason) {
-            counters.ownFlush(reason);
+            counters.recordOwnFlush(reason);
             flusher.flush(log, upTo).whenComplete((offset, failure) -> {
                 if (failure == null) {
                     done.complete(offset);

@@ -149,7 +149,7 @@ public final class LogCleaner implements AutoCloseable {
         }
     }
 
-    private Cleaning.Moved paced() {
+    private Cleaning.RateLimiter paced() {
         return bytes -> pause(pace.pauseNanos(bytes, System.nanoTime()));
     }
 

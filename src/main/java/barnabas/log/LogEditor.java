@@ -39,7 +39,7 @@ record LogEditor(
             try {
                 cut(now, cut);
             } catch (IOException e) {
-                throw flushes.failed("cannot be truncated to=" + offset, e);
+                throw flushes.markFailed("cannot be truncated to=" + offset, e);
             }
         }
     }
@@ -55,13 +55,13 @@ record LogEditor(
         for (int i = now.segments().length - 1; i > cut.segment(); i--) {
             now.segments()[i].delete();
         }
-        old.rest();
+        old.releaseFiles();
         transactions.cut(active, cut.end().endOffset());
         try (OpenFile lease = active.writing().lease()) {
             lease.file().truncate(cut.bytes());
             lease.file().force(); // otherwise a replay could put new batches in front of the ones that were cut
         }
-        long maxTimestamp = active.indexUpTo(cut.end().endOffset(), cut.bytes());
+        long maxTimestamp = active.truncateIndex(cut.end().endOffset(), cut.bytes());
         log.publish(shorter, now.startOffset(), cut.end(), new LogView.Active(cut.bytes(), maxTimestamp));
         appender.forgetAge();
         DurableFiles.syncFolder(log.directory());
@@ -96,16 +96,16 @@ record LogEditor(
                 }
                 DurableFiles.createFolders(log.directory());
                 LogOrigin start = new LogOrigin(new Position(now.epochBelow(newStart), newStart), voters);
-                log.files().toFreeSpace(() -> StartFile.write(log.directory(), start));
+                log.files().runWithReserve(() -> StartFile.write(log.directory(), start));
                 beforeDeletion.run();
                 Segment[] rest = Arrays.copyOfRange(now.segments(), drop, now.segments().length);
                 log.publish(rest, newStart, now.position(), now.active());
                 for (int i = 0; i < drop; i++) {
                     now.segments()[i].delete();
                 }
-                log.files().keepSpareSpace();
+                log.files().reserveSpareSpace();
             } catch (IOException e) {
-                throw flushes.failed("cannot move its start to=" + newStart, e);
+                throw flushes.markFailed("cannot move its start to=" + newStart, e);
             }
         }
     }
@@ -129,7 +129,7 @@ record LogEditor(
                     step.run();
                 }
             } catch (IOException e) {
-                throw flushes.failed(
+                throw flushes.markFailed(
                         "cannot replace segments from=" + old.get(0).baseOffset(), e);
             }
             List<Segment> segments = new ArrayList<>(Arrays.asList(now.segments()));
@@ -147,7 +147,7 @@ record LogEditor(
         }
     }
 
-    void beginAnew(LogOrigin origin) throws IOException {
+    void reset(LogOrigin origin) throws IOException {
         Position start = origin.position();
         cleaner.cancel();
         synchronized (flushes) {
@@ -159,14 +159,14 @@ record LogEditor(
                 DurableFiles.createFolders(log.directory());
                 now.abandonFiles();
                 ResetFile.write(log.directory(), origin);
-                ResetFile.carryOut(log.directory());
+                ResetFile.applyIfPresent(log.directory());
                 cleaner.forget();
                 transactions.forget();
             } catch (IOException e) {
                 // The next opening may find the old log, the new one, or a part of the old one, so nothing counts as
                 // flushed.
                 flushes.setFlushedOffset(0);
-                throw flushes.failed("cannot be reset to=" + start, e);
+                throw flushes.markFailed("cannot be reset to=" + start, e);
             }
             Segment first = log.newSegment(start.endOffset());
             log.publish(new Segment[] {first}, start.endOffset(), start, LogView.Active.EMPTY);

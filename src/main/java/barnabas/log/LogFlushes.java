@@ -95,7 +95,7 @@ final class LogFlushes {
         try {
             force(now);
         } catch (IOException e) {
-            throw failed("cannot be flushed", e);
+            throw markFailed("cannot be flushed", e);
         } finally {
             flushing = false;
         }
@@ -151,7 +151,7 @@ final class LogFlushes {
             try {
                 token.deleteFile();
             } catch (IOException e) {
-                throw failed("cannot delete its token file", e);
+                throw markFailed("cannot delete its token file", e);
             }
         }
     }
@@ -171,7 +171,7 @@ final class LogFlushes {
     // failures
 
     /** From now on, the log rejects all changes until it is opened again. Returns the exception to throw. */
-    LogFailedException failed(String what, IOException cause) {
+    LogFailedException markFailed(String what, IOException cause) {
         LogFailedException failed = new LogFailedException("log=" + directory + " " + what + ": " + cause, cause);
         failure = failed;
         if (token.forget()) {
@@ -181,7 +181,7 @@ final class LogFlushes {
         return failed;
     }
 
-    void closed() {
+    void markClosed() {
         failure = new LogFailedException("log=" + directory + " is closed", null);
     }
 

@@ -63,18 +63,18 @@ final class LogRecovery {
     /** Closes all files if it throws. */
     Recovered recover() throws IOException {
         try {
-            return recovered();
+            return recoverSegments();
         } catch (IOException | RuntimeException e) {
             segments.forEach(Segment::close);
             throw e;
         }
     }
 
-    private Recovered recovered() throws IOException {
-        ResetFile.carryOut(directory);
-        SegmentSwap.carryOut(directory, files);
+    private Recovered recoverSegments() throws IOException {
+        ResetFile.applyIfPresent(directory);
+        SegmentSwap.recover(directory, files);
         cleaner = CleanerCheckpointFile.read(directory);
-        list();
+        loadSegments();
         if (segments.isEmpty()) {
             segments.add(new Segment(directory, files, start.endOffset(), 0, indexIntervalBytes));
         }
@@ -159,7 +159,7 @@ final class LogRecovery {
         return voters;
     }
 
-    private void list() throws IOException {
+    private void loadSegments() throws IOException {
         Set<Long> withAborted = new HashSet<>();
         for (String name : LogFolder.names(directory)) {
             if (name.length() == NAME_LENGTH && name.endsWith(Segment.LOG)) {
@@ -180,7 +180,7 @@ final class LogRecovery {
         segments.sort((a, b) -> Long.compare(a.baseOffset(), b.baseOffset()));
         segments.stream()
                 .filter(segment -> withAborted.contains(segment.baseOffset()))
-                .forEach(Segment::abortedToChange);
+                .forEach(Segment::ensureAbortedIndex);
     }
 
     /** Reads one segment from the last batch that is known to be flushed, and cuts off what a crash has torn. */
@@ -199,7 +199,7 @@ final class LogRecovery {
         if (size == 0) {
             return;
         }
-        BatchCursor batches = segment.wholeCursor(trust(segment, size), size);
+        BatchCursor batches = segment.wholeCursor(resumeFromIndex(segment, size), size);
         SegmentIndex index = segment.appendIndex();
         while (batches.next() && followsOn(batches) && batches.hasValidCrc()) {
             requireNoOlderEpoch(segment, batches);
@@ -239,7 +239,7 @@ final class LogRecovery {
     }
 
     /** Keeps the index rows of flushed batches, and returns the position of the last batch among them. */
-    private int trust(Segment segment, int size) throws IOException {
+    private int resumeFromIndex(Segment segment, int size) throws IOException {
         SegmentIndex index = segment.appendIndex();
         try {
             index.keepBelow(flushedOffset);
@@ -249,7 +249,7 @@ final class LogRecovery {
                 endOffset = known.baseOffset();
                 return last.value();
             }
-        } catch (DoubtfulIndexException doubt) {
+        } catch (ShortIndexException doubt) {
             LOG.info("segment={} index is built again: {}", segment.path().getFileName(), doubt.getMessage());
         }
         index.clear();

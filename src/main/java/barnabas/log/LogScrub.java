@@ -50,11 +50,11 @@ public final class LogScrub {
         try {
             return scrub.run(offset, progress) && scrub.checkAborted(progress);
         } catch (NoSuchFileException gone) {
-            if (!log.isCut()) {
+            if (!log.wasTruncated()) {
                 log.afterDeletion(offset, gone);
             }
         } catch (DamagedLogException damaged) {
-            if (!log.isCut()) {
+            if (!log.wasTruncated()) {
                 throw damaged;
             }
         }
@@ -67,7 +67,7 @@ public final class LogScrub {
             return true;
         }
         if (!aborted.isIntact() && log.stillHas(segment)) {
-            throw aborted.asDamaged();
+            throw aborted.markDamaged();
         }
         return progress.read(Math.toIntExact(aborted.written().bytes()));
     }
@@ -80,7 +80,7 @@ public final class LogScrub {
             BatchHeader header = batches.header();
             // Batches below the offset are never served, so their CRC does not matter.
             boolean isRead = header.lastOffset() >= offset;
-            if (!chain.take(header, batches.position()) || (isRead && !batches.hasValidCrc())) {
+            if (!chain.accept(header, batches.position()) || (isRead && !batches.hasValidCrc())) {
                 throw chain.damaged(header, batches.position());
             }
             next = header.nextOffset();

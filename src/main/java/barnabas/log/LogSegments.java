@@ -85,9 +85,9 @@ final class LogSegments {
     }
 
     /** Writes the index rows in memory to their files, and closes all files until they are needed again. */
-    void rest() {
+    void releaseFiles() {
         for (Segment segment : view.segments()) {
-            segment.rest();
+            segment.releaseFiles();
         }
     }
 }

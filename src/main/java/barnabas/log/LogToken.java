@@ -100,7 +100,7 @@ final class LogToken {
     }
 
     /** A frame with a copy up to this end is on disk. Returns whether it counts. */
-    boolean secured(End copied) {
+    boolean advanceSafeEnd(End copied) {
         return isSame(safe.updateAndGet(now -> isSame(now, copied) ? copied.orLater(now) : now), copied);
     }
 

@@ -156,18 +156,18 @@ public final class LogView {
             ByteBuffer batches = isHot(offset)
                     ? new BatchReader(segments[index], bytes(index), bound, forClients)
                             .read(offset, maxBytes, minOneBatch, READ_SLACK)
-                    : intact(index, bound, forClients).read(offset, maxBytes, minOneBatch);
+                    : verifyingReader(index, bound, forClients).read(offset, maxBytes, minOneBatch);
             if (batches == null && forClients && reaches(index, offset)) {
                 return read(endOf(index), maxBytes, maxOffset, minOneBatch, true);
             }
             if (batches == null) {
                 throw missing(index, offset);
             }
-            return isCut() ? ReadResult.NOTHING : new ReadResult.Batches(batches);
+            return wasTruncated() ? ReadResult.NOTHING : new ReadResult.Batches(batches);
         } catch (NoSuchFileException gone) {
-            return isCut() ? ReadResult.NOTHING : afterDeletion(offset, gone);
+            return wasTruncated() ? ReadResult.NOTHING : afterDeletion(offset, gone);
         } catch (DamagedLogException damaged) {
-            if (isCut()) {
+            if (wasTruncated()) {
                 return ReadResult.NOTHING;
             }
             throw damaged;
@@ -179,8 +179,8 @@ public final class LogView {
         return new BatchReader(segments[index], bytes(index), Long.MAX_VALUE, false).read(offset, 0, true, 0) != null;
     }
 
-    private IntactReader intact(int index, long bound, boolean forClients) {
-        return new IntactReader(segments[index], bytes(index), bound, endOf(index), chain(index), forClients);
+    private VerifyingReader verifyingReader(int index, long bound, boolean forClients) {
+        return new VerifyingReader(segments[index], bytes(index), bound, endOf(index), chain(index), forClients);
     }
 
     /** Checks that the batches of a segment are in their right places. */
@@ -231,9 +231,9 @@ public final class LogView {
             try {
                 WireBytes found = locate(index, offset, maxBytes, bound, hot);
                 if (found == null && !hot) {
-                    found = intact(index, bound, true).readToSend(offset, maxBytes, minOneBatch);
+                    found = verifyingReader(index, bound, true).readToSend(offset, maxBytes, minOneBatch);
                 }
-                if (found != null && !isCut()) {
+                if (found != null && !wasTruncated()) {
                     return found instanceof WireBytes.InFile inFile
                             ? new ReadResult.InFile(inFile)
                             : new ReadResult.Batches(((WireBytes.InMemory) found).bytes());
@@ -301,7 +301,7 @@ public final class LogView {
     }
 
     /** If the log was truncated since this view was created, other bytes may be where the view expects batches. */
-    boolean isCut() {
+    boolean wasTruncated() {
         return changes.cuts() != cutsBefore;
     }
 
@@ -421,12 +421,12 @@ public final class LogView {
         try {
             return search.run();
         } catch (DamagedLogException damaged) {
-            if (isCut()) {
+            if (wasTruncated()) {
                 throw new NoSuchFileException(activeSegment().path().toString(), null, "the log was truncated");
             }
             throw damaged;
         } catch (NoSuchFileException gone) {
-            if (isCut()) {
+            if (wasTruncated()) {
                 throw gone;
             }
             LogView now = changes.newest(this);

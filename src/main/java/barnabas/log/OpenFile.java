@@ -17,7 +17,7 @@ final class OpenFile implements AutoCloseable {
     /** The number of leases. The sign bit is set once the file is retired. */
     private final AtomicInteger leases = new AtomicInteger(1);
 
-    private volatile boolean chance = true;
+    private volatile boolean recentlyUsed = true;
 
     OpenFile(LogFile file) {
         this.file = file;
@@ -30,8 +30,8 @@ final class OpenFile implements AutoCloseable {
     boolean tryLease() {
         for (int seen = leases.get(); seen >= 0; seen = leases.get()) {
             if (leases.compareAndSet(seen, seen + 1)) {
-                if (!chance) {
-                    chance = true;
+                if (!recentlyUsed) {
+                    recentlyUsed = true;
                 }
                 return true;
             }
@@ -68,9 +68,9 @@ final class OpenFile implements AutoCloseable {
     }
 
     /** Whether it was used since the last call. */
-    boolean takeChance() {
-        boolean had = chance;
-        chance = false;
+    boolean takeRecentlyUsed() {
+        boolean had = recentlyUsed;
+        recentlyUsed = false;
         return had;
     }
 

@@ -87,7 +87,7 @@ public final class PartitionLog implements AutoCloseable {
         if (flushLog != null) {
             flushLog.beforeOpening(directory);
         }
-        if (DamageFile.carryOut(directory)) {
+        if (DamageFile.applyIfPresent(directory)) {
             files.failedLogs().remove(directory); // the flushed offset of the old files does not apply any more
         }
         OptionalLong failedAt = files.failedLogs().flushedOffset(directory);
@@ -119,7 +119,7 @@ public final class PartitionLog implements AutoCloseable {
         if (failedBefore) {
             files().failedLogs().remove(directory());
         }
-        rest();
+        releaseFiles();
     }
 
     /** The first offset that can be read. Thread-safe. */
@@ -306,13 +306,13 @@ public final class PartitionLog implements AutoCloseable {
      * that compaction replaced a while ago, and closes the files of a log that was not appended to since the last call.
      * Call this from time to time, when readers already see the newest view.
      */
-    public long dueStart(long nowMs, long highWatermark) throws IOException {
-        return retention.dueStart(nowMs, highWatermark);
+    public long prepareRetention(long nowMs, long highWatermark) throws IOException {
+        return retention.prepare(nowMs, highWatermark);
     }
 
     /** The same, but only by size, while the time is unknown. */
-    public long dueStartBySize(long highWatermark) throws IOException {
-        return retention.dueStartBySize(highWatermark);
+    public long prepareSizeRetention(long highWatermark) throws IOException {
+        return retention.prepareBySize(highWatermark);
     }
 
     /** Offsets may be missing before a batch that begins at or below this offset (rule M7). Thread-safe. */
@@ -334,7 +334,7 @@ public final class PartitionLog implements AutoCloseable {
      */
     public void allowGapsBelow(long offset) throws IOException {
         flushes.requireUsable();
-        cleaner.allow(offset, offset);
+        cleaner.raiseBounds(offset, offset);
     }
 
     LogOptions options() {
@@ -359,7 +359,7 @@ public final class PartitionLog implements AutoCloseable {
 
     /**
      * Replaces segments by the cleaned segment that was made from them. Returns when this is on disk. Readers that have
-     * begun continue in the old files, which {@link #dueStart} deletes later. Nothing may be appended meanwhile.
+     * begun continue in the old files, which {@link #prepareRetention} deletes later. Nothing may be appended meanwhile.
      *
      * @return false if the log has changed since, and nothing was done
      */
@@ -372,13 +372,13 @@ public final class PartitionLog implements AutoCloseable {
      * discarded part too. Returns when this is on disk. If it is interrupted, the next opening completes it. Nothing
      * may be appended meanwhile (rule L6).
      */
-    public void beginAnew(LogOrigin origin) throws IOException {
-        editor.beginAnew(origin);
+    public void reset(LogOrigin origin) throws IOException {
+        editor.reset(origin);
     }
 
     /** Writes the index rows in memory to their files, and closes all files until they are needed again. */
-    public void rest() {
-        segments.rest();
+    public void releaseFiles() {
+        segments.releaseFiles();
     }
 
     /**
@@ -396,10 +396,10 @@ public final class PartitionLog implements AutoCloseable {
             if (flushes.hasFailed()) {
                 view().closeFiles(); // the index rows in memory may name batches that are not on disk
             } else {
-                rest();
-                flushes.closed();
+                releaseFiles();
+                flushes.markClosed();
             }
-            cleaner.rest();
+            cleaner.closeReplaced();
         }
     }
 }

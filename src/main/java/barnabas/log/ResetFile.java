@@ -23,7 +23,7 @@ final class ResetFile {
     }
 
     /** Carries out the reset if the file exists. */
-    static void carryOut(Path directory) throws IOException {
+    static void applyIfPresent(Path directory) throws IOException {
         if (!DurableFiles.exists(directory.resolve(NAME))) {
             return;
         }

@@ -60,7 +60,7 @@ final class RetainedRecords {
      * @param lastOfSegment whether the segment ends with this batch
      * @return {@code batch} itself if all of it stays, null if nothing does
      */
-    @Nullable ByteBuffer of(BatchHeader header, ByteBuffer batch, boolean aborted, boolean lastOfSegment) {
+    @Nullable ByteBuffer filter(BatchHeader header, ByteBuffer batch, boolean aborted, boolean lastOfSegment) {
         boolean firstOfEpoch = header.leaderEpoch() > lastEpoch;
         lastEpoch = header.leaderEpoch();
         if (header.baseOffset() >= mappedTo) {

@@ -22,27 +22,27 @@ final class Retention {
         this.cleaner = cleaner;
     }
 
-    long dueStart(long nowMs, long highWatermark) throws IOException {
-        log.files().toFreeSpace(() -> appender.rollIfOld(nowMs));
+    long prepare(long nowMs, long highWatermark) throws IOException {
+        log.files().runWithReserve(() -> appender.rollIfOld(nowMs));
         cleaner.deleteReplaced(nowMs);
-        return dueStart(segmentsToDrop(log.view(), log.options(), nowMs, highWatermark));
+        return prepare(segmentsToDrop(log.view(), log.options(), nowMs, highWatermark));
     }
 
-    long dueStartBySize(long highWatermark) throws IOException {
+    long prepareBySize(long highWatermark) throws IOException {
         LogOptions ageless = log.options().withRetention(log.options().retentionBytes(), -1);
-        return dueStart(segmentsToDrop(log.view(), ageless, 0, highWatermark));
+        return prepare(segmentsToDrop(log.view(), ageless, 0, highWatermark));
     }
 
-    private long dueStart(int drop) throws IOException {
+    private long prepare(int drop) throws IOException {
         LogView now = log.view();
         if (drop == now.segments().length) {
             LogView full = now;
-            log.files().toFreeSpace(() -> appender.roll(full));
+            log.files().runWithReserve(() -> appender.roll(full));
             now = log.view();
         }
         if (drop == 0 && endAtLastRetention == now.endOffset()) {
             flushes.leaveFlushLog();
-            log.rest();
+            log.releaseFiles();
         }
         endAtLastRetention = now.endOffset();
         return drop == 0 ? now.startOffset() : Math.max(now.startOffset(), now.segments()[drop].baseOffset());

@@ -98,7 +98,7 @@ final class Segment {
     }
 
     /** The same, for the thread that adds one. */
-    synchronized AbortedIndex abortedToChange() {
+    synchronized AbortedIndex ensureAbortedIndex() {
         AbortedIndex known = aborted;
         if (known == null) {
             known = new AbortedIndex(indexFile(ABORTED_INDEX, false), indexFile(ABORTED_INDEX, true));
@@ -112,7 +112,7 @@ final class Segment {
         SegmentIndex known = index;
         if (known == null) {
             known = newIndex();
-            if (!isLoaded(known)) {
+            if (!tryLoad(known)) {
                 known.clear();
             }
             index = known;
@@ -120,10 +120,10 @@ final class Segment {
         return known;
     }
 
-    private static boolean isLoaded(SegmentIndex empty) throws IOException {
+    private static boolean tryLoad(SegmentIndex empty) throws IOException {
         try {
             return empty.load();
-        } catch (DoubtfulIndexException doubt) {
+        } catch (ShortIndexException doubt) {
             return false;
         }
     }
@@ -146,7 +146,7 @@ final class Segment {
     }
 
     /** Reduces the index to what a truncation has left. Returns the newest timestamp. */
-    long indexUpTo(long endOffset, int bytes) throws IOException {
+    long truncateIndex(long endOffset, int bytes) throws IOException {
         SegmentIndex left = appendIndex();
         int from = 0;
         try {
@@ -157,7 +157,7 @@ final class Segment {
             } else {
                 left.clear();
             }
-        } catch (DoubtfulIndexException doubt) {
+        } catch (ShortIndexException doubt) {
             left.clear();
         }
         BatchCursor batches = cursor(from, bytes);
@@ -169,7 +169,7 @@ final class Segment {
     }
 
     /** Begins with an empty index, and deletes index files that are there already. */
-    void created() throws IOException {
+    void initEmptyIndex() throws IOException {
         SegmentIndex fresh = newIndex();
         fresh.clear();
         index = fresh;
@@ -196,7 +196,7 @@ final class Segment {
             return known;
         }
         SegmentIndex loaded = newIndex();
-        if (!isLoaded(loaded) || !reachesEnd(loaded, limit)) {
+        if (!tryLoad(loaded) || !reachesEnd(loaded, limit)) {
             loaded.clear();
             BatchCursor batches = cursor(0, limit);
             while (batches.next()) {
@@ -247,7 +247,7 @@ final class Segment {
         }
         try {
             return floorPosition(index(limit), offset, limit);
-        } catch (DoubtfulIndexException | NoSuchFileException doubt) {
+        } catch (ShortIndexException | NoSuchFileException doubt) {
             // Without the index, the search takes longer. If the segment is gone too, reading it will report that.
             return 0;
         }
@@ -314,7 +314,7 @@ final class Segment {
             SegmentIndex rows = index(limit);
             Hint hint = rows.floorTime(timestamp);
             return hint == null ? 0 : Math.max(0, positionBefore(hint, rows, limit));
-        } catch (DoubtfulIndexException | NoSuchFileException doubt) {
+        } catch (ShortIndexException | NoSuchFileException doubt) {
             return 0;
         }
     }
@@ -364,7 +364,7 @@ final class Segment {
                 }
             }
             return position;
-        } catch (DoubtfulIndexException | NoSuchFileException doubt) {
+        } catch (ShortIndexException | NoSuchFileException doubt) {
             return 0;
         }
     }
@@ -402,7 +402,7 @@ final class Segment {
         try {
             Hint hint = index(limit).floorPosition(position);
             return hint != null && batchOf(hint, limit) != null ? hint.value() : 0;
-        } catch (DoubtfulIndexException | NoSuchFileException doubt) {
+        } catch (ShortIndexException | NoSuchFileException doubt) {
             return 0;
         }
     }
@@ -439,7 +439,7 @@ final class Segment {
     }
 
     /** Writes the index rows in memory to their files, and closes all files until they are needed again. */
-    void rest() {
+    void releaseFiles() {
         SegmentIndex known = index;
         if (known != null) {
             known.spill();

@@ -89,14 +89,15 @@ final class SegmentAppender {
                 DurableFiles.syncParent(log.directory());
             }
             DurableFiles.createFolders(log.directory());
-            log.files().keepSpareSpace();
-            segment.created();
+            log.files().reserveSpareSpace();
+            segment.initEmptyIndex();
             segment.writing().lease().close();
             flushes.folderChanged();
         } catch (IOException e) {
-            throw DiskFullException.isReason(e, log.directory().toFile(), 0)
+            throw DiskFullException.isCauseOf(e, log.directory().toFile(), 0)
                     ? diskFull(e)
-                    : flushes.failed("cannot create segment=" + segment.path().getFileName(), e);
+                    : flushes.markFailed(
+                            "cannot create segment=" + segment.path().getFileName(), e);
         }
         activeSinceMs = clock.millis();
     }
@@ -134,14 +135,14 @@ final class SegmentAppender {
 
     /** A full disk is not a failure of the log. The part that was written is cut off, so the log is as before. */
     private IOException writeFailed(LogView now, IOException cause) {
-        if (!DiskFullException.isReason(cause, log.directory().toFile(), appending.bytes())) {
-            return flushes.failed("cannot be written", cause);
+        if (!DiskFullException.isCauseOf(cause, log.directory().toFile(), appending.bytes())) {
+            return flushes.markFailed("cannot be written", cause);
         }
         try (OpenFile lease = now.activeSegment().writing().lease()) {
             lease.file().truncate(now.active().bytes());
         } catch (IOException e) {
             cause.addSuppressed(e);
-            return flushes.failed("is on a full disk and its last write cannot be undone", cause);
+            return flushes.markFailed("is on a full disk and its last write cannot be undone", cause);
         }
         return diskFull(cause);
     }

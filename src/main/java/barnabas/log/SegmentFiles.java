@@ -46,18 +46,18 @@ public final class SegmentFiles {
     }
 
     /** Runs a step that frees space on the disk. It works on a full disk too. */
-    void toFreeSpace(SpareSpace.Step step) throws IOException {
+    void runWithReserve(SpareSpace.Step step) throws IOException {
         if (spare == null) {
             step.run();
         } else {
-            spare.use(step);
+            spare.runWithReserve(step);
         }
     }
 
     /** Call this while the disk has space. */
-    void keepSpareSpace() {
+    void reserveSpareSpace() {
         if (spare != null) {
-            spare.keep();
+            spare.reserve();
         }
     }
 
@@ -107,7 +107,7 @@ public final class SegmentFiles {
         // Look at each file at most twice: first take away its second chance, then close it.
         for (int looks = 2 * open.size(); looks > 0 && open.size() > openMax; looks--) {
             OpenFile oldest = open.remove();
-            if (!oldest.isRetired() && (oldest.takeChance() || !oldest.retireIfUnused())) {
+            if (!oldest.isRetired() && (oldest.takeRecentlyUsed() || !oldest.retireIfUnused())) {
                 open.add(oldest);
             }
         }

@@ -56,7 +56,7 @@ final class SegmentSwap {
     }
 
     /** Completes an interrupted replacement when a log is opened. */
-    static void carryOut(Path directory, SegmentFiles files) throws IOException {
+    static void recover(Path directory, SegmentFiles files) throws IOException {
         List<String> names = LogFolder.names(directory);
         for (String name : names) {
             if (name.endsWith(CLEANED) || name.endsWith(DELETED)) {

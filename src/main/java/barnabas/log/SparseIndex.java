@@ -231,7 +231,7 @@ final class SparseIndex {
         if (count > 0) {
             reading.read(block, (long) first * rowBytes);
             if (block.limit() < count * rowBytes) {
-                throw new DoubtfulIndexException("index=" + reading.path() + " ends before row=" + (first + count));
+                throw new ShortIndexException("index=" + reading.path() + " ends before row=" + (first + count));
             }
         }
         return block;

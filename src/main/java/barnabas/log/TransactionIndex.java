@@ -64,7 +64,7 @@ final class TransactionIndex {
                 expected = Written.NONE; // the replay adds all rows of this segment
             }
             if (expected.rows() > 0 || segment.aborted() != null) {
-                intact &= segment.abortedToChange().load(expected, endOffset);
+                intact &= segment.ensureAbortedIndex().load(expected, endOffset);
             }
         }
         if (!intact) {
@@ -112,7 +112,7 @@ final class TransactionIndex {
             if (start != null && !marker.commit()) {
                 long undecided = open.isEmpty() ? header.nextOffset() : Collections.min(open.values());
                 log.segments()[log.segmentOf(header.baseOffset())]
-                        .abortedToChange()
+                        .ensureAbortedIndex()
                         .add(new AbortedTransaction(header.producerId(), start, header.baseOffset(), undecided));
             }
         }

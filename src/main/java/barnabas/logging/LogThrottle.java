@@ -21,7 +21,7 @@ public final class LogThrottle<K> {
         return new LogThrottle<>(10_000, 256);
     }
 
-    public synchronized boolean admits(K key, long nowMs) {
+    public synchronized boolean tryAdmit(K key, long nowMs) {
         Long last = admittedMs.get(key);
         if (last != null && nowMs - last < quietMs) {
             return false;

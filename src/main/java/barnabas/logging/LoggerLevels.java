@@ -27,7 +27,7 @@ public final class LoggerLevels {
     }
 
     /** The effective level of each existing logger, by the logger's name. */
-    public Map<String, String> inForce() {
+    public Map<String, String> effective() {
         return levels(Logger::getEffectiveLevel);
     }
 

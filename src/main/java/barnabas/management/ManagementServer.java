@@ -71,7 +71,7 @@ public final class ManagementServer {
                             .all(system, contactPoint(system, tls != null, bound.join()));
                     HostHeaderCheck names = access.identifiesClients() || tls != null
                             ? HostHeaderCheck.ANY
-                            : names(system, host, bound.join());
+                            : hostHeaderCheck(system, host, bound.join());
                     return new AccessFilter(
                             access,
                             visitors,
@@ -98,7 +98,7 @@ public final class ManagementServer {
      * The host names that a port without authentication accepts. A port on a loopback address accepts its own names
      * only. A port that the network can reach is open to everybody anyway.
      */
-    private static HostHeaderCheck names(ActorSystem<?> system, String host, InetSocketAddress bound) {
+    private static HostHeaderCheck hostHeaderCheck(ActorSystem<?> system, String host, InetSocketAddress bound) {
         return bound.getAddress().isLoopbackAddress()
                 ? HostHeaderCheck.loopbackAnd(host, hostname(system))
                 : HostHeaderCheck.ANY;

@@ -29,7 +29,7 @@ public record BrokerImage(
      * The name under which a broker registers the address of its Kafka port for other brokers. Those of the first release
      * read messages there. No configured listener can have this name.
      */
-    public static final String AMONG_BROKERS = "(brokers)";
+    public static final String INTER_BROKER_LISTENER = "(brokers)";
 
     /** An address that clients connect to. */
     public record Place(String host, int port) {}

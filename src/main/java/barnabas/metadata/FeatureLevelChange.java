@@ -23,7 +23,7 @@ public final class FeatureLevelChange {
      * the others have written meanwhile.
      */
     public static Decision<Outcome> raise(
-            MetadataImage image, List<BrokerId> founders, int level, FeatureSupport support) {
+            MetadataImage image, List<BrokerId> initialVoters, int level, FeatureSupport support) {
         if (level == image.featureLevel()) {
             return Decision.withoutRecords(Outcome.DONE);
         }
@@ -35,7 +35,7 @@ public final class FeatureLevelChange {
             return refused("Feature level " + level + " is not known: this version supports levels up to "
                     + FeatureLevel.NEWEST + ".");
         }
-        Set<BrokerId> needed = withData(image, founders);
+        Set<BrokerId> needed = brokersWithData(image, initialVoters);
         for (BrokerId broker : image.brokers().keySet().stream().sorted().toList()) {
             OptionalInt highest = support.highestLevel(broker);
             if (highest.isPresent() && highest.getAsInt() < level) {
@@ -54,8 +54,8 @@ public final class FeatureLevelChange {
      * A new cluster begins with the newest level that all its founders support. Nobody has written anything yet that an
      * older version would have to read.
      */
-    public static List<MetadataRecord> ofNewCluster(List<BrokerId> founders, FeatureSupport support) {
-        int level = founders.stream()
+    public static List<MetadataRecord> ofNewCluster(List<BrokerId> initialVoters, FeatureSupport support) {
+        int level = initialVoters.stream()
                 .mapToInt(broker -> support.highestLevel(broker).orElse(FeatureLevel.NEWEST))
                 .min()
                 .orElse(FeatureLevel.NEWEST);
@@ -82,12 +82,12 @@ public final class FeatureLevelChange {
                         + ": install a newer version");
     }
 
-    private static Set<BrokerId> withData(MetadataImage image, List<BrokerId> founders) {
+    private static Set<BrokerId> brokersWithData(MetadataImage image, List<BrokerId> initialVoters) {
         Set<BrokerId> brokers = image.topics().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> partition.replicas().stream())
                 .collect(Collectors.toSet());
-        brokers.addAll(MetadataVoters.of(image, founders));
+        brokers.addAll(MetadataVoters.of(image, initialVoters));
         return brokers;
     }
 

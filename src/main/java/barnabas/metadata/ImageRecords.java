@@ -67,12 +67,12 @@ public final class ImageRecords {
         }
         addUsers(image.users(), records);
         image.acls().all().forEach(acl -> records.add(new AclCreated(acl)));
-        image.quotas().all().forEach((entity, limits) -> records.add(new QuotasChanged(entity, names(limits))));
+        image.quotas().all().forEach((entity, limits) -> records.add(new QuotasChanged(entity, limitsByKey(limits))));
         records.add(new SnapshotEnded(records.size() - 1));
         return records;
     }
 
-    private static Map<String, @Nullable Double> names(Map<QuotaType, Double> limits) {
+    private static Map<String, @Nullable Double> limitsByKey(Map<QuotaType, Double> limits) {
         Map<String, @Nullable Double> names = new HashMap<>();
         limits.forEach((type, limit) -> names.put(type.key(), limit));
         return names;

@@ -24,13 +24,13 @@ public final class ImageReplay {
     private long bytesSince;
 
     /** Called if the records after those that were replayed are no longer in the log. A snapshot must follow. */
-    public void skip() {
+    public void markGap() {
         whole = false;
         building = null;
     }
 
     /**
-     * Whether {@link #image} contains everything that was replayed. False from {@link #skip} until the end of a
+     * Whether {@link #image} contains everything that was replayed. False from {@link #markGap} until the end of a
      * snapshot.
      */
     public boolean isWhole() {
@@ -56,14 +56,14 @@ public final class ImageReplay {
      *
      * @param ofSnapshot whether the record is marked as part of a snapshot
      * @param bytes size of the record
-     * @return the changes, in order. Usually this is the record itself. When a snapshot ends after {@link #skip}, these
+     * @return the changes, in order. Usually this is the record itself. When a snapshot ends after {@link #markGap}, these
      *     are the deletions of topics that it does not contain. Empty while a snapshot is read that is not needed or
      *     not complete
      * @throws IllegalStateException if records are missing in the log
      */
     public List<MetadataRecord> replay(MetadataRecord record, boolean ofSnapshot, int bytes) {
         if (ofSnapshot) {
-            return ofSnapshot(record, bytes);
+            return replaySnapshot(record, bytes);
         }
         building = null;
         if (!whole) {
@@ -74,7 +74,7 @@ public final class ImageReplay {
         return List.of(record);
     }
 
-    private List<MetadataRecord> ofSnapshot(MetadataRecord record, int bytes) {
+    private List<MetadataRecord> replaySnapshot(MetadataRecord record, int bytes) {
         if (record instanceof SnapshotBegun) {
             building = MetadataImage.EMPTY;
             built = 0;

@@ -19,18 +19,18 @@ public final class MetadataVoters {
      * The number of voters in a cluster that has grown from one broker, and the number of replicas of its internal
      * topics.
      */
-    static final int GROWN = 3;
+    static final int TARGET_COUNT = 3;
 
     private MetadataVoters() {}
 
     /** The voters that were chosen, or else the brokers that have formed the cluster. */
-    public static List<BrokerId> of(MetadataImage image, List<BrokerId> founders) {
-        return image.metadataVoters().isEmpty() ? founders : image.metadataVoters();
+    public static List<BrokerId> of(MetadataImage image, List<BrokerId> initialVoters) {
+        return image.metadataVoters().isEmpty() ? initialVoters : image.metadataVoters();
     }
 
     /** Adds a voter. Refused if the broker is not registered, or votes already. */
-    public static Decision<Outcome> add(MetadataImage image, List<BrokerId> founders, BrokerId broker) {
-        List<BrokerId> voters = new ArrayList<>(of(image, founders));
+    public static Decision<Outcome> add(MetadataImage image, List<BrokerId> initialVoters, BrokerId broker) {
+        List<BrokerId> voters = new ArrayList<>(of(image, initialVoters));
         if (!hasDataDirectory(image, broker)) {
             return Decision.withoutRecords(Outcome.refused(
                     Errors.BROKER_ID_NOT_REGISTERED, "No broker with id " + broker + " is registered."));
@@ -44,8 +44,8 @@ public final class MetadataVoters {
     }
 
     /** Removes a voter. Refused if the broker does not vote, or if it is the only voter. */
-    public static Decision<Outcome> remove(MetadataImage image, List<BrokerId> founders, BrokerId broker) {
-        List<BrokerId> voters = new ArrayList<>(of(image, founders));
+    public static Decision<Outcome> remove(MetadataImage image, List<BrokerId> initialVoters, BrokerId broker) {
+        List<BrokerId> voters = new ArrayList<>(of(image, initialVoters));
         if (!voters.remove(broker)) {
             return Decision.withoutRecords(
                     Outcome.refused(Errors.VOTER_NOT_FOUND, "Broker " + broker + " is not a voter."));
@@ -62,17 +62,20 @@ public final class MetadataVoters {
      * and three replicas of each partition of an internal topic. This happens once. Afterwards the operator decides.
      * Empty in all other cases.
      */
-    public static List<MetadataRecord> changesAtThreeBrokers(MetadataImage image, List<BrokerId> founders) {
+    public static List<MetadataRecord> changesAtThreeBrokers(MetadataImage image, List<BrokerId> initialVoters) {
         List<BrokerId> others = image.brokers().keySet().stream()
-                .filter(broker -> !founders.contains(broker) && hasDataDirectory(image, broker))
+                .filter(broker -> !initialVoters.contains(broker) && hasDataDirectory(image, broker))
                 .sorted(Comparator.naturalOrder())
                 .toList();
         boolean chosen = !image.metadataVoters().isEmpty();
-        if (chosen || founders.size() != 1 || !hasDataDirectory(image, founders.get(0)) || others.size() + 1 < GROWN) {
+        if (chosen
+                || initialVoters.size() != 1
+                || !hasDataDirectory(image, initialVoters.get(0))
+                || others.size() + 1 < TARGET_COUNT) {
             return List.of();
         }
-        List<BrokerId> voters = new ArrayList<>(founders);
-        voters.addAll(others.subList(0, GROWN - 1));
+        List<BrokerId> voters = new ArrayList<>(initialVoters);
+        voters.addAll(others.subList(0, TARGET_COUNT - 1));
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataVotersChosen(voters));
         records.addAll(new Reassignments(image)
@@ -93,7 +96,7 @@ public final class MetadataVoters {
                     Topic.isInternal(topic.name()) ? topic.partitions() : List.<PartitionImage>of()) {
                 List<BrokerId> replicas = new ArrayList<>(partition.target());
                 brokers.stream()
-                        .filter(broker -> replicas.size() < GROWN && !replicas.contains(broker))
+                        .filter(broker -> replicas.size() < TARGET_COUNT && !replicas.contains(broker))
                         .forEach(replicas::add);
                 if (replicas.size() > partition.target().size()) {
                     more.add(new Reassignment(topic.name(), partition.partition(), replicas));

@@ -90,10 +90,10 @@ public final class Reassignments {
         replicas.addAll(removing);
         List<BrokerId> adding = new ArrayList<>(replicas);
         adding.removeAll(assignment.original());
-        commit(topic, assignment, replicas, adding, removing);
+        addRecord(topic, assignment, replicas, adding, removing);
     }
 
-    private void commit(
+    private void addRecord(
             TopicImage topic,
             PartitionImage assignment,
             List<BrokerId> replicas,
@@ -139,7 +139,7 @@ public final class Reassignments {
             return Outcome.refused(
                     Errors.INVALID_REQUEST, "The target of the reassignment has changed in the meantime.");
         }
-        commit(topic, assignment, assignment.target(), List.of(), List.of());
+        addRecord(topic, assignment, assignment.target(), List.of(), List.of());
         return Outcome.DONE;
     }
 }

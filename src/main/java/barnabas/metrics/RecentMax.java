@@ -9,8 +9,8 @@ final class RecentMax {
 
     private final LongSupplier nanos;
     private long windowBegan;
-    private long before;
-    private long now;
+    private long previousMax;
+    private long currentMax;
 
     RecentMax(LongSupplier nanos) {
         this.nanos = nanos;
@@ -19,20 +19,20 @@ final class RecentMax {
 
     synchronized void add(long value) {
         advance();
-        now = Math.max(now, value);
+        currentMax = Math.max(currentMax, value);
     }
 
     /** 0 if there are no values. */
     synchronized long max() {
         advance();
-        return Math.max(before, now);
+        return Math.max(previousMax, currentMax);
     }
 
     private void advance() {
         long age = nanos.getAsLong() - windowBegan;
         if (age >= WINDOW_NANOS) {
-            before = age < 2 * WINDOW_NANOS ? now : 0;
-            now = 0;
+            previousMax = age < 2 * WINDOW_NANOS ? currentMax : 0;
+            currentMax = 0;
             windowBegan += age / WINDOW_NANOS * WINDOW_NANOS;
         }
     }

@@ -30,15 +30,15 @@ final class ClientOffsets {
      */
     static ClientOffsets of(LogView log, long stable, long committed, List<Long> control) throws IOException {
         ClientOffsets offsets = new ClientOffsets();
-        offsets.find(log, stable);
+        offsets.addRunBefore(log, stable);
         if (stable < committed) {
-            offsets.find(log, committed);
+            offsets.addRunBefore(log, committed);
         }
-        control.stream().filter(offset -> offset >= committed).forEach(offset -> offsets.control(offset, offset + 1));
+        control.stream().filter(offset -> offset >= committed).forEach(offset -> offsets.addRun(offset, offset + 1));
         return offsets;
     }
 
-    private void find(LogView log, long end) throws IOException {
+    private void addRunBefore(LogView log, long end) throws IOException {
         long before = log.controlBefore(end);
         if (before < end) {
             runs.add(new Run(before, end));
@@ -47,11 +47,11 @@ final class ClientOffsets {
 
     void appended(BatchHeader header) {
         if (header.isRaftControl()) {
-            control(header.baseOffset(), header.nextOffset());
+            addRun(header.baseOffset(), header.nextOffset());
         }
     }
 
-    private void control(long from, long to) {
+    private void addRun(long from, long to) {
         int last = runs.size() - 1;
         if (last >= 0 && runs.get(last).to() == from) {
             runs.set(last, new Run(runs.get(last).from(), to));
@@ -69,19 +69,19 @@ final class ClientOffsets {
         }
     }
 
-    void beginAnew() {
+    void reset() {
         runs.clear();
     }
 
     /** Forgets the runs between the log start and the last stable offset, which are no longer needed. */
-    void decided(long logStart, long lastStableOffset) {
+    void prune(long logStart, long lastStableOffset) {
         if (runs.size() > 1) {
             runs.removeIf(run -> run.to() < lastStableOffset && !(run.from() < logStart && logStart <= run.to()));
         }
     }
 
     /** The offset that clients see for a log that begins or ends at the given one. */
-    long shown(long offset) {
+    long visibleOffset(long offset) {
         for (Run run : runs) {
             if (run.from() < offset && offset <= run.to()) {
                 return run.from();

@@ -142,16 +142,16 @@ final class ClientRequests {
         acks.add(endOffset, deadline(request, nowMs), new Answer(request.reply(), result));
     }
 
-    void reachedWritten(long offset) {
-        written.reached(offset).forEach(Answer::give);
+    void answerWritten(long offset) {
+        written.removeReached(offset).forEach(Answer::give);
     }
 
-    void reachedSafe(long offset) {
-        safe.reached(offset).forEach(Answer::give);
+    void answerSafe(long offset) {
+        safe.removeReached(offset).forEach(Answer::give);
     }
 
-    void reachedCommitted(long offset) {
-        committed.reached(offset).forEach(Answer::give);
+    void answerCommitted(long offset) {
+        committed.removeReached(offset).forEach(Answer::give);
     }
 
     /**
@@ -161,7 +161,7 @@ final class ClientRequests {
      * @param serves whether this replica still answers as the leader
      */
     void expire(long nowMs, long highWatermark, boolean serves) {
-        for (Answer late : committed.expired(nowMs)) {
+        for (Answer late : committed.removeExpired(nowMs)) {
             boolean tooFew = late.result().baseOffset() < highWatermark;
             late.refuse(
                     tooFew ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.REQUEST_TIMED_OUT,
@@ -169,8 +169,8 @@ final class ClientRequests {
                             ? "the batch is committed, but on fewer replicas than min.insync.replicas"
                             : "not committed in time");
         }
-        safe.expired(nowMs).forEach(late -> late.refuse(Errors.REQUEST_TIMED_OUT, "not stored in time"));
-        written.expired(nowMs).forEach(late -> late.refuse(Errors.REQUEST_TIMED_OUT, "not written in time"));
+        safe.removeExpired(nowMs).forEach(late -> late.refuse(Errors.REQUEST_TIMED_OUT, "not stored in time"));
+        written.removeExpired(nowMs).forEach(late -> late.refuse(Errors.REQUEST_TIMED_OUT, "not written in time"));
         refuseLate(
                 waiting,
                 nowMs,
@@ -225,7 +225,7 @@ final class ClientRequests {
     }
 
     /** Answers deletions when a majority has recorded the log start, and readers here see it (rule M6). */
-    void reachedStart(long offset) {
+    void answerDeletions(long offset) {
         for (Iterator<Deletion> all = deletions.iterator(); all.hasNext(); ) {
             Deletion next = all.next();
             if (next.offset() <= offset) {
@@ -250,7 +250,7 @@ final class ClientRequests {
         transfer = reply;
     }
 
-    void transferred(Errors result) {
+    void completeTransfer(Errors result) {
         CompletableFuture<Errors> waitsForIt = transfer;
         transfer = null;
         if (waitsForIt != null) {
@@ -274,7 +274,7 @@ final class ClientRequests {
 
     private void refuseLater() {
         for (WaitingAcks<Answer> acks : List.of(committed, safe, written)) {
-            acks.all().forEach(answer -> refused.add(new Answer(answer.reply(), MAYBE_WRITTEN)));
+            acks.removeAll().forEach(answer -> refused.add(new Answer(answer.reply(), MAYBE_WRITTEN)));
         }
         refuseWaitingLater();
     }
@@ -290,7 +290,7 @@ final class ClientRequests {
     /** The new leader is known, or clients have waited long enough. */
     void leaderKnown() {
         refuseAll(Errors.NOT_LEADER_OR_FOLLOWER, Answer::give);
-        transferred(Errors.NONE);
+        completeTransfer(Errors.NONE);
     }
 
     void refuseAll(Errors error, String message) {

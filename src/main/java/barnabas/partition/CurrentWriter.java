@@ -34,7 +34,7 @@ final class CurrentWriter implements LogAppender.Work {
     }
 
     void start(TopicSettings settings) {
-        writer = context.spawnAnonymous(storage.writer(settings, context.getSelf()));
+        writer = context.spawnAnonymous(storage.prepareWriter(settings, context.getSelf()));
         context.watch(writer);
     }
 

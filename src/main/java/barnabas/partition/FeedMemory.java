@@ -14,15 +14,15 @@ public final class FeedMemory {
     }
 
     /** Returns false if that would exceed the limit. */
-    boolean take(long bytes) {
+    boolean tryReserve(long bytes) {
         if (used.addAndGet(bytes) <= limit) {
             return true;
         }
-        give(bytes);
+        release(bytes);
         return false;
     }
 
-    void give(long bytes) {
+    void release(long bytes) {
         used.addAndGet(-bytes);
     }
 

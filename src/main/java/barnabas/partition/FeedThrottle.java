@@ -78,7 +78,7 @@ public final class FeedThrottle {
         long asLeader = rates.leader(partition);
         long asFollower = rates.follower(partition, to);
         synchronized (this) {
-            List<Bucket> bounds = bounds(to, asLeader, asFollower, nowMs);
+            List<Bucket> bounds = refillBuckets(to, asLeader, asFollower, nowMs);
             long allowed = wanted;
             for (Bucket bound : bounds) {
                 allowed = Math.min(allowed, bound.bytes);
@@ -97,12 +97,12 @@ public final class FeedThrottle {
         long asLeader = rates.leader(partition);
         long asFollower = rates.follower(partition, to);
         synchronized (this) {
-            bounds(to, asLeader, asFollower, nowMs).forEach(bound -> bound.bytes -= bytes - taken);
+            refillBuckets(to, asLeader, asFollower, nowMs).forEach(bound -> bound.bytes -= bytes - taken);
         }
     }
 
     /** The limits that apply now. What is sent without a limit does not use up any limit either. */
-    private List<Bucket> bounds(BrokerId to, long asLeader, long asFollower, long nowMs) {
+    private List<Bucket> refillBuckets(BrokerId to, long asLeader, long asFollower, long nowMs) {
         List<Bucket> bounds = new ArrayList<>(2);
         if (asLeader != UNLIMITED) {
             Bucket ours = leader == null ? new Bucket(Math.max(1, asLeader), nowMs) : leader;

@@ -12,10 +12,11 @@ import java.util.List;
 record FlushChanges(ReplicaStorage storage, ReplicaMailbox mailbox, LogAppender appender) {
     List<Input> begin(Flush to) {
         if (to == Flush.OS) {
-            mailbox.whenDone(storage.acking(to), (recorded, failure) -> new RaftCommand.FlushChanging(to, failure));
+            mailbox.whenDone(
+                    storage.storeFlushMode(to), (recorded, failure) -> new RaftCommand.FlushChanging(to, failure));
             return List.of();
         }
-        List<Input> inputs = appender.flushAs(to);
+        List<Input> inputs = appender.setFlushMode(to);
         mailbox.whenDone(
                 storage.shared()
                         .flusher()
@@ -37,9 +38,9 @@ record FlushChanges(ReplicaStorage storage, ReplicaMailbox mailbox, LogAppender 
                             changing.to(),
                             changing.failure().toString());
         } else if (changing.to() == Flush.OS) {
-            return appender.flushAs(Flush.OS);
+            return appender.setFlushMode(Flush.OS);
         } else {
-            storage.acking(Flush.ACKED);
+            storage.storeFlushMode(Flush.ACKED);
         }
         return List.of();
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerReads {
     /** The pause after which a follower that was held back by the {@link FeedThrottle} is looked at again. */
-    private static final Duration HELD_AGAIN = Duration.ofMillis(50);
+    private static final Duration THROTTLE_RETRY = Duration.ofMillis(50);
 
     private final ReplicaContext shared;
     private final PartitionId id;
@@ -60,13 +60,13 @@ final class FollowerReads {
                     new Output.SendBatches(feed.head(), feed.endOffset(), bytes, feed.tombstonesBelow()), status, log);
         }
         shared.events()
-                .tell(Event.of(
+                .emit(Event.of(
                                 EventKind.THROTTLED,
                                 shared.clock().millis(),
                                 "broker " + to.broker() + " gets batches more slowly because of a replication throttle")
                         .at(id.topic(), id.partition()));
         held.put(to, feed);
-        mailbox.start(RaftCommand.Tick.HELD, HELD_AGAIN);
+        mailbox.startTimer(RaftCommand.Tick.HELD, THROTTLE_RETRY);
         return null;
     }
 

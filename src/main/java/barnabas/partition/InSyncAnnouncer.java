@@ -58,7 +58,7 @@ final class InSyncAnnouncer {
         checkedMs = nowMs;
         Set<BrokerId> now = tracker.update(nowMs, logEnd, followers);
         if (!now.equals(announced)) {
-            events.inSync(announced, now, link);
+            events.reportInSync(announced, now, link);
             announced = now;
             link.announceInSync(epoch, now);
         }
@@ -67,7 +67,7 @@ final class InSyncAnnouncer {
                         && (follower.match() < logEnd
                                 || !now.contains(follower.replica().broker())));
         if (catchingUp) {
-            mailbox.start(RaftCommand.Tick.CHECK_IN_SYNC, CHECK_AGAIN);
+            mailbox.startTimer(RaftCommand.Tick.CHECK_IN_SYNC, CHECK_AGAIN);
         }
     }
 }

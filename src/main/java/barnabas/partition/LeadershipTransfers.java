@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipTransfers {
     private final BrokerId self;
-    private final RaftNode replica;
+    private final RaftNode node;
     private final RaftOutputs outputs;
     private final ClientRequests requests;
 
-    LeadershipTransfers(BrokerId self, RaftNode replica, RaftOutputs outputs, ClientRequests requests) {
+    LeadershipTransfers(BrokerId self, RaftNode node, RaftOutputs outputs, ClientRequests requests) {
         this.self = self;
-        this.replica = replica;
+        this.node = node;
         this.outputs = outputs;
         this.requests = requests;
     }
 
     /** Chooses the replica on this broker. The reply completes when the other replica leads, or will not. */
-    @Nullable Input to(BrokerId broker, CompletableFuture<Errors> reply) {
+    @Nullable Input transferTo(BrokerId broker, CompletableFuture<Errors> reply) {
         Optional<FollowerStatus> target = connectedFollowers().stream()
                 .filter(follower -> follower.replica().broker().equals(broker))
                 .findFirst();
@@ -52,7 +52,7 @@ final class LeadershipTransfers {
     @Nullable Input toMostComplete(CompletableFuture<Errors> reply) {
         Optional<FollowerStatus> target = mostComplete();
         if (target.isPresent()) {
-            return to(target.get().replica().broker(), reply);
+            return transferTo(target.get().replica().broker(), reply);
         }
         reply.complete(
                 outputs.status().leads() ? Errors.PREFERRED_LEADER_NOT_AVAILABLE : Errors.NOT_LEADER_OR_FOLLOWER);
@@ -74,7 +74,7 @@ final class LeadershipTransfers {
     }
 
     private List<FollowerStatus> connectedFollowers() {
-        return replica.followers(outputs.context()).stream()
+        return node.followers(outputs.context()).stream()
                 .filter(FollowerStatus::connected)
                 .toList();
     }

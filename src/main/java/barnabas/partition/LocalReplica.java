@@ -322,7 +322,7 @@ final class LocalReplica implements Replica {
         } catch (NoSuchFileException deleted) {
             return visible.nothing(Errors.NONE); // the next fetch uses the newer log
         } catch (IOException broken) {
-            cannotRead(broken);
+            reportUnreadable(broken);
             return FetchResult.refused(Errors.KAFKA_STORAGE_ERROR);
         }
     }
@@ -345,7 +345,7 @@ final class LocalReplica implements Replica {
      * Reports a part of the log that cannot be read. Another replica can repair the damage, and clients should not ask
      * a failing disk again and again (rule L8).
      */
-    private void cannotRead(IOException cause) {
+    private void reportUnreadable(IOException cause) {
         damaged |= cause instanceof DamagedLogException;
         // A file that cannot be opened, for example because too many are open, says nothing about its content.
         if (!closed && !(cause instanceof FileSystemException)) {
@@ -374,7 +374,7 @@ final class LocalReplica implements Replica {
             return LogScrub.segment(now.log(), from, now.highWatermark(), progress);
         } catch (IOException broken) {
             if (!closed) {
-                cannotRead(broken);
+                reportUnreadable(broken);
             }
             return true;
         }
@@ -434,7 +434,7 @@ final class LocalReplica implements Replica {
             return new OffsetAndTimestamp(
                     Errors.NONE, at.offset(), at.timestamp(), now.log().epochBelow(at.offset() + 1));
         } catch (IOException broken) {
-            cannotRead(broken);
+            reportUnreadable(broken);
             return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);
         }
     }
@@ -454,7 +454,7 @@ final class LocalReplica implements Replica {
             barnabas.log.EpochEnd end = EpochEnds.of(now.log(), now.leaderEpoch(), leaderEpoch);
             return new EpochEnd(Errors.NONE, end.epoch(), end.endOffset());
         } catch (IOException broken) {
-            cannotRead(broken);
+            reportUnreadable(broken);
             return new EpochEnd(Errors.KAFKA_STORAGE_ERROR, -1, -1);
         }
     }

@@ -96,10 +96,10 @@ final class LogAppender {
         this.sequenceNr = ready.recovered().sequenceNr();
         this.flush = flush;
         this.end = open.log().position();
-        atEnd();
+        resetOffsets();
     }
 
-    private void atEnd() {
+    private void resetOffsets() {
         writtenEnd = end.endOffset();
         flushedEnd = end.endOffset();
         safeEnd = end.endOffset();
@@ -197,12 +197,12 @@ final class LogAppender {
             bytes += next.header().sizeInBytes();
             batches.add(next);
         }
-        count(bytes, batches.size());
+        trackWrite(bytes, batches.size());
         writing = true;
         to.tell(new LogWriter.Write(batches));
     }
 
-    private void count(long bytes, int batches) {
+    private void trackWrite(long bytes, int batches) {
         bytesSinceBackgroundFlush += bytes;
         bytesSinceCheckpoint += bytes;
         batchesSinceCheckpoint += batches;
@@ -237,11 +237,11 @@ final class LogAppender {
 
     private List<Input> flush() {
         if (flush == Flush.OS) {
-            return safe(writtenEnd); // rule B11
+            return advanceSafeEnd(writtenEnd); // rule B11
         }
         if (!flushing && !isSuspended() && flushedEnd < writtenEnd) {
             flushing = true;
-            work.pipe(shared.flusher().secure(open.log(), writtenEnd), ReplicaEvent.Flushed::new);
+            work.pipe(shared.flusher().makeDurable(open.log(), writtenEnd), ReplicaEvent.Flushed::new);
         }
         return List.of();
     }
@@ -260,12 +260,12 @@ final class LogAppender {
         }
         flushing = false;
         flushedEnd = Math.max(flushedEnd, Math.min(endOffset, writtenEnd));
-        List<Input> inputs = safe(flushedEnd);
+        List<Input> inputs = advanceSafeEnd(flushedEnd);
         flush();
         return inputs;
     }
 
-    private List<Input> safe(long endOffset) {
+    private List<Input> advanceSafeEnd(long endOffset) {
         if (endOffset <= safeEnd) {
             return List.of();
         }
@@ -274,7 +274,7 @@ final class LogAppender {
     }
 
     /** Applies a changed {@code barnabas.flush} of the topic. */
-    List<Input> flushAs(Flush changed) {
+    List<Input> setFlushMode(Flush changed) {
         flush = changed;
         return flush();
     }
@@ -292,7 +292,7 @@ final class LogAppender {
     /** Replaces the log by an empty one that begins at a later position (rule M6). */
     void reset(Output.NewLog newLog, ProducerStates.Snapshot producers) {
         suspend(newLog.generation());
-        clientOffsets.beginAnew();
+        clientOffsets.reset();
         end = newLog.start();
         whenRebuilt = new Input.ResetDone(newLog.generation());
         work.pipe(storage.reset(open, newLog, producers), done -> new ReplicaEvent.Rebuilt());
@@ -315,7 +315,7 @@ final class LogAppender {
         replayed = recovered.replayed();
         sequenceNr = recovered.sequenceNr();
         end = open.log().position();
-        atEnd();
+        resetOffsets();
         return Objects.requireNonNull(whenRebuilt);
     }
 
@@ -328,8 +328,8 @@ final class LogAppender {
     // checkpoints
 
     /** Keeps a checkpoint as soon as its position is committed (rule L9). */
-    void committed(long highWatermark) {
-        clientOffsets.decided(view().startOffset(), producers().lastStableOffset(highWatermark));
+    void onCommitted(long highWatermark) {
+        clientOffsets.prune(view().startOffset(), producers().lastStableOffset(highWatermark));
         Checkpoint due = dueCheckpoint;
         if (due != null && due.position().endOffset() <= highWatermark) {
             dueCheckpoint = null;

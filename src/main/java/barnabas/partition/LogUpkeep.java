@@ -17,7 +17,7 @@ final class LogUpkeep {
     private final ReplicaMailbox mailbox;
     private final LogAppender.Work work;
     private CompletionStage<?> stored = CompletableFuture.completedFuture(ReplicaRecord.NEW);
-    private long startedAt;
+    private long appliedLogStart;
     private long recordedHighWatermark;
     private boolean compactable = true;
 
@@ -27,26 +27,26 @@ final class LogUpkeep {
         this.compaction = new ReplicaCompaction(storage.shared(), storage.id());
         this.mailbox = mailbox;
         this.work = work;
-        this.startedAt = logStart;
+        this.appliedLogStart = logStart;
         this.recordedHighWatermark = storage.state().highWatermark();
     }
 
     /** The newest change of {@code state.log}, which can contain a new log start. */
-    void storing(CompletionStage<?> newest) {
+    void setPendingStore(CompletionStage<?> newest) {
         stored = newest;
     }
 
     /** The log has been replaced by one that begins here. */
     void reset(long logStart) {
-        startedAt = logStart;
+        appliedLogStart = logStart;
     }
 
     /** Deletes what is below the log start, once that is recorded. */
-    void moveStart(OpenLog open, long logStart, RaftNode replica) {
-        if (logStart > startedAt) {
-            startedAt = logStart;
+    void moveStart(OpenLog open, long logStart, RaftNode node) {
+        if (logStart > appliedLogStart) {
+            appliedLogStart = logStart;
             mailbox.whenDone(
-                    storage.deleteBelow(stored, open, logStart, replica.membershipAtStart()),
+                    storage.deleteBelow(stored, open, logStart, node.membershipAtStart()),
                     (start, failure) -> new RaftCommand.StartMoved(failure));
         }
     }
@@ -54,14 +54,14 @@ final class LogUpkeep {
     /** Records the high watermark for a restart, and looks for segments that retention may delete. */
     void applyRetention(OpenLog open, long highWatermark) {
         recordCommitted(highWatermark);
-        work.pipe(storage.dueStart(open, highWatermark), ReplicaEvent.StartDue::new);
+        work.pipe(storage.prepareRetention(open, highWatermark), ReplicaEvent.StartDue::new);
     }
 
     /** Records the high watermark for a restart after a crash, if it has moved (rule A3). */
     void recordCommitted(long highWatermark) {
         if (highWatermark > recordedHighWatermark) {
             recordedHighWatermark = highWatermark;
-            storage.committed(highWatermark);
+            storage.storeHighWatermark(highWatermark);
         }
     }
 

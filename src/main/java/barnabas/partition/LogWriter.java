@@ -125,7 +125,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
     }
 
     private static Replayed restored(Replayed replayed, Restored restored) {
-        return replayed.from(restored.checkpoint());
+        return replayed.restore(restored.checkpoint());
     }
 
     private static Replayed replayed(Replayed replayed, BatchesReplayed batches) {

@@ -194,7 +194,7 @@ public final class PartitionReplica {
     /**
      * Refuses requests while something is being done to the files. A Stop, Delete or Leave waits until that is done.
      */
-    private BehaviorBuilder<ReplicaCommand> busy(BehaviorBuilder<ReplicaCommand> refusing) {
+    private BehaviorBuilder<ReplicaCommand> stashingStops(BehaviorBuilder<ReplicaCommand> refusing) {
         return refusing.onMessage(Stop.class, this::stashForLater)
                 .onMessage(Delete.class, this::stashForLater)
                 .onMessage(Leave.class, this::stashForLater);
@@ -220,7 +220,8 @@ public final class PartitionReplica {
 
     private Behavior<ReplicaCommand> release(Duration pause) {
         context.pipeToSelf(storage.release(), (released, cause) -> new Released());
-        return until(busy(refusingForNow()), Released.class, released -> pause.isZero() ? reopen() : await(pause));
+        return until(
+                stashingStops(refusingForNow()), Released.class, released -> pause.isZero() ? reopen() : await(pause));
     }
 
     private Behavior<ReplicaCommand> await(Duration pause) {
@@ -250,8 +251,8 @@ public final class PartitionReplica {
      */
     private Behavior<ReplicaCommand> awaitDecision() {
         presence.discard();
-        outage.undecided();
-        return storage.isContradicted() ? offline(undecided()) : mark();
+        outage.reportContradiction();
+        return storage.isContradicted() ? offline(undecided()) : markContradicted();
     }
 
     private BehaviorBuilder<ReplicaCommand> undecided() {
@@ -259,10 +260,10 @@ public final class PartitionReplica {
     }
 
     /** Without this mark, the replica would follow its leader after a restart, and truncate committed records. */
-    private Behavior<ReplicaCommand> mark() {
+    private Behavior<ReplicaCommand> markContradicted() {
         marks++;
-        context.pipeToSelf(storage.contradicted(), (recorded, failure) -> new Marked(failure));
-        return until(busy(undecided()), Marked.class, this::onMarked);
+        context.pipeToSelf(storage.markContradicted(), (recorded, failure) -> new Marked(failure));
+        return until(stashingStops(undecided()), Marked.class, this::onMarked);
     }
 
     private Behavior<ReplicaCommand> onMarked(Marked marked) {
@@ -272,14 +273,15 @@ public final class PartitionReplica {
         if (marks < MARKS_MAX) {
             timers.startSingleTimer(new TryAgain(), markPause.next());
         }
-        return offline(
-                undecided().onMessage(TryAgain.class, again -> mark()).onMessage(Stop.class, stop -> markAndStop()));
+        return offline(undecided()
+                .onMessage(TryAgain.class, again -> markContradicted())
+                .onMessage(Stop.class, stop -> markAndStop()));
     }
 
     /** The disk may have recovered since the last attempt, for example because an operator has freed space. */
     private Behavior<ReplicaCommand> markAndStop() {
         context.pipeToSelf(
-                storage.contradicted(), (recorded, failure) -> new Closed("marked as contradicted", failure));
+                storage.markContradicted(), (recorded, failure) -> new Closed("marked as contradicted", failure));
         return closing(Errors.KAFKA_STORAGE_ERROR, STOPPING);
     }
 
@@ -288,7 +290,7 @@ public final class PartitionReplica {
     private Behavior<ReplicaCommand> setAside() {
         presence.discard();
         context.pipeToSelf(storage.setAside(), (done, failure) -> new SetAside(failure));
-        return until(busy(refusingForNow()), SetAside.class, this::onSetAside);
+        return until(stashingStops(refusingForNow()), SetAside.class, this::onSetAside);
     }
 
     private Behavior<ReplicaCommand> onSetAside(SetAside done) {
@@ -306,7 +308,7 @@ public final class PartitionReplica {
     private Behavior<ReplicaCommand> open() {
         TopicSettings openedWith = settings;
         writer.start(settings);
-        return until(busy(refusingForNow()), WriterEvent.class, now -> whileOpening(openedWith, now.event()));
+        return until(stashingStops(refusingForNow()), WriterEvent.class, now -> whileOpening(openedWith, now.event()));
     }
 
     private Behavior<ReplicaCommand> whileOpening(TopicSettings openedWith, ReplicaEvent event) {
@@ -317,7 +319,8 @@ public final class PartitionReplica {
         }
         if (event instanceof Recovered recovered) {
             writer.pipe(
-                    new ReplicaOpening(storage).ready(storage.opened(), recovered, openedWith.flush()), ready -> ready);
+                    new ReplicaOpening(storage).prepare(storage.opened(), recovered, openedWith.flush()),
+                    ready -> ready);
         }
         return event instanceof Ready ready
                 ? serve(new RaftDriver(context, timers, shared, id, writer, writer.ref(), ready, openedWith))
@@ -326,7 +329,7 @@ public final class PartitionReplica {
 
     private Behavior<ReplicaCommand> serve(RaftDriver driver) {
         LocalReplica replica = presence.attach(driver);
-        outage.over();
+        outage.reportOnline();
         damaged = false;
         driver.publishTo(replica);
         driver.reconfigure(settings);
@@ -364,7 +367,7 @@ public final class PartitionReplica {
             return goOffline(ReplicaEvent.reason(index)); // rule X30: opening the log builds the index again
         }
         boolean known = repair.damage() != null;
-        repair.found(found.cause());
+        repair.reportReadFailure(found.cause());
         return known ? Behaviors.same() : repair(driver);
     }
 
@@ -382,7 +385,7 @@ public final class PartitionReplica {
         if (damage != null) {
             scheduleRepairCheck();
         }
-        return after(driver);
+        return checkPhaseEnd(driver);
     }
 
     private void scheduleRepairCheck() {
@@ -393,18 +396,18 @@ public final class PartitionReplica {
     private BehaviorBuilder<ReplicaCommand> whileOpen(RaftDriver driver) {
         return phase().onMessage(RaftCommand.class, command -> {
                     driver.handle(command);
-                    return after(driver);
+                    return checkPhaseEnd(driver);
                 })
                 .onMessage(WriterEvent.class, now -> whileServing(driver, now.event()))
                 .onMessage(Retarget.class, changed -> {
                     target = changed;
                     driver.retarget(changed);
-                    return after(driver);
+                    return checkPhaseEnd(driver);
                 })
                 .onMessage(Reconfigure.class, changed -> {
                     settings = changed.settings();
                     driver.reconfigure(settings);
-                    return after(driver);
+                    return checkPhaseEnd(driver);
                 })
                 .onMessage(ApplyRetention.class, apply -> {
                     driver.applyRetention();
@@ -419,7 +422,7 @@ public final class PartitionReplica {
     }
 
     /** Checks whether the last event ends the phase. A replica that has resigned is discarded and opened again. */
-    private Behavior<ReplicaCommand> after(RaftDriver driver) {
+    private Behavior<ReplicaCommand> checkPhaseEnd(RaftDriver driver) {
         String failure = driver.failure();
         if (failure != null) {
             return failed(driver, failure);
@@ -444,7 +447,7 @@ public final class PartitionReplica {
 
     private Behavior<ReplicaCommand> onProduce(RaftDriver driver, Produce produce) {
         driver.produce(produce);
-        return after(driver);
+        return checkPhaseEnd(driver);
     }
 
     /**
@@ -463,13 +466,13 @@ public final class PartitionReplica {
         }
         if (event instanceof Recovered recovered) {
             driver.resume(writer.ref(), recovered);
-            return after(driver);
+            return checkPhaseEnd(driver);
         }
         driver.on(event);
         if (event instanceof Written) {
             outage.written();
         }
-        return after(driver);
+        return checkPhaseEnd(driver);
     }
 
     // stopping: another replica leads, new requests are refused, accepted ones are answered, then the log is marked as
@@ -558,7 +561,7 @@ public final class PartitionReplica {
 
     private Behavior<ReplicaCommand> removeFiles(Removal why) {
         presence.closeToReaders();
-        CompletionStage<?> removed = why == Removal.DELETED ? storage.remove() : storage.leave();
+        CompletionStage<?> removed = why == Removal.DELETED ? storage.remove() : storage.removeMoved();
         context.pipeToSelf(removed, (done, failure) -> new Closed("removed: " + why.message, failure));
         return closing(why.error, why.message);
     }

@@ -39,7 +39,7 @@ final class PendingMarkers {
     }
 
     /** Judges this request again after the next write. */
-    void keep(Pending later) {
+    void requeue(Pending later) {
         waiting.addLast(later);
     }
 
@@ -48,8 +48,8 @@ final class PendingMarkers {
         written.add(endOffset, Long.MAX_VALUE, reply);
     }
 
-    void committed(long highWatermark) {
-        written.reached(highWatermark).forEach(reply -> reply.complete(Errors.NONE));
+    void answerCommitted(long highWatermark) {
+        written.removeReached(highWatermark).forEach(reply -> reply.complete(Errors.NONE));
     }
 
     /** This replica does not lead, or hands over. The coordinator looks for the leader at once. */
@@ -59,7 +59,7 @@ final class PendingMarkers {
 
     void refuseAll() {
         refuseWaiting();
-        written.all().forEach(reply -> reply.complete(Errors.NOT_LEADER_OR_FOLLOWER));
+        written.removeAll().forEach(reply -> reply.complete(Errors.NOT_LEADER_OR_FOLLOWER));
     }
 
     boolean isEmpty() {

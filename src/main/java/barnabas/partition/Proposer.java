@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class Proposer {
     private final ReplicaContext shared;
-    private final RaftNode replica;
+    private final RaftNode node;
     private final ReplicaLoop<BatchBytes> loop;
     private final RaftOutputs outputs;
     private final LogAppender appender;
@@ -28,14 +28,14 @@ final class Proposer {
     Proposer(
             ReplicaStorage storage,
             ReplicaMailbox mailbox,
-            RaftNode replica,
+            RaftNode node,
             ReplicaLoop<BatchBytes> loop,
             RaftOutputs outputs,
             LogAppender appender,
             ClientRequests requests,
             LeaderBatches leaderBatches) {
         this.shared = storage.shared();
-        this.replica = replica;
+        this.node = node;
         this.loop = loop;
         this.outputs = outputs;
         this.appender = appender;
@@ -64,7 +64,7 @@ final class Proposer {
 
     private void proposeWaiting(boolean duringWrite) {
         while (requests.next() != null || requests.markers().areWaiting()) {
-            switch (replica.admission(outputs.context())) {
+            switch (node.admission(outputs.context())) {
                 case CLOSED -> {
                     refuse();
                     return;
@@ -116,7 +116,7 @@ final class Proposer {
         selection.chooseBatches(
                 proposal,
                 appender.producers(),
-                tooFew(),
+                minInsyncError(),
                 (request, original) -> await(
                         request,
                         original.baseOffset(),
@@ -185,9 +185,9 @@ final class Proposer {
     }
 
     /** Why no batch can be appended with {@code acks=all}; empty if it can. */
-    private String tooFew() {
+    private String minInsyncError() {
         int needed = outputs.readers().settings().minInsyncReplicas();
-        return needed <= 1 || replica.status(outputs.context()).connectedVoters() >= needed
+        return needed <= 1 || node.status(outputs.context()).connectedVoters() >= needed
                 ? ""
                 : "fewer replicas are connected than min.insync.replicas=" + needed;
     }

@@ -36,7 +36,7 @@ final class RaftDriver {
     private final PartitionId id;
     private final ReplicaMailbox mailbox;
     private final RaftLink link;
-    private final RaftNode replica;
+    private final RaftNode node;
     private final LogAppender appender;
     private final LogUpkeep upkeep;
     private final ClientRequests requests = new ClientRequests();
@@ -63,15 +63,15 @@ final class RaftDriver {
         this.id = id;
         this.mailbox = new ReplicaMailbox(context, timers);
         this.link = shared.links().join(id.topicIdPartition(), new LinkMember(context.getSelf()));
-        this.replica = new RaftNode(ready.opened(), Settings.DEFAULT);
+        this.node = new RaftNode(ready.opened(), Settings.DEFAULT);
         long base = ready.opened().base().endOffset();
         this.appender = new LogAppender(storage, work, writer, ready, settings.flush());
         this.upkeep = new LogUpkeep(storage, mailbox, work, ready.open().log().reachesBelowStart() ? -1 : base);
-        this.outputs = new RaftOutputs(storage, mailbox, link, replica, appender, upkeep, requests, settings, base);
-        this.leaderBatches = new LeaderBatches(shared.brokerId(), shared.clock(), replica::membership);
-        this.loop = new ReplicaLoop<>(replica, outputs, leaderBatches);
-        this.proposer = new Proposer(storage, mailbox, replica, loop, outputs, appender, requests, leaderBatches);
-        this.transfers = new LeadershipTransfers(shared.brokerId(), replica, outputs, requests);
+        this.outputs = new RaftOutputs(storage, mailbox, link, node, appender, upkeep, requests, settings, base);
+        this.leaderBatches = new LeaderBatches(shared.brokerId(), shared.clock(), node::membership);
+        this.loop = new ReplicaLoop<>(node, outputs, leaderBatches);
+        this.proposer = new Proposer(storage, mailbox, node, loop, outputs, appender, requests, leaderBatches);
+        this.transfers = new LeadershipTransfers(shared.brokerId(), node, outputs, requests);
         this.flushChanges = new FlushChanges(storage, mailbox, appender);
     }
 
@@ -91,7 +91,7 @@ final class RaftDriver {
         if (!led && leads()) {
             loop.input(tombstones());
         }
-        settle();
+        processPending();
     }
 
     /** A leader must know this to decide where its followers can continue (rule M7). */
@@ -100,9 +100,8 @@ final class RaftDriver {
     }
 
     /** What any input can make possible. */
-    private void settle() {
-        if (!requests.isLeaderKnown()
-                && replica.status(outputs.context()).leader().isPresent()) {
+    private void processPending() {
+        if (!requests.isLeaderKnown() && node.status(outputs.context()).leader().isPresent()) {
             outputs.successorKnown();
         }
         if (!leads()) {
@@ -176,7 +175,7 @@ final class RaftDriver {
             mailbox.cancel(timer);
         }
         requests.refuseAll(error, message);
-        requests.transferred(Errors.NOT_LEADER_OR_FOLLOWER);
+        requests.completeTransfer(Errors.NOT_LEADER_OR_FOLLOWER);
         appender.abandon();
         outputs.end();
     }
@@ -205,7 +204,7 @@ final class RaftDriver {
         } else if (command instanceof RaftCommand.DeleteRecords delete) {
             deleteRecords(delete);
         } else if (command instanceof RaftCommand.Transfer transfer) {
-            transfer(transfers.to(transfer.to(), transfer.reply()));
+            transfer(transfers.transferTo(transfer.to(), transfer.reply()));
         } else if (command instanceof RaftCommand.HandOver handOver) {
             handOver(handOver.reply());
         } else if (command instanceof RaftCommand.EndTransaction end) {
@@ -213,7 +212,7 @@ final class RaftDriver {
             scheduleProposal();
         } else if (command instanceof RaftCommand.Joined joined) {
             proposer.joined(joined);
-            settle();
+            processPending();
         } else if (command instanceof RaftCommand.CommittedVoters asked) {
             asked.reply().complete(committedVoters());
         } else if (command instanceof RaftCommand.DescribeProducers describe) {
@@ -226,7 +225,7 @@ final class RaftDriver {
         Message message = incoming.message();
         ByteBuffer records = incoming.records();
         if (message instanceof Message.Reset) {
-            outputs.resetCarries(records);
+            outputs.setResetProducers(records);
         }
         if (!(message instanceof Message.Append append) || !records.hasRemaining()) {
             input(new Input.Received(message, incoming.session()));
@@ -241,7 +240,7 @@ final class RaftDriver {
             incoming.done().run();
             return;
         }
-        input(new Input.Received(append.with(received.seen()), incoming.session()), received);
+        input(new Input.Received(append.with(received.descriptors()), incoming.session()), received);
         if (appender.end().endOffset() > appender.writtenEnd()) {
             appender.holdUntilWritten(appender.end().endOffset(), incoming.done());
         } else {
@@ -253,10 +252,10 @@ final class RaftDriver {
         switch (timer) {
             case PROPOSE -> {
                 proposalScheduled = false;
-                settle();
+                processPending();
             }
             case TICK -> {
-                outputs.woken();
+                outputs.onTickFired();
                 tick();
             }
             case LINK_CHANGED -> {
@@ -279,7 +278,7 @@ final class RaftDriver {
     /** Rule A1: the next leader may contradict what is committed here, and a crash must not hide that. */
     private void tick() {
         input(new Input.Tick());
-        if (replica.status(outputs.context()).leader().isEmpty()) {
+        if (node.status(outputs.context()).leader().isEmpty()) {
             upkeep.recordCommitted(highWatermark());
         }
     }
@@ -304,7 +303,7 @@ final class RaftDriver {
             return;
         }
         if (read.failure() != null) {
-            outputs.readers().cannotRead(read.failure());
+            outputs.readers().reportUnreadable(read.failure());
         } else {
             inputIfAny(outputs.reads().send(read.feed(), read.records(), outputs.status(), open().log()));
         }
@@ -325,8 +324,8 @@ final class RaftDriver {
      */
     private Set<BrokerId> committedVoters() {
         Set<BrokerId> voters = new HashSet<>();
-        if (outputs.serves() && replica.membershipCommitted()) {
-            replica.membership().voters().forEach(voter -> voters.add(voter.broker()));
+        if (outputs.serves() && node.membershipCommitted()) {
+            node.membership().voters().forEach(voter -> voters.add(voter.broker()));
         }
         return voters;
     }
@@ -390,7 +389,7 @@ final class RaftDriver {
         } else if (event instanceof ReplicaEvent.Cleaned cleaned) {
             upkeep.compacted(cleaned);
             if (cleaned.damage() != null) {
-                outputs.readers().cannotRead(cleaned.damage());
+                outputs.readers().reportUnreadable(cleaned.damage());
             }
             input(tombstones());
         }
@@ -403,7 +402,7 @@ final class RaftDriver {
     private void afterWrite(Input input) {
         if (input instanceof Input.Written && leadsAsOnlyVoter()) {
             outputs.answer();
-            settle();
+            processPending();
         } else {
             input(input);
         }

@@ -58,11 +58,11 @@ final class RaftEvents {
      * @param links the links at the moment of the input
      * @param nowMs a time of the monotonic clock
      */
-    void after(Input input, RaftNode node, Links links, long nowMs) {
+    void reportChanges(Input input, RaftNode node, Links links, long nowMs) {
         Kind now = node.kind();
         ReplicaId leads = node.leader();
         if (now == kind && node.term() == term && Objects.equals(leads, leader)) {
-            voters(node);
+            reportVoters(node);
             return;
         }
         if (kind == Kind.LEADER && now != Kind.LEADER) {
@@ -80,12 +80,12 @@ final class RaftEvents {
         } else if (now == Kind.FOLLOWER && leads == null && kind == Kind.CANDIDATE) {
             electionLost(node);
         } else if (now == Kind.FOLLOWER && leads != null && !leads.equals(leader)) {
-            follows(leads.broker(), node, links, nowMs);
+            reportNewLeader(leads.broker(), node, links, nowMs);
         }
         kind = now;
         term = node.term();
         leader = leads;
-        voters(node);
+        reportVoters(node);
     }
 
     private void elected(RaftNode node, long nowMs) {
@@ -95,16 +95,16 @@ final class RaftEvents {
         if (attempts > 0) {
             elected = elected.with("attemptsBefore", attempts);
         }
-        events.tell(lastLeader == null || lastLeader.equals(self) ? elected : elected.with("before", lastLeader));
+        events.emit(lastLeader == null || lastLeader.equals(self) ? elected : elected.with("before", lastLeader));
         leaderKnown(self);
         leadsSinceMs = nowMs;
     }
 
-    private void follows(BrokerId broker, RaftNode node, Links links, long nowMs) {
-        String reason = broker.equals(lastLeader) ? "it was elected again" : lost(links);
+    private void reportNewLeader(BrokerId broker, RaftNode node, Links links, long nowMs) {
+        String reason = broker.equals(lastLeader) ? "it was elected again" : whyLeaderLost(links);
         Event changed =
                 event(EventKind.LEADER_CHANGED, reason).with("leader", broker).with("epoch", node.term());
-        events.tell(leaderlessSinceMs == NEVER ? changed : changed.took(nowMs - leaderlessSinceMs));
+        events.emit(leaderlessSinceMs == NEVER ? changed : changed.took(nowMs - leaderlessSinceMs));
         leaderKnown(broker);
     }
 
@@ -118,14 +118,14 @@ final class RaftEvents {
     private void electionLost(RaftNode node) {
         attempts++;
         if (attempts == 1) {
-            events.tell(event(EventKind.ELECTION_LOST, "too few voters answered, or another voter has a newer log")
+            events.emit(event(EventKind.ELECTION_LOST, "too few voters answered, or another voter has a newer log")
                     .with("epoch", node.term()));
         }
     }
 
     private void resigned(Input input, RaftNode node, long nowMs) {
         leaderlessSinceMs = nowMs;
-        events.tell(event(EventKind.LEADER_RESIGNED, whyResigned(input, node))
+        events.emit(event(EventKind.LEADER_RESIGNED, whyResigned(input, node))
                 .took(nowMs - leadsSinceMs)
                 .with("epoch", term));
     }
@@ -153,11 +153,11 @@ final class RaftEvents {
         } else if (node.membership().size() == 1) {
             return "it is the only replica";
         }
-        return lost(links);
+        return whyLeaderLost(links);
     }
 
     /** What has become of the last leader. */
-    private String lost(Links links) {
+    private String whyLeaderLost(Links links) {
         BrokerId last = lastLeader;
         if (last == null) {
             return "no leader was known";
@@ -170,7 +170,7 @@ final class RaftEvents {
     }
 
     /** Reports a change of the voters as soon as it is in the log, committed or not. Only the leader reports it. */
-    private void voters(RaftNode node) {
+    private void reportVoters(RaftNode node) {
         Membership before = membership;
         Membership now = node.membership();
         if (now.equals(before)) {
@@ -178,7 +178,7 @@ final class RaftEvents {
         }
         membership = now;
         if (before != null && node.kind() == Kind.LEADER) {
-            events.tell(event(EventKind.VOTERS_CHANGED, "the replicas are being moved, or a broker has a new disk")
+            events.emit(event(EventKind.VOTERS_CHANGED, "the replicas are being moved, or a broker has a new disk")
                     .with("from", brokers(before))
                     .with("to", brokers(now)));
         }
@@ -195,38 +195,38 @@ final class RaftEvents {
 
     void noticed(Notice notice) {
         switch (notice) {
-            case DATA_MAY_BE_LOST -> events.tell(event(
+            case DATA_MAY_BE_LOST -> events.emit(event(
                     EventKind.DATA_AT_RISK,
                     "acknowledged records may be lost: after a power failure, too few voters are certain"
                             + " to have kept all records"));
-            case CONTRADICTION -> events.tell(event(
+            case CONTRADICTION -> events.emit(event(
                     EventKind.LOG_CONTRADICTED,
                     "the leader's log contradicts committed records, so the replica has stopped"));
             case TRANSFER_FAILED -> {
-                events.tell(event(
+                events.emit(event(
                         EventKind.TRANSFER_FAILED,
                         (successor == null ? "the other replica" : "broker " + successor) + " did not take over"));
                 successor = null;
             }
             case DISK_HANGS, DISK_ANSWERS -> {} // if a leader steps down because of it, that event names the reason
-            case SOUND_AGAIN -> events.tell(
+            case SOUND_AGAIN -> events.emit(
                     event(EventKind.REPLICA_ONLINE, "it has caught up with its leader, and its vote counts again"));
         }
     }
 
-    void cut(long from, long to) {
-        events.tell(event(EventKind.LOG_CUT, "the leader has different batches there")
+    void reportTruncation(long from, long to) {
+        events.emit(event(EventKind.LOG_CUT, "the leader has different batches there")
                 .with("from", from)
                 .with("to", to));
     }
 
-    void beginsAnew(long at) {
-        events.tell(event(EventKind.LOG_REPLACED, "the leader has deleted records that this replica is missing")
+    void reportReset(long at) {
+        events.emit(event(EventKind.LOG_REPLACED, "the leader has deleted records that this replica is missing")
                 .with("at", at));
     }
 
     /** Reports a change of the in-sync replicas, as this leader sees them. */
-    void inSync(Set<BrokerId> before, Set<BrokerId> now, Links links) {
+    void reportInSync(Set<BrokerId> before, Set<BrokerId> now, Links links) {
         if (before.isEmpty()) {
             return; // this leader has just been elected
         }
@@ -240,7 +240,7 @@ final class RaftEvents {
                 .filter(broker -> !before.contains(broker))
                 .sorted()
                 .forEach(broker -> why.add("broker " + broker + " has caught up"));
-        events.tell(event(EventKind.IN_SYNC_CHANGED, String.join(", ", why))
+        events.emit(event(EventKind.IN_SYNC_CHANGED, String.join(", ", why))
                 .with("from", sorted(before))
                 .with("to", sorted(now)));
     }

@@ -33,10 +33,10 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     /** From this feature level on, a reset contains the producers. */
-    private static final int RESETS_CARRY_PRODUCERS = 2;
+    private static final int RESET_PRODUCERS_LEVEL = 2;
 
     /** Longer than an election takes, and shorter than clients wait before they try again. */
-    private static final Duration SUCCESSOR_MAX = Duration.ofMillis(500);
+    private static final Duration SUCCESSOR_WAIT_MAX = Duration.ofMillis(500);
 
     /** How often waiting requests are checked for timeouts. */
     private static final Duration EXPIRY_CHECK = Duration.ofMillis(500);
@@ -46,7 +46,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     private final PartitionId id;
     private final ReplicaMailbox mailbox;
     private final RaftLink link;
-    private final RaftNode replica;
+    private final RaftNode node;
     private final LogAppender appender;
     private final LogUpkeep upkeep;
     private final ClientRequests requests;
@@ -70,7 +70,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
             ReplicaStorage storage,
             ReplicaMailbox mailbox,
             RaftLink link,
-            RaftNode replica,
+            RaftNode node,
             LogAppender appender,
             LogUpkeep upkeep,
             ClientRequests requests,
@@ -81,7 +81,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         this.id = storage.id();
         this.mailbox = mailbox;
         this.link = link;
-        this.replica = replica;
+        this.node = node;
         this.appender = appender;
         this.upkeep = upkeep;
         this.requests = requests;
@@ -89,7 +89,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         this.reads = new FollowerReads(shared, id, link, mailbox, recent);
         this.events = new RaftEvents(shared.events(), id, shared.brokerId(), shared.clock());
         this.inSync = new InSyncAnnouncer(shared.brokerId(), link, events, mailbox);
-        this.readers = new ReaderView(appender, mailbox, ReplicaStatus.opened(replica, highWatermark), settings);
+        this.readers = new ReaderView(appender, mailbox, ReplicaStatus.opened(node, highWatermark), settings);
         this.watchedBrokers = new WatchedBrokers(shared.brokerId(), link);
     }
 
@@ -149,7 +149,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
 
     @Override
     public void processed(Input input, StepContext step) {
-        events.after(input, replica, step.links(), step.nowMs());
+        events.reportChanges(input, node, step.links(), step.nowMs());
     }
 
     @Override
@@ -158,7 +158,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         switch (notice) {
             case SOUND_AGAIN -> {
                 mailbox.log().info("partition={} has caught up with its leader, and its vote counts again", id);
-                storage.soundAgain();
+                storage.markSound();
             }
             case DATA_MAY_BE_LOST -> mailbox.log()
                     .error(
@@ -168,13 +168,13 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
             case CONTRADICTION -> {
                 contradicted = true;
                 fail("the leader's log contradicts committed records");
-                storage.contradicted();
+                storage.markContradicted();
             }
             case DISK_HANGS -> link.reportDisk(true);
             case DISK_ANSWERS -> link.reportDisk(false);
             case TRANSFER_FAILED -> {
                 mailbox.log().warn("partition={} leadership not handed over: the chosen replica did not take over", id);
-                requests.transferred(Errors.PREFERRED_LEADER_NOT_AVAILABLE);
+                requests.completeTransfer(Errors.PREFERRED_LEADER_NOT_AVAILABLE);
             }
         }
     }
@@ -182,7 +182,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     @Override
     public void store(Output.Store store) {
         CompletionStage<?> stored = storage.store(store.state());
-        upkeep.storing(stored);
+        upkeep.setPendingStore(stored);
         mailbox.whenDone(stored, (state, failed) -> new RaftCommand.Stored(store.sequence(), failed));
     }
 
@@ -197,14 +197,14 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
 
     @Override
     public void publish(Output output) {
-        readers.publish(ReplicaStatus.after(output, replica));
+        readers.publish(ReplicaStatus.after(output, node));
     }
 
     @Override
     public void cut(Output.Cut cut) {
         long from = appender.end().endOffset();
         mailbox.log().info("partition={} log truncated from={} to={}", id, from, cut.endOffset());
-        events.cut(from, cut.endOffset());
+        events.reportTruncation(from, cut.endOffset());
         appender.cut(cut);
     }
 
@@ -213,7 +213,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         mailbox.log()
                 .info("partition={} log discarded, copying the leader's log, which begins at={}", id, reset.start());
         long start = reset.start().endOffset();
-        events.beginsAnew(start);
+        events.reportReset(start);
         upkeep.reset(start);
         appender.reset(reset, resetProducers);
         resetProducers = ProducerStates.Snapshot.EMPTY;
@@ -236,7 +236,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         try {
             return reads.feed(feed, status(), appender.open().log());
         } catch (IOException broken) {
-            readers.cannotRead(broken);
+            readers.reportUnreadable(broken);
             return null;
         }
     }
@@ -251,7 +251,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
      * them, it could append a repeated batch twice. So a reset carries the producers (rule M6).
      */
     private ByteBuffer producersBelow(Message.Reset reset) {
-        if (shared.directory().meta().formatVersion() < RESETS_CARRY_PRODUCERS) {
+        if (shared.directory().meta().formatVersion() < RESET_PRODUCERS_LEVEL) {
             return NOTHING;
         }
         Position start = reset.start();
@@ -260,7 +260,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     }
 
     /** The producers that a leader has sent with a reset, which consensus gets next. */
-    void resetCarries(ByteBuffer checkpoint) {
+    void setResetProducers(ByteBuffer checkpoint) {
         resetProducers =
                 CheckpointFile.parse(checkpoint).map(Checkpoint::producers).orElse(ProducerStates.Snapshot.EMPTY);
     }
@@ -270,8 +270,8 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         if (output.ackThrough() > ackedThrough) {
             // The leader had a lease when consensus decided this. It may have given it away in the same step.
             ackedThrough = output.ackThrough();
-            requests.reachedSafe(ackedThrough);
-            requests.reachedCommitted(ackedThrough);
+            requests.answerSafe(ackedThrough);
+            requests.answerCommitted(ackedThrough);
         }
         if (status().leads() != led) {
             led = status().leads();
@@ -281,16 +281,16 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
             } else {
                 recent.clear();
                 requests.leadershipLost();
-                mailbox.start(RaftCommand.Tick.SUCCESSOR, SUCCESSOR_MAX);
+                mailbox.startTimer(RaftCommand.Tick.SUCCESSOR, SUCCESSOR_WAIT_MAX);
                 inSync.stop();
             }
         }
-        recent.committed(output.highWatermark());
-        upkeep.moveStart(appender.open(), output.logStart(), replica);
-        appender.committed(output.highWatermark());
+        recent.dropCommitted(output.highWatermark());
+        upkeep.moveStart(appender.open(), output.logStart(), node);
+        appender.onCommitted(output.highWatermark());
         watchedBrokers.membership(status().membership());
         answer();
-        wake(output.wakeAtMs());
+        scheduleTick(output.wakeAtMs());
     }
 
     /** Answers the requests that no longer have to wait. Without a lease, a leader acknowledges nothing (rule T2). */
@@ -298,13 +298,13 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         if (!status().leads() || (requests.isEmpty() && !requests.hasDeletions())) {
             return;
         }
-        requests.reachedWritten(appender.writtenEnd());
+        requests.answerWritten(appender.writtenEnd());
         if (serves()) {
-            requests.reachedSafe(appender.safeEnd());
-            requests.reachedCommitted(status().ackThrough());
+            requests.answerSafe(appender.safeEnd());
+            requests.answerCommitted(status().ackThrough());
             // Rule X15: a marker needs a majority, but not min.insync.replicas.
-            requests.markers().committed(status().highWatermark());
-            requests.reachedStart(
+            requests.markers().answerCommitted(status().highWatermark());
+            requests.answerDeletions(
                     Math.min(status().recordedLogStart(), appender.view().startOffset()));
         }
         scheduleExpiry();
@@ -317,7 +317,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     }
 
     void checkInSync() {
-        inSync.check(nowMs(), appender.end().endOffset(), status().leaderEpoch(), replica.followers(context()));
+        inSync.check(nowMs(), appender.end().endOffset(), status().leaderEpoch(), node.followers(context()));
     }
 
     void checkInSyncIfDue() {
@@ -336,7 +336,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     void scheduleExpiry() {
         if (!expiryScheduled && !requests.isEmpty()) {
             expiryScheduled = true;
-            mailbox.start(RaftCommand.Tick.EXPIRY, EXPIRY_CHECK);
+            mailbox.startTimer(RaftCommand.Tick.EXPIRY, EXPIRY_CHECK);
         }
     }
 
@@ -346,14 +346,14 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         scheduleExpiry();
     }
 
-    private void wake(long atMs) {
+    private void scheduleTick(long atMs) {
         if (atMs < wakeAtMs) {
             wakeAtMs = atMs;
-            mailbox.start(RaftCommand.Tick.TICK, Duration.ofMillis(Math.max(1, atMs - nowMs())));
+            mailbox.startTimer(RaftCommand.Tick.TICK, Duration.ofMillis(Math.max(1, atMs - nowMs())));
         }
     }
 
-    void woken() {
+    void onTickFired() {
         wakeAtMs = Output.NO_WAKE;
     }
 }

@@ -66,23 +66,23 @@ final class ReaderView {
                 status.coversElection(),
                 highWatermark,
                 lastStableOffset,
-                appender.clientOffsets().shown(log.startOffset()),
+                appender.clientOffsets().visibleOffset(log.startOffset()),
                 status.epochAtStart(),
                 latestOffset,
                 lastStableOffset == highWatermark
                         ? latestOffset
-                        : appender.clientOffsets().shown(lastStableOffset),
+                        : appender.clientOffsets().visibleOffset(lastStableOffset),
                 settings,
                 log);
     }
 
     /** Where clients see the log end. */
     long latestOffset() {
-        return appender.clientOffsets().shown(status.highWatermark());
+        return appender.clientOffsets().visibleOffset(status.highWatermark());
     }
 
     /** A part of the log cannot be read. */
-    void cannotRead(Throwable cause) {
+    void reportUnreadable(Throwable cause) {
         mailbox.tell(new PhaseCommand.Unreadable(replica, cause));
     }
 }

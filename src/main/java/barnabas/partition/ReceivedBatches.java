@@ -17,11 +17,11 @@ import java.util.List;
 /** Batches from a leader or from this replica's log, with what consensus needs to know of them. */
 final class ReceivedBatches implements BatchBytes {
     private final List<BatchAppended> batches;
-    private final List<Batch> seen;
+    private final List<Batch> descriptors;
 
-    private ReceivedBatches(List<BatchAppended> batches, List<Batch> seen) {
+    private ReceivedBatches(List<BatchAppended> batches, List<Batch> descriptors) {
         this.batches = batches;
-        this.seen = seen;
+        this.descriptors = descriptors;
     }
 
     /**
@@ -38,7 +38,7 @@ final class ReceivedBatches implements BatchBytes {
             }
             ByteBuffer batch = records.duplicate().position(position).limit(position + header.sizeInBytes());
             batches.add(new BatchAppended(batch, header));
-            seen.add(seen(batch, header));
+            seen.add(descriptors(batch, header));
         });
         if (end != records.limit()) {
             throw new CorruptBatchException("bytes=" + (records.limit() - end) + " after the last complete batch");
@@ -46,7 +46,7 @@ final class ReceivedBatches implements BatchBytes {
         return new ReceivedBatches(batches, seen);
     }
 
-    static Batch seen(ByteBuffer batch, BatchHeader header) {
+    static Batch descriptors(ByteBuffer batch, BatchHeader header) {
         return new Batch(
                 header.leaderEpoch(),
                 header.baseOffset(),
@@ -68,8 +68,8 @@ final class ReceivedBatches implements BatchBytes {
                 .toList());
     }
 
-    List<Batch> seen() {
-        return seen;
+    List<Batch> descriptors() {
+        return descriptors;
     }
 
     @Override

@@ -21,23 +21,23 @@ final class RecentBatches {
     private static final int REQUEST_PART = 8;
 
     /** @param heldBytes the memory that is not free because of this batch */
-    private record Kept(ByteBuffer batch, long baseOffset, long nextOffset, int heldBytes) {
+    private record CachedBatch(ByteBuffer batch, long baseOffset, long nextOffset, int heldBytes) {
         @SuppressWarnings("ByteBufferBackingArray") // only the size of the array counts
-        static Kept of(BatchAppended appended) {
+        static CachedBatch of(BatchAppended appended) {
             ByteBuffer batch = appended.batch();
             if (batch.remaining() < batch.array().length / REQUEST_PART) {
                 batch = ByteBuffer.allocate(batch.remaining())
                         .put(batch.duplicate())
                         .flip();
             }
-            return new Kept(
+            return new CachedBatch(
                     batch, appended.header().baseOffset(), appended.header().nextOffset(), batch.array().length);
         }
     }
 
     private final FeedMemory memory;
     /** Consecutive batches, oldest first. */
-    private final Deque<Kept> kept = new ArrayDeque<>(1);
+    private final Deque<CachedBatch> kept = new ArrayDeque<>(1);
 
     RecentBatches(FeedMemory memory) {
         this.memory = memory;
@@ -45,8 +45,8 @@ final class RecentBatches {
 
     /** Keeps a batch that follows the one before, if memory is left. */
     void add(BatchAppended appended) {
-        Kept batch = Kept.of(appended);
-        if (memory.take(batch.heldBytes())) {
+        CachedBatch batch = CachedBatch.of(appended);
+        if (memory.tryReserve(batch.heldBytes())) {
             kept.addLast(batch);
         } else {
             clear();
@@ -63,7 +63,7 @@ final class RecentBatches {
         List<ByteBuffer> found = new ArrayList<>();
         int bytes = 0;
         long next = offset;
-        for (Kept candidate : kept) {
+        for (CachedBatch candidate : kept) {
             int size = candidate.batch().remaining();
             if (candidate.baseOffset() == next
                     && candidate.nextOffset() <= endOffset
@@ -86,14 +86,14 @@ final class RecentBatches {
     }
 
     /** Drops what most replicas have. */
-    void committed(long highWatermark) {
+    void dropCommitted(long highWatermark) {
         while (!kept.isEmpty() && kept.getFirst().nextOffset() <= highWatermark) {
-            memory.give(kept.removeFirst().heldBytes());
+            memory.release(kept.removeFirst().heldBytes());
         }
     }
 
     void clear() {
-        kept.forEach(batch -> memory.give(batch.heldBytes()));
+        kept.forEach(batch -> memory.release(batch.heldBytes()));
         kept.clear();
     }
 }

@@ -50,7 +50,7 @@ final class ReopenBackoff {
                                     : "partition={} is offline. The broker keeps trying to open its log: {}",
                             id,
                             reason);
-            tell(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), reason));
+            emit(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), reason));
         }
         if (this.reason == null) {
             sinceMs = clock.millis();
@@ -63,18 +63,18 @@ final class ReopenBackoff {
      * A leader has contradicted committed records (rule A1). The log stays closed until an operator has decided which
      * records are right.
      */
-    void undecided() {
+    void reportContradiction() {
         String reason = "the leader's log contradicts records that were committed here. Nothing is changed until an"
                 + " operator stops the broker and decides with `barnabas cluster recover` which records are right";
         context.getLog().error("partition={} stays offline: {}", id, reason);
-        tell(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), reason));
+        emit(Event.of(EventKind.REPLICA_OFFLINE, clock.millis(), reason));
     }
 
     /** The log is open, for the first time or again. */
-    void over() {
+    void reportOnline() {
         if (reason != null) {
             long now = clock.millis();
-            tell(Event.of(EventKind.REPLICA_ONLINE, now, "its log is open again after: " + reason)
+            emit(Event.of(EventKind.REPLICA_ONLINE, now, "its log is open again after: " + reason)
                     .took(now - sinceMs));
             reason = null;
         }
@@ -88,7 +88,7 @@ final class ReopenBackoff {
         backoff.reset();
     }
 
-    private void tell(Event event) {
-        events.tell(event.at(id.topic(), id.partition()));
+    private void emit(Event event) {
+        events.emit(event.at(id.topic(), id.partition()));
     }
 }

@@ -47,7 +47,7 @@ final class Repair {
      *
      * @param cause damage, or a disk error, which may be temporary
      */
-    void found(Throwable cause) {
+    void reportReadFailure(Throwable cause) {
         String reason = ReplicaEvent.reason(cause);
         if (ReplicaEvent.isDamage(cause)) {
             damage = reason;
@@ -55,7 +55,7 @@ final class Repair {
         if (reported.size() < REPORTED_MAX && reported.add(reason)) {
             context.getLog().error("partition={} part of the log cannot be read: {}", id, reason);
             shared.events()
-                    .tell(Event.of(EventKind.LOG_DAMAGED, shared.clock().millis(), reason)
+                    .emit(Event.of(EventKind.LOG_DAMAGED, shared.clock().millis(), reason)
                             .at(id.topic(), id.partition()));
         }
     }

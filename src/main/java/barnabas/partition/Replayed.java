@@ -20,7 +20,7 @@ record Replayed(ProducerStates producers, List<Long> controlOffsets) {
         this(none, new ArrayList<>());
     }
 
-    Replayed from(Checkpoint checkpoint) {
+    Replayed restore(Checkpoint checkpoint) {
         producers.restore(checkpoint.producers());
         controlOffsets.addAll(checkpoint.voterOffsets());
         return this;
@@ -36,7 +36,7 @@ record Replayed(ProducerStates producers, List<Long> controlOffsets) {
     }
 
     /** Forgets all control batches but these, which change the membership. */
-    void keep(Set<Long> voterOffsets) {
+    void retainControlOffsets(Set<Long> voterOffsets) {
         controlOffsets.retainAll(voterOffsets);
     }
 

@@ -32,7 +32,7 @@ final class ReplicaMailbox {
     }
 
     /** Starts a timer. It replaces an earlier one of the same kind. */
-    void start(RaftCommand.Tick timer, Duration delay) {
+    void startTimer(RaftCommand.Tick timer, Duration delay) {
         timers.startSingleTimer(timer, timer, delay);
     }
 

@@ -37,7 +37,7 @@ record ReplicaOpening(ReplicaStorage storage) {
      * Rule L5: flushes the end of the log BEFORE its position counts. Rule M5: BEFORE the first append, records that
      * the log is no longer clean. If records may have been lost, that stays recorded until the replica is sound again.
      */
-    CompletionStage<ReplicaEvent> ready(OpenLog open, ReplicaEvent.Recovered recovered, Flush flush) {
+    CompletionStage<ReplicaEvent> prepare(OpenLog open, ReplicaEvent.Recovered recovered, Flush flush) {
         PartitionLog log = open.log();
         ReplicaRecord before = storage.state();
         boolean mayHaveLost = before.mayHaveLost(BootId.current(), flush == Flush.OS);
@@ -50,14 +50,14 @@ record ReplicaOpening(ReplicaStorage storage) {
                         ? state.withFlushed(flushed).acking(AckedFrom.PAGE_CACHE, BootId.current())
                         : state.withFlushed(flushed).opened(BootId.current(), ackedFrom(flush))))
                 .thenApplyAsync(
-                        state -> ready(open, recovered, state, integrity),
+                        state -> prepare(open, recovered, state, integrity),
                         storage.shared().blocking());
     }
 
-    private ReplicaEvent ready(
+    private ReplicaEvent prepare(
             OpenLog open, ReplicaEvent.Recovered recovered, ReplicaRecord state, LogIntegrity integrity) {
         List<Long> control = List.copyOf(recovered.replayed().controlOffsets());
-        RestoredState opened = opened(open.log(), state, committed(open, state), recovered.replayed(), integrity);
+        RestoredState opened = restoreState(open.log(), state, committed(open, state), recovered.replayed(), integrity);
         try {
             long committed = opened.commitPoint();
             long stable = recovered.replayed().producers().lastStableOffset(committed);
@@ -80,19 +80,19 @@ record ReplicaOpening(ReplicaStorage storage) {
         return Math.max(state.highWatermark(), open.recoveredFrom().endOffset());
     }
 
-    private RestoredState opened(
+    private RestoredState restoreState(
             PartitionLog log, ReplicaRecord state, long committed, Replayed replayed, LogIntegrity integrity) {
         try {
             LogView view = log.view();
             NavigableMap<Long, Membership> memberships = new TreeMap<>();
             for (long offset : replayed.controlOffsets()) {
-                for (Batch batch : ReceivedBatches.of(readBatch(view, offset)).seen()) {
+                for (Batch batch : ReceivedBatches.of(readBatch(view, offset)).descriptors()) {
                     if (batch.control() instanceof Control.Voters voters) {
                         memberships.put(batch.baseOffset(), voters.membership());
                     }
                 }
             }
-            replayed.keep(memberships.keySet());
+            replayed.retainControlOffsets(memberships.keySet());
             LogOrigin origin = log.origin();
             Position base = origin.position();
             Membership created = origin.voters().isEmpty()

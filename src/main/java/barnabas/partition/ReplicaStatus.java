@@ -28,12 +28,12 @@ record ReplicaStatus(
         long ackThrough,
         long recordedLogStart) {
     /** The state before the first step of a replica that was just opened. */
-    static ReplicaStatus opened(RaftNode replica, long highWatermark) {
+    static ReplicaStatus opened(RaftNode node, long highWatermark) {
         return new ReplicaStatus(
-                replica.kind(),
-                replica.leaderEpoch(),
-                replica.epochAtStart(),
-                replica.membership(),
+                node.kind(),
+                node.leaderEpoch(),
+                node.epochAtStart(),
+                node.membership(),
                 null,
                 false,
                 highWatermark,
@@ -41,14 +41,14 @@ record ReplicaStatus(
                 0);
     }
 
-    static ReplicaStatus after(Output output, RaftNode replica) {
+    static ReplicaStatus after(Output output, RaftNode node) {
         return new ReplicaStatus(
-                replica.kind(),
-                replica.leaderEpoch(),
-                replica.epochAtStart(),
-                replica.membership(),
-                replica.leaseCondition().orElse(null),
-                replica.hasCommittedInheritedLog(),
+                node.kind(),
+                node.leaderEpoch(),
+                node.epochAtStart(),
+                node.membership(),
+                node.leaseCondition().orElse(null),
+                node.hasCommittedInheritedLog(),
                 output.highWatermark(),
                 output.ackThrough(),
                 output.recordedLogStart());

@@ -37,7 +37,7 @@ import org.slf4j.event.Level;
 record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Creates the actor that opens and writes the log. */
-    Behavior<LogWriter.Write> writer(TopicSettings settings, ActorRef<ReplicaCommand> replica) {
+    Behavior<LogWriter.Write> prepareWriter(TopicSettings settings, ActorRef<ReplicaCommand> replica) {
         ReplicaRecord state = state();
         openLogs()
                 .prepare(
@@ -50,7 +50,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
         return LogWriter.create(
                 PersistenceId.ofUniqueId(persistenceId().value()),
                 shared.journalPluginId(),
-                () -> shared.producers().of(id),
+                () -> shared.producers().createStates(id),
                 replica);
     }
 
@@ -112,7 +112,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     }
 
     /** The replica has all records again that it had lost, or might have lost (rules L8, M5). */
-    void soundAgain() {
+    void markSound() {
         update(state -> state.sound(BootId.current()))
                 .whenComplete(logFailure(
                         Level.WARN,
@@ -121,19 +121,19 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     }
 
     /** Records whether acknowledgements rely on the disk or on the page cache (rule M5). */
-    CompletionStage<ReplicaRecord> acking(TopicSettings.Flush flush) {
+    CompletionStage<ReplicaRecord> storeFlushMode(TopicSettings.Flush flush) {
         return update(state -> state.acking(ReplicaOpening.ackedFrom(flush), BootId.current()));
     }
 
     /** Records the high watermark, for a restart after a crash (rule A3). */
-    void committed(long highWatermark) {
+    void storeHighWatermark(long highWatermark) {
         update(state -> state.committed(highWatermark))
                 .whenComplete(
                         logFailure(Level.WARN, "could not record its high watermark, so a crash would set it back"));
     }
 
     /** Records that a leader has contradicted committed records, so that a restart does not forget it (rule A1). */
-    CompletionStage<ReplicaRecord> contradicted() {
+    CompletionStage<ReplicaRecord> markContradicted() {
         return update(ReplicaRecord::asContradicted)
                 .whenComplete(logFailure(Level.ERROR, "could not record that the leader's log contradicts it"));
     }
@@ -158,7 +158,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     CompletionStage<@Nullable Void> reset(OpenLog open, Output.NewLog newLog, ProducerStates.Snapshot producers) {
         LogOrigin origin = new LogOrigin(newLog.start(), voters(newLog.membership()));
         return update(state -> state.truncated(newLog.start().endOffset()))
-                .thenCompose(recorded -> open.beginAnew(origin, producers));
+                .thenCompose(recorded -> open.reset(origin, producers));
     }
 
     /** Flushes the log up to the checkpoint, and then keeps it. A restart reads only what follows. */
@@ -183,10 +183,12 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /**
      * Calculates where the log should start by its age and size. While the clock may be wrong, only the size counts.
      */
-    CompletionStage<Long> dueStart(OpenLog open, long highWatermark) {
+    CompletionStage<Long> prepareRetention(OpenLog open, long highWatermark) {
         return open.exclusively(log -> {
             OptionalLong now = shared.clock().trustedMillis();
-            return now.isPresent() ? log.dueStart(now.getAsLong(), highWatermark) : log.dueStartBySize(highWatermark);
+            return now.isPresent()
+                    ? log.prepareRetention(now.getAsLong(), highWatermark)
+                    : log.prepareSizeRetention(highWatermark);
         });
     }
 
@@ -261,8 +263,8 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
      * Deletes the files of a replica that was moved to another broker (rule M4). Its votes stay recorded. If the
      * partition comes back here, the replica must first copy the log (rule L8).
      */
-    CompletionStage<?> leave() {
-        shared.producers().memory().end(id);
+    CompletionStage<?> removeMoved() {
+        shared.producers().memory().release(id);
         return release()
                 .thenCompose(released -> update(ReplicaRecord::asDamaged))
                 .thenCompose(recorded -> deleteFolder());
@@ -270,7 +272,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
 
     /** Deletes everything of a replica whose topic is deleted. */
     CompletionStage<?> remove() {
-        shared.producers().memory().end(id);
+        shared.producers().memory().release(id);
         return release().thenCompose(released -> deleteFolder()).thenCompose(deleted -> shared.stateLog()
                 .remove(id.topicIdPartition()));
     }

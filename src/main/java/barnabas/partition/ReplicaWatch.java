@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * {@code changed} runs on the replica's thread.
  */
 public final class ReplicaWatch {
-    private static final Duration WHILE_NONE_LIVES = Duration.ofMillis(50);
-    private static final Duration WHILE_ONE_LIVES = Duration.ofMillis(500);
+    private static final Duration CHECK_WITHOUT_REPLICA = Duration.ofMillis(50);
+    private static final Duration CHECK_WITH_REPLICA = Duration.ofMillis(500);
 
     private final Supplier<@Nullable Replica> find;
     private final Runnable changed;
@@ -51,7 +51,7 @@ public final class ReplicaWatch {
      * (rule T2).
      */
     public Duration checkInterval() {
-        return watched == null ? WHILE_NONE_LIVES : WHILE_ONE_LIVES;
+        return watched == null ? CHECK_WITHOUT_REPLICA : CHECK_WITH_REPLICA;
     }
 
     /** Ends the reports. */

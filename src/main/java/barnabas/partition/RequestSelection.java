@@ -39,7 +39,7 @@ final class RequestSelection {
             EndRequest request = next.request();
             long producerId = request.producerId();
             if (proposal.contains(producerId) || requests.hasCoordinatorsBatch(producerId)) {
-                requests.markers().keep(next);
+                requests.markers().requeue(next);
                 continue;
             }
             MarkerDecision decision =

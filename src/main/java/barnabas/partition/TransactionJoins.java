@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 final class TransactionJoins {
     /** Asks a coordinator. Its answer goes to {@link #joined}, with the ticket. */
     @FunctionalInterface
-    interface Questions {
+    interface JoinSender {
         void ask(JoinRequest join, long ticket);
     }
 
     private final PartitionId partition;
     private final ClientRequests requests;
-    private final Questions questions;
+    private final JoinSender questions;
     private final TransactionPermissions permissions = new TransactionPermissions();
 
-    TransactionJoins(PartitionId partition, ClientRequests requests, Questions questions) {
+    TransactionJoins(PartitionId partition, ClientRequests requests, JoinSender questions) {
         this.partition = partition;
         this.requests = requests;
         this.questions = questions;

@@ -41,7 +41,7 @@ final class WaitingAcks<R> {
     }
 
     /** Removes and returns the answers that wait for {@code offset} or less. */
-    List<R> reached(long offset) {
+    List<R> removeReached(long offset) {
         if (waiting.isEmpty() || waiting.getFirst().endOffset() > offset) {
             return List.of();
         }
@@ -53,7 +53,7 @@ final class WaitingAcks<R> {
     }
 
     /** Removes and returns the answers whose deadline has passed. */
-    List<R> expired(long nowMs) {
+    List<R> removeExpired(long nowMs) {
         List<R> replies = new ArrayList<>();
         for (Iterator<Waiting<R>> all = waiting.iterator(); all.hasNext(); ) {
             Waiting<R> next = all.next();
@@ -65,8 +65,8 @@ final class WaitingAcks<R> {
         return replies;
     }
 
-    List<R> all() {
-        return reached(Long.MAX_VALUE);
+    List<R> removeAll() {
+        return removeReached(Long.MAX_VALUE);
     }
 
     boolean isEmpty() {

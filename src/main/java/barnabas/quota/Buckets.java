@@ -31,7 +31,7 @@ final class Buckets {
     private long lastPurgeNanos;
 
     /** @param user the client's user, also if all users share the quota; empty for an address */
-    TokenBucket find(QuotaType type, Limit limit, String user, long nowNanos) {
+    TokenBucket getOrCreate(QuotaType type, Limit limit, String user, long nowNanos) {
         String id = limit.clientId();
         Key key = new Key(
                 type, limit.user(), limit.isDefault() && id.length() > NAME_MAX ? id.substring(0, NAME_MAX) : id);

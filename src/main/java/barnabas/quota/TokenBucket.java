@@ -6,9 +6,9 @@ package barnabas.quota;
  */
 final class TokenBucket {
     /** An idle client may use the quota of so many seconds at once, as in Kafka. */
-    static final int SAVED_SECONDS = 10;
+    static final int BURST_SECONDS = 10;
 
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private double usedSeconds;
     private long lastNanos;
@@ -32,7 +32,7 @@ final class TokenBucket {
         }
         lastPerSecond = perSecond;
         usedSeconds = Math.max(0, usedSeconds + amount / perSecond);
-        return Math.max(0, usedSeconds - SAVED_SECONDS);
+        return Math.max(0, usedSeconds - BURST_SECONDS);
     }
 
     /** The same for something that is refused if it exceeds the quota. Then it does not count. */
@@ -53,7 +53,7 @@ final class TokenBucket {
     private void advance(long nowNanos) {
         // Threads may read the clock in one order and arrive in another.
         if (nowNanos - lastNanos > 0) {
-            usedSeconds = Math.max(0, usedSeconds - (nowNanos - lastNanos) / NANOS);
+            usedSeconds = Math.max(0, usedSeconds - (nowNanos - lastNanos) / NANOS_PER_SECOND);
             lastNanos = nowNanos;
         }
     }

@@ -34,7 +34,7 @@ public final class Usage {
     public double add(QuotaType type, String user, String clientId, double amount, long nowNanos) {
         return quotas.get()
                 .find(type, user, clientId)
-                .map(limit -> buckets.find(type, limit, user, nowNanos).add(amount, limit.perSecond(), nowNanos))
+                .map(limit -> buckets.getOrCreate(type, limit, user, nowNanos).add(amount, limit.perSecond(), nowNanos))
                 .orElse(0.0);
     }
 
@@ -47,7 +47,7 @@ public final class Usage {
     public double tryAdmitConnection(String ip, long nowNanos) {
         return quotas.get()
                 .ofAddress(ip)
-                .map(limit -> buckets.find(QuotaType.CONNECTION_CREATION_RATE, limit, "", nowNanos)
+                .map(limit -> buckets.getOrCreate(QuotaType.CONNECTION_CREATION_RATE, limit, "", nowNanos)
                         .addIfWithin(1, limit.perSecond(), nowNanos))
                 .orElse(0.0);
     }

@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class BatchValidator {
     private static final int CODEC_MAX = 4;
     /** Limits that no batch exceeds. */
-    private static final ProduceLimits ANY =
+    private static final ProduceLimits NO_LIMITS =
             new ProduceLimits(Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, true, false);
 
     private BatchValidator() {}
@@ -54,14 +54,14 @@ public final class BatchValidator {
     /** Decompresses a batch, which {@link #validate} seldom does, and checks whether its records can be read. */
     public static Verdict validateReadable(ByteBuffer records) {
         int start = records.position();
-        Verdict framing = validateFraming(records, start, ANY);
+        Verdict framing = validateFraming(records, start, NO_LIMITS);
         if (!framing.isOk()) {
             return framing;
         }
         BatchHeader header = BatchHeader.read(records, start);
         Verdict fields = validateHeader(header);
         return fields.isOk() && header.isCompressed()
-                ? CompressedRecords.validate(records, start, header, ANY, 0)
+                ? CompressedRecords.validate(records, start, header, NO_LIMITS, 0)
                 : fields;
     }
 

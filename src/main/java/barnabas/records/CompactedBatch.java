@@ -37,32 +37,36 @@ public final class CompactedBatch {
      */
     public static @Nullable ByteBuffer of(
             ByteBuffer batch, Predicate<LogRecord> kept, boolean keptEmpty, long deleteHorizonMs) {
-        BatchHeader header = RecordBatches.wholeBatch(batch);
+        BatchHeader header = RecordBatches.requireWholeBatch(batch);
         RecordWalk records = RecordBatches.walk(batch, header);
         // Remember the places of records, not the records. A small batch may contain millions, and as objects they take
         // a hundred times as much memory.
-        BitSet left = new BitSet();
+        BitSet retained = new BitSet();
         boolean tombstones = false;
-        for (int place = 0; place < header.recordCount(); place++) {
+        for (int index = 0; index < header.recordCount(); index++) {
             LogRecord record = records.next(header);
             if (kept.test(record)) {
-                left.set(place);
+                retained.set(index);
                 tombstones |= record.value() == null;
             }
         }
-        if (left.isEmpty()) {
+        if (retained.isEmpty()) {
             if (!keptEmpty) {
                 return null;
             }
             return header.recordCount() == 0 ? batch : empty(header);
         }
-        boolean begins = !header.hasDeleteHorizon() && tombstones;
-        if (left.cardinality() == header.recordCount() && !begins) {
+        boolean addsHorizon = !header.hasDeleteHorizon() && tombstones;
+        if (retained.cardinality() == header.recordCount() && !addsHorizon) {
             return batch;
         }
         long horizon = header.hasDeleteHorizon() ? header.baseTimestamp() : deleteHorizonMs;
         records.restart();
-        return rebuilt(header, records, left, header.hasDeleteHorizon() || begins ? horizon : RecordBatch.NO_TIMESTAMP);
+        return rebuilt(
+                header,
+                records,
+                retained,
+                header.hasDeleteHorizon() || addsHorizon ? horizon : RecordBatch.NO_TIMESTAMP);
     }
 
     /**
@@ -72,7 +76,7 @@ public final class CompactedBatch {
      * @return {@code batch} itself if nothing changes, null if nothing is left
      */
     public static @Nullable ByteBuffer withoutRecords(ByteBuffer batch, boolean kept) {
-        BatchHeader header = RecordBatches.wholeBatch(batch);
+        BatchHeader header = RecordBatches.requireWholeBatch(batch);
         if (!kept) {
             return null;
         }
@@ -81,7 +85,7 @@ public final class CompactedBatch {
 
     /** Stores in a batch when it may be removed. Its records stay the same. */
     public static ByteBuffer withDeleteHorizon(ByteBuffer batch, long deleteHorizonMs) {
-        BatchHeader header = RecordBatches.wholeBatch(batch);
+        BatchHeader header = RecordBatches.requireWholeBatch(batch);
         BitSet all = new BitSet();
         all.set(0, header.recordCount());
         return rebuilt(header, RecordBatches.walk(batch, header), all, deleteHorizonMs);
@@ -105,7 +109,7 @@ public final class CompactedBatch {
         return bytes.clear();
     }
 
-    private static ByteBuffer rebuilt(BatchHeader header, RecordWalk records, BitSet left, long deleteHorizonMs) {
+    private static ByteBuffer rebuilt(BatchHeader header, RecordWalk records, BitSet retained, long deleteHorizonMs) {
         // The builder accepts no producer without a sequence, but coordinators write such batches.
         boolean sequenceIsMissing = header.hasProducerId() && header.baseSequence() < 0;
         try (MemoryRecordsBuilder builder = new MemoryRecordsBuilder(
@@ -123,9 +127,9 @@ public final class CompactedBatch {
                 header.leaderEpoch(),
                 Integer.MAX_VALUE,
                 deleteHorizonMs)) {
-            for (int place = 0; place < left.length(); place++) {
+            for (int index = 0; index < retained.length(); index++) {
                 LogRecord record = records.next(header);
-                if (left.get(place)) {
+                if (retained.get(index)) {
                     append(builder, header.isControl(), record);
                 }
             }

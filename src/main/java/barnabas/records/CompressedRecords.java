@@ -17,7 +17,7 @@ final class CompressedRecords {
             long newest = BatchHeader.NO_TIMESTAMP;
             BadRecords bad = BadRecords.NONE;
             for (int index = 0; index < header.recordCount(); index++) {
-                long recordEnd = records.recordEnd();
+                long recordEnd = records.readRecordEnd();
                 records.next(); // attributes
                 long timestamp = header.baseTimestamp() + records.varint();
                 if (!limits.allowsTimestamp(timestamp, nowMs)) {

@@ -68,7 +68,7 @@ public final class ControlBatches {
      * {@link RecordBatches#records}.
      */
     public static Kind kind(ByteBuffer batch) {
-        BatchHeader header = RecordBatches.wholeBatch(batch);
+        BatchHeader header = RecordBatches.requireWholeBatch(batch);
         if (header.isTransactional() || header.recordCount() == 0) {
             return Kind.OTHER;
         }
@@ -108,7 +108,7 @@ public final class ControlBatches {
      * includes a control batch that compaction has emptied, which has no meaning (rule X36).
      */
     public static @Nullable EndMarker readEndMarker(ByteBuffer batch) {
-        BatchHeader header = RecordBatches.wholeBatch(batch);
+        BatchHeader header = RecordBatches.requireWholeBatch(batch);
         if (!header.isEndMarker() || header.recordCount() == 0) {
             return null;
         }

@@ -30,7 +30,7 @@ public final class Recompression {
      */
     public static ByteBuffer of(ByteBuffer batch, String type, int level) throws IOException {
         CompressionType codec = type.equals(UNCOMPRESSED) ? CompressionType.NONE : CompressionType.forName(type);
-        BatchHeader header = RecordBatches.wholeBatch(batch);
+        BatchHeader header = RecordBatches.requireWholeBatch(batch);
         if (header.codec() == codec.id) {
             return batch;
         }

@@ -189,7 +189,7 @@ public final class RecordBatches {
      * @throws CorruptBatchException if they take more, or cannot be read
      */
     public static List<LogRecord> records(ByteBuffer batch, int bytesMax) {
-        BatchHeader header = wholeBatch(batch);
+        BatchHeader header = requireWholeBatch(batch);
         RecordWalk walk = walk(batch, header, bytesMax);
         List<LogRecord> records = new ArrayList<>();
         for (int i = 0; i < header.recordCount(); i++) {
@@ -203,7 +203,7 @@ public final class RecordBatches {
      * exceptions are those of {@link #records}.
      */
     public static Optional<OffsetAtTime> firstAtOrAfter(ByteBuffer batch, long timestamp, long offsetMin) {
-        BatchHeader header = wholeBatch(batch);
+        BatchHeader header = requireWholeBatch(batch);
         if (header.isLogAppendTime()) {
             return header.newestRecordTime() < timestamp || header.lastOffset() < offsetMin
                     ? Optional.empty()
@@ -217,14 +217,14 @@ public final class RecordBatches {
      * if there is no such record. Limits and exceptions are those of {@link #records}.
      */
     public static long newestFrom(ByteBuffer batch, long offsetMin) {
-        return RecordTimes.newestFrom(batch, wholeBatch(batch), offsetMin);
+        return RecordTimes.newestFrom(batch, requireWholeBatch(batch), offsetMin);
     }
 
     /**
      * The header of the batch at the buffer's position. Throws a {@link CorruptBatchException} if the batch is not
      * complete.
      */
-    static BatchHeader wholeBatch(ByteBuffer batch) {
+    static BatchHeader requireWholeBatch(ByteBuffer batch) {
         if (batch.remaining() < BatchHeader.SIZE) {
             throw new CorruptBatchException("bytes=" + batch.remaining() + " are too few for a batch");
         }

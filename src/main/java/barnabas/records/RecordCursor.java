@@ -109,7 +109,7 @@ public final class RecordCursor {
             throw new CorruptBatchException("batch offset=" + next.baseOffset() + " does not match its checksum");
         }
         ByteBuffer batch = batches.duplicate().position(start).limit(position);
-        boolean seen = isSeen(next, batch) && next.lastOffset() >= nextOffset;
+        boolean seen = trackAndFilter(next, batch) && next.lastOffset() >= nextOffset;
         walk = seen
                 ? RecordBatches.walk(batch, next, decompressedMax)
                 : null; // may throw, and then the batch is skipped
@@ -121,7 +121,7 @@ public final class RecordCursor {
      * Whether readers see the records of this batch. Also keeps track of the beginnings and ends of aborted
      * transactions (KIP-98).
      */
-    private boolean isSeen(BatchHeader batch, ByteBuffer bytes) {
+    private boolean trackAndFilter(BatchHeader batch, ByteBuffer bytes) {
         for (Aborted next = aborted.peek(); next != null; next = aborted.peek()) {
             if (next.firstOffset() > batch.lastOffset()) {
                 break;

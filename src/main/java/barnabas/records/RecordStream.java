@@ -17,7 +17,7 @@ final class RecordStream implements AutoCloseable {
     private final byte[] chunk = new byte[CHUNK_BYTES];
     private int at;
     private int end;
-    private long passed;
+    private long chunkOffset;
 
     /** @param batch a whole batch, compressed or not */
     RecordStream(ByteBuffer batch) throws IOException {
@@ -30,22 +30,22 @@ final class RecordStream implements AutoCloseable {
     }
 
     /** Reads the length of a record, and returns where it ends. */
-    long recordEnd() throws IOException {
+    long readRecordEnd() throws IOException {
         long length = varint();
         if (length < 0) {
             throw new IOException("record length=" + length);
         }
-        return passed + at + length;
+        return chunkOffset + at + length;
     }
 
     /** Skips a key or value, and returns its length, or -1 for null. */
     long skipNullable(long recordEnd) throws IOException {
         long length = varint();
         if (length > 0) {
-            if (length > recordEnd - passed - at) {
+            if (length > recordEnd - chunkOffset - at) {
                 throw new IOException("length=" + length + " exceeds the record");
             }
-            skipTo(passed + at + length);
+            skipTo(chunkOffset + at + length);
         }
         return length;
     }
@@ -70,7 +70,7 @@ final class RecordStream implements AutoCloseable {
     }
 
     void skipTo(long recordEnd) throws IOException {
-        long left = recordEnd - passed - at;
+        long left = recordEnd - chunkOffset - at;
         if (left < 0) {
             throw new IOException("a record exceeds its length by bytes=" + -left);
         }
@@ -85,7 +85,7 @@ final class RecordStream implements AutoCloseable {
     }
 
     private void fill() throws IOException {
-        passed += end;
+        chunkOffset += end;
         at = 0;
         end = 0;
         int read = in.read(chunk);
@@ -93,7 +93,7 @@ final class RecordStream implements AutoCloseable {
             throw new EOFException("the records end early");
         }
         end = read;
-        if (passed + end > RecordBatches.DECOMPRESSED_MAX) {
+        if (chunkOffset + end > RecordBatches.DECOMPRESSED_MAX) {
             throw new IOException("records take more than bytes=" + RecordBatches.DECOMPRESSED_MAX);
         }
     }

@@ -42,7 +42,7 @@ final class RecordTimes {
         try (RecordStream records = new RecordStream(batch.slice(batch.position(), header.sizeInBytes()))) {
             boolean more = true;
             for (int i = 0; i < header.recordCount() && more; i++) {
-                long recordEnd = records.recordEnd();
+                long recordEnd = records.readRecordEnd();
                 records.next(); // attributes
                 long delta = records.varint();
                 long timestamp = header.isLogAppendTime() ? header.maxTimestamp() : header.baseTimestamp() + delta;

@@ -47,7 +47,7 @@ final class RecordWalk {
         BadRecords bad = BadRecords.NONE;
         try {
             for (int index = 0; index < header.recordCount(); index++) {
-                int recordEnd = walk.recordEnd();
+                int recordEnd = walk.readRecordEnd();
                 long timestamp = header.baseTimestamp() + walk.timestampDelta();
                 if (!limits.allowsTimestamp(timestamp, nowMs)) {
                     bad = bad.add(index, any -> BatchValidator.badTimestamp(timestamp, limits, nowMs));
@@ -93,12 +93,12 @@ final class RecordWalk {
 
     /** Reads the next record. Key, value and header values are slices of the buffer. */
     LogRecord next(BatchHeader header) {
-        int recordEnd = recordEnd();
+        int recordEnd = readRecordEnd();
         long delta = timestampDelta();
         long timestamp = header.isLogAppendTime() ? header.maxTimestamp() : header.baseTimestamp() + delta;
         long offset = header.baseOffset() + varint();
-        ByteBuffer key = nullable(recordEnd);
-        ByteBuffer value = nullable(recordEnd);
+        ByteBuffer key = readNullable(recordEnd);
+        ByteBuffer value = readNullable(recordEnd);
         List<Header> headers = headers(recordEnd);
         if (at != recordEnd) {
             throw new CorruptBatchException("record offset=" + offset + " does not match its length");
@@ -106,7 +106,7 @@ final class RecordWalk {
         return new LogRecord(offset, timestamp, key, value, headers);
     }
 
-    private int recordEnd() {
+    private int readRecordEnd() {
         int length = varint();
         if (length < 0 || length > end - at) {
             throw new CorruptBatchException("record length=" + length + " exceeds the remaining bytes=" + (end - at));
@@ -132,7 +132,7 @@ final class RecordWalk {
     private void skipHeaders(int limit) {
         int count = headerCount(limit);
         for (int i = 0; i < count; i++) {
-            headerKeyLength(limit);
+            skipHeaderKey(limit);
             skipNullable(limit);
         }
     }
@@ -150,7 +150,7 @@ final class RecordWalk {
         return count;
     }
 
-    private int headerKeyLength(int limit) {
+    private int skipHeaderKey(int limit) {
         int length = skipNullable(limit);
         if (length < 0) {
             throw new CorruptBatchException("a header has no key");
@@ -165,15 +165,15 @@ final class RecordWalk {
         }
         List<Header> headers = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            int keyLength = headerKeyLength(limit);
+            int keyLength = skipHeaderKey(limit);
             ByteBuffer key = buffer.slice(at - keyLength, keyLength);
-            ByteBuffer value = nullable(limit);
+            ByteBuffer value = readNullable(limit);
             headers.add(new RecordHeader(key, value));
         }
         return headers;
     }
 
-    private @Nullable ByteBuffer nullable(int limit) {
+    private @Nullable ByteBuffer readNullable(int limit) {
         int length = skipNullable(limit);
         return length < 0 ? null : buffer.slice(at - length, length);
     }

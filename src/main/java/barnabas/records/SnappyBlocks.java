@@ -18,7 +18,7 @@ final class SnappyBlocks {
     private static final int HEADER_BYTES = 16;
     private static final int LENGTH_BYTES_MAX = 5;
     /** Limit of the ratio between decompressed and compressed size: an element of three bytes yields at most 64. */
-    private static final long GROWTH_MAX = 22;
+    private static final long EXPANSION_MAX = 22;
 
     private SnappyBlocks() {}
 
@@ -28,7 +28,7 @@ final class SnappyBlocks {
      */
     static void check(ByteBuffer records) throws IOException {
         if (records.limit() < HEADER_BYTES || records.getLong(0) != MAGIC) {
-            checkBlock(records, 0, records.limit());
+            checkBlockLength(records, 0, records.limit());
             return;
         }
         int at = HEADER_BYTES;
@@ -41,18 +41,18 @@ final class SnappyBlocks {
                 throw new IOException(
                         "snappy block length=" + length + " exceeds the remaining bytes=" + (records.limit() - at));
             }
-            checkBlock(records, at, length);
+            checkBlockLength(records, at, length);
             at += length;
         }
     }
 
-    private static void checkBlock(ByteBuffer records, int from, int size) throws IOException {
+    private static void checkBlockLength(ByteBuffer records, int from, int size) throws IOException {
         long decompressed = 0;
         for (int i = 0; i < Math.min(size, LENGTH_BYTES_MAX); i++) {
             byte next = records.get(from + i);
             decompressed |= (long) (next & 0x7f) << (7 * i);
             if (next >= 0) {
-                if (decompressed > Math.min(RecordBatches.DECOMPRESSED_MAX, GROWTH_MAX * size)) {
+                if (decompressed > Math.min(RecordBatches.DECOMPRESSED_MAX, EXPANSION_MAX * size)) {
                     throw new IOException("snappy block of bytes=" + size + " claims to hold bytes=" + decompressed);
                 }
                 return;

@@ -192,7 +192,7 @@ final class BrokerRequests {
     }
 
     private void warnRefused(Peer from, CharSequence reason, long nowMs) {
-        if (warnings.admits(from.id().toString(), nowMs)) {
+        if (warnings.tryAdmit(from.id().toString(), nowMs)) {
             LOG.warn("link broker-id={} request refused: {}", from.id(), reason);
         }
     }

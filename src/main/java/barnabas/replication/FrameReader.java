@@ -18,21 +18,21 @@ final class FrameReader {
     /** The longest body of the first frame, because a hello is short. */
     private static final int FIRST_BODY_MAX = 1 << 10;
     /** The smallest buffer for records that have not begun to arrive, unless they are shorter. */
-    private static final int FIRST_RECORDS = 64 << 10;
+    private static final int RECORDS_BYTES_MIN = 64 << 10;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final int recordsMax;
     private int bodyMax = FIRST_BODY_MAX;
-    private ByteBuffer chunk = NOTHING;
-    private final ByteBuffer head = ByteBuffer.allocate(FrameCodec.HEAD_BYTES);
+    private ByteBuffer input = NOTHING;
+    private final ByteBuffer header = ByteBuffer.allocate(FrameCodec.HEAD_BYTES);
     private int bodyBytes;
     private byte type;
     private ByteBuffer partialBody = NOTHING;
     /** A message whose records have not all arrived yet. */
     private Frame.@Nullable RaftMessage unfinished;
 
-    private ByteBuffer records = NOTHING;
+    private ByteBuffer recordsBuffer = NOTHING;
     private int recordsBytes;
     /** How many bytes have arrived on this connection. */
     private long receivedBytes;
@@ -43,22 +43,22 @@ final class FrameReader {
 
     /** Takes over {@code received}. Call this only after {@link #next} has returned null. */
     void add(ByteBuffer received) {
-        chunk = received;
+        input = received;
         receivedBytes += received.remaining();
     }
 
     /**
      * The next frame, or null if more bytes are needed. A message is returned when its records have arrived, see
-     * {@link #records}.
+     * {@link #takeRecords}.
      */
     @Nullable Frame next() throws BadFrameException {
-        while (readHead()) {
+        while (readHeader()) {
             Frame frame = type == FrameCodec.RECORDS ? readRecords() : readBody();
             if (frame != null) {
                 bodyMax = BODY_MAX;
                 return frame;
             }
-            if (head.hasRemaining() && chunk.hasRemaining()) {
+            if (header.hasRemaining() && input.hasRemaining()) {
                 continue; // this frame was only a part of a message
             }
             return null;
@@ -70,61 +70,61 @@ final class FrameReader {
      * The records of the message that {@link #next} has just returned. They belong to the caller. Empty for all other
      * frames.
      */
-    ByteBuffer records() {
-        ByteBuffer taken = records;
-        records = NOTHING;
+    ByteBuffer takeRecords() {
+        ByteBuffer taken = recordsBuffer;
+        recordsBuffer = NOTHING;
         return taken;
     }
 
     /** Whether the bytes so far end within a frame, or before the end of a message's records. */
     boolean isMidFrame() {
-        return head.position() > 0 || unfinished != null;
+        return header.position() > 0 || unfinished != null;
     }
 
-    private boolean readHead() throws BadFrameException {
-        if (!head.hasRemaining()) {
+    private boolean readHeader() throws BadFrameException {
+        if (!header.hasRemaining()) {
             return true;
         }
-        move(head, Math.min(head.remaining(), chunk.remaining()));
-        if (head.hasRemaining()) {
+        move(header, Math.min(header.remaining(), input.remaining()));
+        if (header.hasRemaining()) {
             return false;
         }
-        bodyBytes = head.getInt(0);
-        type = head.get(Integer.BYTES);
+        bodyBytes = header.getInt(0);
+        type = header.get(Integer.BYTES);
         if (bodyBytes < 0 || bodyBytes > bodyMax) {
             throw new BadFrameException(
                     "frame type=" + type + " bytes=" + (bodyBytes & 0xffffffffL) + " limit=" + bodyMax);
         }
-        if (type == FrameCodec.RECORDS && (unfinished == null || bodyBytes > recordsBytes - records.position())) {
+        if (type == FrameCodec.RECORDS && (unfinished == null || bodyBytes > recordsBytes - recordsBuffer.position())) {
             throw new BadFrameException("records bytes=" + bodyBytes + " were not announced by a message");
         }
         return true;
     }
 
     private @Nullable Frame readRecords() {
-        int count = Math.min(bodyBytes, chunk.remaining());
+        int count = Math.min(bodyBytes, input.remaining());
         growRecords(count);
-        move(records, count);
+        move(recordsBuffer, count);
         bodyBytes -= count;
         if (bodyBytes > 0) {
             return null;
         }
-        head.clear();
-        if (records.position() < recordsBytes) {
+        header.clear();
+        if (recordsBuffer.position() < recordsBytes) {
             return null;
         }
-        records.flip();
+        recordsBuffer.flip();
         Frame whole = unfinished;
         unfinished = null;
         return whole;
     }
 
     private @Nullable Frame readBody() throws BadFrameException {
-        ByteBuffer body = body();
+        ByteBuffer body = collectBody();
         if (body == null) {
             return null;
         }
-        head.clear();
+        header.clear();
         Frame frame = FrameCodec.decode(type, body);
         if (!(frame instanceof Frame.RaftMessage raft)) {
             return frame;
@@ -140,24 +140,25 @@ final class FrameReader {
         }
         unfinished = raft;
         recordsBytes = raft.recordsBytes();
-        records = ByteBuffer.allocate((int) Math.min(recordsBytes, Math.max(FIRST_RECORDS, receivedBytes)));
+        recordsBuffer = ByteBuffer.allocate((int) Math.min(recordsBytes, Math.max(RECORDS_BYTES_MIN, receivedBytes)));
         return null;
     }
 
     private void growRecords(int count) {
-        if (records.remaining() < count) {
-            int capacity = (int) Math.min(recordsBytes, 2L * (records.position() + count));
-            records = ByteBuffer.wrap(Arrays.copyOf(records.array(), capacity)).position(records.position());
+        if (recordsBuffer.remaining() < count) {
+            int capacity = (int) Math.min(recordsBytes, 2L * (recordsBuffer.position() + count));
+            recordsBuffer = ByteBuffer.wrap(Arrays.copyOf(recordsBuffer.array(), capacity))
+                    .position(recordsBuffer.position());
         }
     }
 
-    private @Nullable ByteBuffer body() {
-        if (partialBody.position() == 0 && chunk.remaining() >= bodyBytes) {
-            ByteBuffer body = chunk.slice(chunk.position(), bodyBytes);
-            chunk.position(chunk.position() + bodyBytes);
+    private @Nullable ByteBuffer collectBody() {
+        if (partialBody.position() == 0 && input.remaining() >= bodyBytes) {
+            ByteBuffer body = input.slice(input.position(), bodyBytes);
+            input.position(input.position() + bodyBytes);
             return body;
         }
-        int count = Math.min(bodyBytes - partialBody.position(), chunk.remaining());
+        int count = Math.min(bodyBytes - partialBody.position(), input.remaining());
         if (partialBody.remaining() < count) {
             int capacity = (int) Math.min(bodyBytes, 2L * (partialBody.position() + count));
             partialBody = ByteBuffer.wrap(Arrays.copyOf(partialBody.array(), capacity))
@@ -173,7 +174,7 @@ final class FrameReader {
     }
 
     private void move(ByteBuffer to, int count) {
-        to.put(chunk.slice(chunk.position(), count));
-        chunk.position(chunk.position() + count);
+        to.put(input.slice(input.position(), count));
+        input.position(input.position() + count);
     }
 }

@@ -72,7 +72,7 @@ final class LinkConnection extends AbstractActorWithTimers {
     private final @Nullable InetSocketAddress address;
     private final LinkSession session;
     private final FrameReader frames;
-    private final List<Frame.InSync> list = new ArrayList<>();
+    private final List<Frame.InSync> leaderList = new ArrayList<>();
     /** Provides the socket of the connection that is dialed. */
     private final ConnectedSockets sockets = new ConnectedSockets();
 
@@ -131,7 +131,7 @@ final class LinkConnection extends AbstractActorWithTimers {
 
     @Override
     public void preStart() throws IOException {
-        openWithin(CONNECT_MAX);
+        setOpenDeadline(CONNECT_MAX);
         if (accepted != null) {
             begin(accepted.tcp(), accepted.socket());
         } else if (dialed != null && address != null && dialed.tryBeginDial(session)) {
@@ -187,12 +187,12 @@ final class LinkConnection extends AbstractActorWithTimers {
         }
     }
 
-    private void openWithin(Duration time) {
+    private void setOpenDeadline(Duration time) {
         getTimers().startSingleTimer(Deadline.NOT_OPEN_IN_TIME, Deadline.NOT_OPEN_IN_TIME, time);
     }
 
     private void begin(ActorRef tcpActor, SocketChannel socket) throws IOException {
-        openWithin(OPEN_MAX);
+        setOpenDeadline(OPEN_MAX);
         ActorRef self = getSelf();
         tcp = tcpActor;
         WireChannel encrypted = router.settings()
@@ -350,7 +350,7 @@ final class LinkConnection extends AbstractActorWithTimers {
     /** Tells the operators that somebody wanted to connect who may not. */
     private void reportFailedLogin(@Nullable String reason) {
         if (accepted != null && reason != null) {
-            router.settings().events().tell(FailedLogin.event("replication", accepted.from(), reason));
+            router.settings().events().emit(FailedLogin.event("replication", accepted.from(), reason));
         }
     }
 
@@ -375,11 +375,11 @@ final class LinkConnection extends AbstractActorWithTimers {
         if (!(frame instanceof Frame.LeaderList part)) {
             throw new BadFrameException("expected the list of partitions that the broker leads, got: " + frame);
         }
-        list.addAll(part.partitions());
+        leaderList.addAll(part.partitions());
         if (!part.last()) {
             return;
         }
-        if (!remote.open(session, remoteHello, list, now)) {
+        if (!remote.open(session, remoteHello, leaderList, now)) {
             stop();
             return;
         }
@@ -390,10 +390,10 @@ final class LinkConnection extends AbstractActorWithTimers {
                 peerName,
                 session.number(),
                 remoteHello.incarnation(),
-                list.size());
+                leaderList.size());
         remote.ping();
-        router.onSessionOpened(remote, remoteHello.directory(), list);
-        list.clear();
+        router.onSessionOpened(remote, remoteHello.directory(), leaderList);
+        leaderList.clear();
     }
 
     private void onSessionFrame(Peer remote, Frame.Hello remoteHello, Frame frame, long now) throws BadFrameException {
@@ -402,7 +402,7 @@ final class LinkConnection extends AbstractActorWithTimers {
                 throw new BadFrameException(
                         "a message with a wrong sender: " + raft.message().from());
             }
-            router.onRaftMessage(raft, frames.records(), session);
+            router.onRaftMessage(raft, frames.takeRecords(), session);
         } else if (frame instanceof Frame.Ping ping) {
             session.echo(ping.sentMs());
         } else if (frame instanceof Frame.Echo echo) {
@@ -448,7 +448,7 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private void warn(@Nullable String what) {
-        if (warnings.admits(peerName, router.nowMs())) {
+        if (warnings.tryAdmit(peerName, router.nowMs())) {
             LOG.warn("link peer={} closed: {}", peerName, what);
         }
     }

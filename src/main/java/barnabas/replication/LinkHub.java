@@ -41,7 +41,7 @@ final class LinkHub extends AbstractActorWithTimers {
     private static final int CONNECTIONS_MAX = 1024;
 
     private static final Duration CLOSE_MAX = Duration.ofMillis(500);
-    private static final long DROPS_LOGGED_MS = 1000;
+    private static final long DROP_LOG_INTERVAL_MS = 1000;
 
     enum Command {
         /** Dial the brokers that are due. */
@@ -56,7 +56,8 @@ final class LinkHub extends AbstractActorWithTimers {
     private final CompletableFuture<Void> closed;
     private final LogThrottle<String> warnings = LogThrottle.ofPeers();
     private final ConnectedSockets sockets = new ConnectedSockets();
-    private final Unauthenticated unauthenticated = new Unauthenticated("replication", Unauthenticated.FEW);
+    private final Unauthenticated unauthenticated =
+            new Unauthenticated("replication", Unauthenticated.INTERNAL_PORT_MAX);
     private final Set<ActorRef> connections = new HashSet<>();
     private @Nullable ActorRef socket;
     private boolean closing;
@@ -163,7 +164,7 @@ final class LinkHub extends AbstractActorWithTimers {
             pingedMs = now;
             router.peers().forEach(Peer::ping);
         }
-        if (now - dropsLoggedMs >= DROPS_LOGGED_MS) {
+        if (now - dropsLoggedMs >= DROP_LOG_INTERVAL_MS) {
             dropsLoggedMs = now;
             router.peers().forEach(LinkHub::logDrops);
         }

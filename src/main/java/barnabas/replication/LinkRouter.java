@@ -190,9 +190,9 @@ final class LinkRouter {
 
     RaftLink join(TopicIdPartition partition, RaftMember member) {
         RaftEndpoint endpoint = new RaftEndpoint(this, partition, member);
-        RaftEndpoint formerLeaders = endpoints.put(partition, endpoint);
-        if (formerLeaders != null) {
-            formerLeaders.detach();
+        RaftEndpoint previous = endpoints.put(partition, endpoint);
+        if (previous != null) {
+            previous.detach();
         }
         // The replica has not seen the earlier announcements.
         long now = nowAfterPauseCheckMs();

@@ -22,10 +22,10 @@ final class LinkSession {
     }
 
     /**
-     * A credit is sent when {@code 1 / CREDIT_PART} of the window has been processed. Smaller amounts are credited with
+     * A credit is sent when {@code 1 / CREDIT_DIVISOR} of the window has been processed. Smaller amounts are credited with
      * the next ping.
      */
-    private static final int CREDIT_PART = 8;
+    private static final int CREDIT_DIVISOR = 8;
 
     private final Consumer<Command> connection;
     private final boolean dialed;
@@ -128,7 +128,7 @@ final class LinkSession {
     void release(int bytes) {
         heldBytes.addAndGet(-bytes);
         doneBytes.addAndGet(bytes);
-        credit(window / CREDIT_PART);
+        credit(window / CREDIT_DIVISOR);
     }
 
     private void credit(long atLeast) {

@@ -39,7 +39,7 @@ final class LinkWriter {
     Progress write(long nowMs) throws IOException {
         for (int writes = 0; writes < WRITES_MAX; writes++) {
             if (!taken.hasRemaining()) {
-                outbox.written();
+                outbox.onWritten();
                 taken = outbox.take(nowMs);
                 if (!taken.hasRemaining()) {
                     return Progress.DONE;

@@ -17,15 +17,15 @@ final class Outbox {
     /** A write with less room than this counts as full. */
     private static final int FREE_BYTES_MIN = 2 << 10;
 
-    /** Messages without records may exceed the limit by {@code 1 / RESERVE} of it, because elections depend on them. */
-    private static final int RESERVE = 4;
+    /** Messages without records may exceed the limit by {@code 1 / RESERVE_DIVISOR} of it, because elections depend on them. */
+    private static final int RESERVE_DIVISOR = 4;
 
     /** Limit for the requests and responses in the queue, in bytes. */
-    static final int REQUESTS_MAX = 2 * RequestBudget.BYTES_MAX;
+    static final int REQUEST_BYTES_MAX = 2 * RequestBudget.BYTES_MAX;
     /** Requests and responses get only the first part of each write, so that the replicas' messages always proceed. */
     private static final int REQUESTS_WRITE_MAX = WRITE_MAX / 2;
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
     /** The result of offering a message. */
     enum Offer {
@@ -39,7 +39,7 @@ final class Outbox {
         CLOSED
     }
 
-    private record Outgoing(ByteBuffer frame, ByteBuffer records, boolean message, boolean begins) {
+    private record Outgoing(ByteBuffer frame, ByteBuffer records, boolean message, boolean beginsSession) {
         int bytes() {
             return frame.remaining() + records.remaining();
         }
@@ -59,13 +59,13 @@ final class Outbox {
      * The buffer for one write, which is used again after each. It is allocated for the first one, so a connection that
      * is refused costs no memory.
      */
-    private ByteBuffer write = NOTHING;
+    private ByteBuffer writeBuffer = NO_RECORDS;
 
     private long queuedBytes;
     /** How many bytes of the queue are in the current write. */
     private long takenBytes;
     /** Records that still have to be written. Their message has already been taken. */
-    private ByteBuffer remainingRecords = NOTHING;
+    private ByteBuffer remainingRecords = NO_RECORDS;
 
     private long window;
     private long sentBytes;
@@ -95,9 +95,9 @@ final class Outbox {
         if (closed) {
             return false;
         }
-        boolean begins = frame instanceof Frame.LeaderList list && list.last();
-        add(new Outgoing(FrameCodec.encode(frame), NOTHING, false, begins));
-        return wake();
+        boolean beginsSession = frame instanceof Frame.LeaderList list && list.last();
+        add(new Outgoing(FrameCodec.encode(frame), NO_RECORDS, false, beginsSession));
+        return markAwake();
     }
 
     /** Queues a replica's message. {@code frame} announces the records. */
@@ -106,12 +106,12 @@ final class Outbox {
         if (closed) {
             return Offer.CLOSED;
         }
-        long limit = records.hasRemaining() ? bytesMax : bytesMax + bytesMax / RESERVE;
+        long limit = records.hasRemaining() ? bytesMax : bytesMax + bytesMax / RESERVE_DIVISOR;
         if (queuedBytes > 0 && queuedBytes + message.bytes() > limit) {
             return Offer.FULL;
         }
         add(message);
-        return wake() ? Offer.WAKE : Offer.QUEUED;
+        return markAwake() ? Offer.WAKE : Offer.QUEUED;
     }
 
     /** Queues a request or a response. */
@@ -119,12 +119,12 @@ final class Outbox {
         if (closed) {
             return Offer.CLOSED;
         }
-        if (requestBytes + frame.remaining() > REQUESTS_MAX) {
+        if (requestBytes + frame.remaining() > REQUEST_BYTES_MAX) {
             return Offer.FULL;
         }
         requests.addLast(frame);
         requestBytes += frame.remaining();
-        return wake() ? Offer.WAKE : Offer.QUEUED;
+        return markAwake() ? Offer.WAKE : Offer.QUEUED;
     }
 
     /**
@@ -134,7 +134,7 @@ final class Outbox {
      */
     synchronized boolean ping() {
         pingDue = true;
-        return wake();
+        return markAwake();
     }
 
     /**
@@ -142,13 +142,13 @@ final class Outbox {
      */
     synchronized boolean echo(long sentMs) {
         echo = sentMs;
-        return wake();
+        return markAwake();
     }
 
     /** Queues a credit: how many bytes this side has processed, in total. */
     synchronized boolean credit(long doneBytes) {
         credit = credit == null ? doneBytes : Long.valueOf(Math.max(credit, doneBytes));
-        return wake();
+        return markAwake();
     }
 
     /** Sets how many bytes the other side accepts before it credits some of them. */
@@ -159,23 +159,23 @@ final class Outbox {
     /** The other side has processed this many bytes, in total. */
     synchronized boolean onCredit(long doneBytes) {
         creditedBytes = Math.max(creditedBytes, Math.min(doneBytes, sentBytes));
-        return wake();
+        return markAwake();
     }
 
     /**
      * Takes what may be written now. If that is nothing, the next offer has to wake the taker. The buffer belongs to
-     * the taker until it calls {@link #written}.
+     * the taker until it calls {@link #onWritten}.
      */
     synchronized ByteBuffer take(long nowMs) {
-        if (write.capacity() == 0) {
+        if (writeBuffer.capacity() == 0) {
             if (queue.isEmpty()) {
                 awake = false;
-                return write;
+                return writeBuffer;
             }
             // Outside the heap, because the socket would copy a buffer on the heap. The largest frame fits.
-            write = ByteBuffer.allocateDirect(FrameCodec.HEAD_BYTES + Math.max(WRITE_MAX, FrameReader.BODY_MAX));
+            writeBuffer = ByteBuffer.allocateDirect(FrameCodec.HEAD_BYTES + Math.max(WRITE_MAX, FrameReader.BODY_MAX));
         }
-        write.clear();
+        writeBuffer.clear();
         if (begun) {
             takeUrgent(nowMs);
             takeRequests();
@@ -183,12 +183,12 @@ final class Outbox {
         while (freeBytes() >= FREE_BYTES_MIN && (takeRecords() || takeNext())) {
             // Repeat until there is no room, or nothing else that may be sent.
         }
-        awake = write.position() > 0;
-        return write.flip();
+        awake = writeBuffer.position() > 0;
+        return writeBuffer.flip();
     }
 
     /** The bytes that were taken are written. */
-    synchronized void written() {
+    synchronized void onWritten() {
         queuedBytes -= takenBytes;
         takenBytes = 0;
     }
@@ -203,7 +203,7 @@ final class Outbox {
         queue.clear();
         requests.clear();
         requestBytes = 0;
-        remainingRecords = NOTHING;
+        remainingRecords = NO_RECORDS;
         queuedBytes = 0;
         takenBytes = 0;
     }
@@ -217,36 +217,36 @@ final class Outbox {
         queuedBytes += outgoing.bytes();
     }
 
-    private boolean wake() {
+    private boolean markAwake() {
         boolean asleep = !awake && !closed;
         awake |= asleep;
         return asleep;
     }
 
     private int freeBytes() {
-        return WRITE_MAX - write.position();
+        return WRITE_MAX - writeBuffer.position();
     }
 
     private void takeUrgent(long nowMs) {
         if (credit != null) {
-            write.put(FrameCodec.encode(new Frame.Credit(credit)));
+            writeBuffer.put(FrameCodec.encode(new Frame.Credit(credit)));
             credit = null;
         }
         if (echo != null) {
-            write.put(FrameCodec.encode(new Frame.Echo(echo)));
+            writeBuffer.put(FrameCodec.encode(new Frame.Echo(echo)));
             echo = null;
         }
         if (pingDue) {
-            write.put(FrameCodec.encode(new Frame.Ping(nowMs)));
+            writeBuffer.put(FrameCodec.encode(new Frame.Ping(nowMs)));
             pingDue = false;
         }
     }
 
     private void takeRequests() {
-        while (!requests.isEmpty() && write.position() < REQUESTS_WRITE_MAX) {
+        while (!requests.isEmpty() && writeBuffer.position() < REQUESTS_WRITE_MAX) {
             ByteBuffer frame = requests.removeFirst();
             requestBytes -= frame.remaining();
-            write.put(frame);
+            writeBuffer.put(frame);
         }
     }
 
@@ -255,9 +255,9 @@ final class Outbox {
             return false;
         }
         int count = Math.min(remainingRecords.remaining(), freeBytes() - FrameCodec.HEAD_BYTES);
-        FrameCodec.putHead(write, write.position(), count, FrameCodec.RECORDS);
-        write.position(write.position() + FrameCodec.HEAD_BYTES);
-        write.put(remainingRecords.slice(remainingRecords.position(), count));
+        FrameCodec.putHead(writeBuffer, writeBuffer.position(), count, FrameCodec.RECORDS);
+        writeBuffer.position(writeBuffer.position() + FrameCodec.HEAD_BYTES);
+        writeBuffer.put(remainingRecords.slice(remainingRecords.position(), count));
         remainingRecords.position(remainingRecords.position() + count);
         takenBytes += count;
         return true;
@@ -272,15 +272,15 @@ final class Outbox {
         if (next.message()) {
             sentBytes += next.heldBytes();
         }
-        begun |= next.begins();
+        begun |= next.beginsSession();
         takenBytes += next.frame().remaining();
         remainingRecords = next.records().slice();
-        write.put(next.frame().duplicate());
+        writeBuffer.put(next.frame().duplicate());
         return true;
     }
 
     private boolean fits(ByteBuffer frame) {
-        return write.position() == 0 || frame.remaining() <= freeBytes();
+        return writeBuffer.position() == 0 || frame.remaining() <= freeBytes();
     }
 
     private boolean hasCreditFor(Outgoing next) {

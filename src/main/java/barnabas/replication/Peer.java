@@ -32,7 +32,7 @@ final class Peer {
     }
 
     private final BrokerId id;
-    private final boolean hasLowerId;
+    private final boolean selfHasLowerId;
     private final long leaseMs;
     private final LinkWatch<TopicIdPartition> watch;
     /** What the broker leads, by its last announcements. */
@@ -68,7 +68,7 @@ final class Peer {
     Peer(BrokerId id, LinkSettings settings, SilenceTimeout silenceTimeout, FormerLeaders formerLeaders) {
         this.id = id;
         this.formerLeaders = formerLeaders;
-        this.hasLowerId = settings.self().compareTo(id) < 0;
+        this.selfHasLowerId = settings.self().compareTo(id) < 0;
         this.leaseMs = settings.leaseMs();
         this.watch = new LinkWatch<>(silenceTimeout);
     }
@@ -208,7 +208,7 @@ final class Peer {
         if (session.dialed()) {
             return session.equals(attempt) ? null : new Refusal("another connection is in use", false);
         }
-        if (attempt != null && attempt.dialed() && hasLowerId) {
+        if (attempt != null && attempt.dialed() && selfHasLowerId) {
             return new Refusal("this broker is already connecting to the other one", false);
         }
         if (attempt != null) {

@@ -186,12 +186,12 @@ final class RaftEndpoint implements RaftLink {
     private static final class HeldBytes extends AtomicBoolean implements Runnable {
         private static final long serialVersionUID = 1;
 
-        private final transient Set<HeldBytes> among;
+        private final transient Set<HeldBytes> owner;
         private final transient LinkSession session;
         private final int bytes;
 
-        HeldBytes(Set<HeldBytes> among, LinkSession session, int bytes) {
-            this.among = among;
+        HeldBytes(Set<HeldBytes> owner, LinkSession session, int bytes) {
+            this.owner = owner;
             this.session = session;
             this.bytes = bytes;
         }
@@ -199,7 +199,7 @@ final class RaftEndpoint implements RaftLink {
         @Override
         public void run() {
             if (compareAndSet(false, true)) {
-                among.remove(this);
+                owner.remove(this);
                 session.release(bytes);
             }
         }

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 /**
  * A monotonic clock in milliseconds that also counts the time in which the machine was suspended, so that a lease ends
  * in that time (rule T2). Linux leaves it out of the monotonic clock, but not out of {@code /proc/uptime}, which is too
- * slow to be read each time. It is read by {@link #compare}, and when the wall clock has moved against the monotonic
+ * slow to be read each time. It is read by {@link #detectSuspend}, and when the wall clock has moved against the monotonic
  * one, as it does when a machine wakes up. Thread-safe.
  */
 final class SuspendAwareClock implements LongSupplier {
@@ -33,7 +33,7 @@ final class SuspendAwareClock implements LongSupplier {
         this.monotonicMs = monotonicMs;
         this.wallMs = wallMs;
         this.uptimeMs = uptimeMs;
-        compare();
+        detectSuspend();
     }
 
     static SuspendAwareClock ofThisMachine() {
@@ -55,13 +55,13 @@ final class SuspendAwareClock implements LongSupplier {
     @Override
     public long getAsLong() {
         if (Math.abs(wallMs.getAsLong() - monotonicMs.getAsLong() - wallAheadMs) > TOLERANCE_MS) {
-            compare();
+            detectSuspend();
         }
         return monotonicMs.getAsLong() + suspendedMs;
     }
 
     /** Checks whether the machine was suspended since the last call. */
-    synchronized void compare() {
+    synchronized void detectSuspend() {
         long before = monotonicMs.getAsLong();
         long uptime = uptimeMs.getAsLong();
         long after = monotonicMs.getAsLong();

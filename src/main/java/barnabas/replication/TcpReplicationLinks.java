@@ -41,7 +41,7 @@ public final class TcpReplicationLinks implements ReplicationLinks {
     public static CompletionStage<TcpReplicationLinks> start(ActorSystem<?> system, LinkSettings settings) {
         SuspendAwareClock clock = SuspendAwareClock.ofThisMachine();
         LinkRouter router = new LinkRouter(settings, clock);
-        SilenceTimer timer = new SilenceTimer(router, clock::compare);
+        SilenceTimer timer = new SilenceTimer(router, clock::detectSuspend);
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
         CompletableFuture<Void> closed = new CompletableFuture<>();
         closed.whenComplete((done, failed) -> {

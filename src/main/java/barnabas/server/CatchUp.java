@@ -21,7 +21,7 @@ final class CatchUp {
      * After this time the broker is ready anyway. An update must continue even if a replica cannot catch up, for lack
      * of disk space or of a replica to copy from.
      */
-    static final Duration BEHIND_MAX = Duration.ofMinutes(10);
+    static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
 
     /**
      * Elections are over by then. A partition that still has no leader has lost its majority, and this broker cannot
@@ -47,7 +47,7 @@ final class CatchUp {
     boolean isDone() {
         if (!done) {
             long sinceStart = nanoTime.getAsLong() - startedNanos;
-            done = sinceStart > BEHIND_MAX.toNanos() || isInSync(sinceStart > LEADERLESS_MAX.toNanos());
+            done = sinceStart > CATCH_UP_TIMEOUT.toNanos() || isInSync(sinceStart > LEADERLESS_MAX.toNanos());
         }
         return done;
     }

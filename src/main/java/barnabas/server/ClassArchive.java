@@ -15,7 +15,7 @@ final class ClassArchive {
      * {@code bin/barnabas} sets this property to the archive that Java should use, or to nothing if there is none. It
      * is not set if the user does not want an archive.
      */
-    private static final String ARCHIVE = "barnabas.class-archive";
+    private static final String ARCHIVE_PROPERTY = "barnabas.class-archive";
 
     private ClassArchive() {}
 
@@ -24,7 +24,7 @@ final class ClassArchive {
      * lowest priority, which ends with this one. If it fails, the next start is as slow as this one was.
      */
     static void createIfUnused(Path dataDir) {
-        String archive = System.getProperty(ARCHIVE);
+        String archive = System.getProperty(ARCHIVE_PROPERTY);
         if (archive == null || (!archive.isEmpty() && isSharing())) {
             return;
         }

@@ -60,7 +60,7 @@ record ClientAccess(KnownUsers users, Authorizer authorizer, Usage usage) {
         Event event = Event.of(EventKind.ACCESS_DENIED, System.currentTimeMillis(), what + ": " + reason)
                 .with("request", request)
                 .with("address", client.address().getHostAddress());
-        events.tell(event);
+        events.emit(event);
         // Operators often give this logger an appender of their own, whose pattern prints any character.
         AUDIT.info(
                 "{}",

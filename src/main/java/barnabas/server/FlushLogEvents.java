@@ -22,7 +22,7 @@ record FlushLogEvents(Events events, InstantSource clock) implements FlushLog.Li
                 replayed.entries(),
                 replayed.bytes(),
                 replayed.took().toMillis());
-        events.tell(Event.of(EventKind.FLUSH_LOG_REPLAYED, clock.millis(), "logs were not closed cleanly")
+        events.emit(Event.of(EventKind.FLUSH_LOG_REPLAYED, clock.millis(), "logs were not closed cleanly")
                 .took(replayed.took().toMillis())
                 .with("logs", replayed.logs())
                 .with("entries", replayed.entries())
@@ -33,13 +33,13 @@ record FlushLogEvents(Events events, InstantSource clock) implements FlushLog.Li
     @Override
     public void damaged(Path file, String how) {
         LOG.error("file={} is damaged, so replicas on this broker may have lost their last records: {}", file, how);
-        events.tell(Event.of(EventKind.FLUSH_LOG_DAMAGED, clock.millis(), how)
+        events.emit(Event.of(EventKind.FLUSH_LOG_DAMAGED, clock.millis(), how)
                 .with("file", String.valueOf(file.getFileName())));
     }
 
     @Override
     public void failed(IOException cause) {
         LOG.warn("the flush log cannot be written, so each partition flushes its own files: {}", cause.toString());
-        events.tell(Event.of(EventKind.FLUSH_LOG_FAILED, clock.millis(), cause.toString()));
+        events.emit(Event.of(EventKind.FLUSH_LOG_FAILED, clock.millis(), cause.toString()));
     }
 }

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class Incarnation {
     /** How often the broker checks whether its certificates and the keys of the OAuth provider are up to date. */
-    private static final Duration KEYS_CHECKED = Duration.ofSeconds(10);
+    private static final Duration KEY_REFRESH_INTERVAL = Duration.ofSeconds(10);
 
     /** The whole process must end within five seconds of SIGTERM. */
     private static final Duration STOP_MAX = Duration.ofMillis(4500);
@@ -39,18 +39,18 @@ final class Incarnation {
     private final ActorSystem<NodeGuardian.Command> system;
     private final NodeStorage storage;
     private final CompletableFuture<BoundListeners> started;
-    private final CompletableFuture<String> out;
+    private final CompletableFuture<String> restartRequested;
     private final CompletionStage<Done> ended;
 
     private Incarnation(
             ActorSystem<NodeGuardian.Command> system,
             NodeStorage storage,
             CompletableFuture<BoundListeners> started,
-            CompletableFuture<String> out) {
+            CompletableFuture<String> restartRequested) {
         this.system = system;
         this.storage = storage;
         this.started = started;
-        this.out = out;
+        this.restartRequested = restartRequested;
         // Without a shutdown hook that Akka waits for, its remoting ends by itself at a signal. Then the other brokers
         // would not learn that this one leaves.
         Cancellable onSignal = CoordinatedShutdown.get(system).addCancellableJvmShutdownHook(this::stop);
@@ -58,19 +58,21 @@ final class Incarnation {
             onSignal.cancel();
             storage.close();
         });
-        out.thenAccept(reason -> system.terminate());
+        restartRequested.thenAccept(reason -> system.terminate());
     }
 
     /** Opens the data and starts the actors. Throws a {@link ConfigException} if one of them fails. */
     static Incarnation begin(NodeConfig config) {
         NodeStorage storage = NodeStorage.open(config);
         CompletableFuture<BoundListeners> started = new CompletableFuture<>();
-        CompletableFuture<String> out = new CompletableFuture<>();
+        CompletableFuture<String> restartRequested = new CompletableFuture<>();
         try {
             ActorSystem<NodeGuardian.Command> system = ActorSystem.create(
-                    NodeGuardian.create(config, storage, started, out::complete), AkkaSettings.SYSTEM, setup(config));
+                    NodeGuardian.create(config, storage, started, restartRequested::complete),
+                    AkkaSettings.SYSTEM,
+                    setup(config));
             scheduleRefreshes(system, config);
-            return new Incarnation(system, storage, started, out);
+            return new Incarnation(system, storage, started, restartRequested);
         } catch (RuntimeException refused) {
             storage.close();
             throw new ConfigException("the broker could not start: " + refused, refused);
@@ -88,8 +90,8 @@ final class Incarnation {
         if (!checks.isEmpty()) {
             system.scheduler()
                     .scheduleWithFixedDelay(
-                            KEYS_CHECKED,
-                            KEYS_CHECKED,
+                            KEY_REFRESH_INTERVAL,
+                            KEY_REFRESH_INTERVAL,
                             () -> checks.forEach(Runnable::run),
                             system.dispatchers().lookup(DispatcherSelector.blocking()));
         }
@@ -118,8 +120,8 @@ final class Incarnation {
      * another reason.
      */
     Optional<String> restartReason() {
-        if (out.isDone()) {
-            return Optional.of(out.join());
+        if (restartRequested.isDone()) {
+            return Optional.of(restartRequested.join());
         }
         return CoordinatedShutdown.get(system)
                 .getShutdownReason()

@@ -3,7 +3,7 @@ package barnabas.server;
 import akka.actor.typed.ActorSystem;
 import barnabas.access.Authentication;
 import barnabas.broker.ProduceGate;
-import barnabas.broker.transaction.StateTopic;
+import barnabas.broker.transaction.TransactionTopic;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.events.Events;
 import barnabas.events.FailedLogin;
@@ -135,7 +135,7 @@ final class KafkaListeners {
     private void reportRefusedCertificate(InetAddress from, SSLException failure) {
         String reason = RefusedCertificate.reason(failure);
         if (reason != null) {
-            events.tell(FailedLogin.event("kafka", from, reason));
+            events.emit(FailedLogin.event("kafka", from, reason));
         }
     }
 
@@ -183,7 +183,7 @@ final class KafkaListeners {
                 context.metadata(),
                 context.leaders(),
                 coordinators,
-                new StateTopic(
+                new TransactionTopic(
                         context.controller(),
                         config.transactions().partitions(),
                         config.transactions().replicationFactor())::create,

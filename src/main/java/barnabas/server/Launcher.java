@@ -107,12 +107,12 @@ public final class Launcher {
             ClassArchive.createIfUnused(config.dataDir());
             return await(node, onSignal, err);
         } catch (ConfigException refused) {
-            if (!isOurs(onSignal)) {
+            if (!tryRemoveHook(onSignal)) {
                 return STOPPED;
             }
             awaitLogging(logging);
             err.println("barnabas: " + refused.getMessage());
-            return refused.mayHeal() ? ENDED_BY_ITSELF : CANNOT_START;
+            return refused.isTemporary() ? ENDED_BY_ITSELF : CANNOT_START;
         }
     }
 
@@ -126,10 +126,10 @@ public final class Launcher {
     }
 
     /**
-     * Whether the process is not already ending because of a signal. Also removes the shutdown hook, which would end
-     * the process with code 0.
+     * Removes the shutdown hook, which would end the process with code 0. Returns false if a signal is already ending
+     * the process.
      */
-    private static boolean isOurs(Thread onSignal) {
+    private static boolean tryRemoveHook(Thread onSignal) {
         try {
             return Runtime.getRuntime().removeShutdownHook(onSignal);
         } catch (IllegalStateException signalled) {
@@ -140,7 +140,7 @@ public final class Launcher {
     /** Returns when the broker has ended by itself. After a signal, {@code onSignal} ends the process. */
     static int await(Node node, Thread onSignal, PrintStream err) {
         node.terminated().toCompletableFuture().handle((done, cause) -> done).join();
-        if (!isOurs(onSignal)) {
+        if (!tryRemoveHook(onSignal)) {
             return STOPPED;
         }
         err.println("barnabas: the broker has ended by itself; its log says why");

@@ -37,7 +37,7 @@ record MemberFeatures(Cluster cluster) implements FeatureSupport {
         OptionalInt lowest = OptionalInt.empty();
         for (Member member : state.getMembers()) {
             if (BrokerRoles.broker(member).equals(Optional.of(broker))
-                    && ClusterFormationActor.LET_IN.contains(member.status())
+                    && ClusterFormationActor.ADMITTED_STATUSES.contains(member.status())
                     && !state.getUnreachable().contains(member)) {
                 int highest = BrokerRoles.highestLevel(member);
                 // For a moment, a broker that has just restarted may be two members.

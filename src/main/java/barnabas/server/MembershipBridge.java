@@ -13,7 +13,7 @@ import barnabas.cluster.BrokerRoles;
 import barnabas.cluster.MemberEvents;
 import barnabas.events.Events;
 import barnabas.log.directory.KnownPeers;
-import barnabas.log.directory.KnownPeers.Place;
+import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks;
 import java.net.InetSocketAddress;
@@ -38,10 +38,10 @@ final class MembershipBridge {
     private final ActorContext<Command> context;
     private final BrokerId self;
     private final ReplicationLinks links;
-    private final KnownPeers kept;
+    private final KnownPeers peerStore;
     private final Executor blocking;
     private final Events events;
-    private final Map<BrokerId, Place> peers = new TreeMap<>();
+    private final Map<BrokerId, Address> peers = new TreeMap<>();
     private boolean writing;
     private boolean changed;
 
@@ -49,28 +49,28 @@ final class MembershipBridge {
             ActorContext<Command> context,
             BrokerId self,
             ReplicationLinks links,
-            KnownPeers kept,
+            KnownPeers peerStore,
             Executor blocking,
             Events events) {
         this.context = context;
         this.self = self;
         this.links = links;
-        this.kept = kept;
+        this.peerStore = peerStore;
         this.blocking = blocking;
         this.events = events;
     }
 
     /** Blocks at its start, to read a small file. */
     static Behavior<Command> create(
-            BrokerId self, ReplicationLinks links, KnownPeers kept, Executor blocking, Events events) {
+            BrokerId self, ReplicationLinks links, KnownPeers peerStore, Executor blocking, Events events) {
         return Behaviors.setup(context -> {
             context.setLoggerName(MembershipBridge.class);
-            return new MembershipBridge(context, self, links, kept, blocking, events).start();
+            return new MembershipBridge(context, self, links, peerStore, blocking, events).start();
         });
     }
 
     private Behavior<Command> start() {
-        kept.read().forEach(this::connect);
+        peerStore.read().forEach(this::connect);
         ActorRef<ClusterDomainEvent> events = context.messageAdapter(ClusterDomainEvent.class, Membership::new);
         Cluster.get(context.getSystem()).subscriptions().tell(Subscribe.create(events, ClusterDomainEvent.class));
         return Behaviors.receive(Command.class)
@@ -81,7 +81,7 @@ final class MembershipBridge {
 
     private Behavior<Command> onMembership(Membership membership) {
         ClusterDomainEvent event = membership.event();
-        MemberEvents.of(event, self, System.currentTimeMillis()).ifPresent(events::tell);
+        MemberEvents.of(event, self, System.currentTimeMillis()).ifPresent(events::emit);
         if (event instanceof ClusterEvent.UnreachableMember unreachable) {
             suspect(unreachable.member(), "unreachable");
         } else if (event instanceof ClusterEvent.ReachableMember reachable) {
@@ -117,7 +117,7 @@ final class MembershipBridge {
                 }));
     }
 
-    private boolean connect(BrokerId broker, Place place) {
+    private boolean connect(BrokerId broker, Address place) {
         if (broker.equals(self) || place.equals(peers.put(broker, place))) {
             return false;
         }
@@ -134,9 +134,10 @@ final class MembershipBridge {
         }
         writing = true;
         changed = false;
-        Map<BrokerId, Place> now = new TreeMap<>(peers);
+        Map<BrokerId, Address> now = new TreeMap<>(peers);
         context.pipeToSelf(
-                CompletableFuture.runAsync(() -> kept.write(now), blocking), (done, failure) -> new Written(failure));
+                CompletableFuture.runAsync(() -> peerStore.write(now), blocking),
+                (done, failure) -> new Written(failure));
     }
 
     private Behavior<Command> onWritten(Written written) {

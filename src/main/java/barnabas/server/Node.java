@@ -58,15 +58,15 @@ public final class Node {
      * {@link #start}.
      */
     static Node launch(NodeConfig given) {
-        NodeConfig config = Ports.advertisable(given);
-        List<Ports.Wanted> wanted = new ArrayList<>(List.of(
-                new Ports.Wanted("barnabas.kafka", config.kafka()),
-                new Ports.Wanted("barnabas.management", config.management()),
-                new Ports.Wanted("barnabas.cluster", config.clusterBind()),
-                new Ports.Wanted("barnabas.replication", config.replicationBind())));
+        NodeConfig config = Ports.assignPorts(given);
+        List<Ports.BindAddress> wanted = new ArrayList<>(List.of(
+                new Ports.BindAddress("barnabas.kafka", config.kafka()),
+                new Ports.BindAddress("barnabas.management", config.management()),
+                new Ports.BindAddress("barnabas.cluster", config.clusterBind()),
+                new Ports.BindAddress("barnabas.replication", config.replicationBind())));
         config.listeners()
                 .forEach((name, listener) ->
-                        wanted.add(new Ports.Wanted("barnabas.kafka.listeners." + name, listener.bind())));
+                        wanted.add(new Ports.BindAddress("barnabas.kafka.listeners." + name, listener.bind())));
         Ports.requireFree(wanted);
         DataOwner.otherOwner(config.dataDir())
                 .ifPresent(owner -> LOG.warn(

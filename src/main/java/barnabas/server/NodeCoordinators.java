@@ -9,8 +9,8 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.transaction.LocalMarkers;
 import barnabas.broker.transaction.MeasuredCoordination;
 import barnabas.broker.transaction.RetryingCoordination;
-import barnabas.broker.transaction.StateTopic;
 import barnabas.broker.transaction.TransactionRequests;
+import barnabas.broker.transaction.TransactionTopic;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ProducerIds;
 import barnabas.coordinator.CoordinatorKinds;
@@ -51,7 +51,7 @@ final class NodeCoordinators {
     private final TransactionRequests requests;
     private final CoordinatorKinds kinds;
     private volatile @Nullable ProducerIds producerIds;
-    private volatile @Nullable StateTopic stateTopic;
+    private volatile @Nullable TransactionTopic transactionTopic;
     private volatile @Nullable DeletedTopics deletedTopics;
 
     NodeCoordinators(
@@ -82,7 +82,7 @@ final class NodeCoordinators {
                         markers::end,
                         transactions::find,
                         transactions::leaderChanged,
-                        this::createStateTopic));
+                        this::createTransactionTopic));
         Map<String, StateMachine.Factory> byTopic = Map.of(
                 Topic.GROUP_METADATA_TOPIC_NAME,
                         new ActiveGroups.Parts(config.groups().settings(), cache::image, events, requests),
@@ -127,16 +127,16 @@ final class NodeCoordinators {
     }
 
     /** Until this call, nobody can create {@code __transaction_state} again, or confirm that a topic is deleted. */
-    void use(ControllerApi controller) {
+    void setController(ControllerApi controller) {
         deletedTopics = new DeletedTopics(controller);
-        stateTopic = new StateTopic(
+        transactionTopic = new TransactionTopic(
                 controller,
                 config.transactions().partitions(),
                 config.transactions().replicationFactor());
     }
 
-    private void createStateTopic() {
-        StateTopic topic = stateTopic;
+    private void createTransactionTopic() {
+        TransactionTopic topic = transactionTopic;
         if (topic != null) {
             topic.create(cache.image());
         }
@@ -150,7 +150,9 @@ final class NodeCoordinators {
     private CompletionStage<Errors> end(TopicPartition partition, EndRequest request, BooleanSupplier holdsLease) {
         DeletedTopics deleted = deletedTopics;
         CompletionStage<Errors> ended = requests.end(partition, request, holdsLease);
-        return deleted == null ? ended : ended.thenCompose(result -> deleted.confirm(partition.topic(), result));
+        return deleted == null
+                ? ended
+                : ended.thenCompose(result -> deleted.ignoreIfDeleted(partition.topic(), result));
     }
 
     private CompletionStage<OptionalLong> nextProducerId() {

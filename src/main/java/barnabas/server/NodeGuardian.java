@@ -105,7 +105,7 @@ final class NodeGuardian {
     private final Consumer<String> onRemoved;
     private final CompletableFuture<Void> verified = new CompletableFuture<>();
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
-    private final List<ActorRef<Done>> stopping = new ArrayList<>();
+    private final List<ActorRef<Done>> stopRequesters = new ArrayList<>();
     private long warnOutsideAt = System.nanoTime() + WARN_AFTER.toNanos();
     private boolean inOtherCluster;
     private @Nullable String restartReason;
@@ -338,7 +338,7 @@ final class NodeGuardian {
     // leaving: because the broker was told to stop, or because it was removed from its cluster
 
     private Behavior<Command> onStop(Stop stop, @Nullable BoundListeners servers) {
-        stopping.add(stop.replyTo());
+        stopRequesters.add(stop.replyTo());
         parts.reportStopping("it was told to stop");
         if (servers == null) {
             leave();
@@ -366,7 +366,7 @@ final class NodeGuardian {
     }
 
     private Behavior<Command> onLateStop(Stop stop) {
-        stopping.add(stop.replyTo());
+        stopRequesters.add(stop.replyTo());
         return Behaviors.same();
     }
 
@@ -446,17 +446,17 @@ final class NodeGuardian {
         }
         context.pipeToSelf(parts.closeLinks(), (done, cause) -> new Unlinked());
         return Behaviors.receive(Command.class)
-                .onMessage(Unlinked.class, unlinked -> unlinked())
+                .onMessage(Unlinked.class, unlinked -> finishStop())
                 .onMessage(Stop.class, this::onLateStop)
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
     /** {@link Incarnation} ends the actor system, after the responses have been sent. */
-    private Behavior<Command> unlinked() {
-        stopping.forEach(replyTo -> replyTo.tell(Done.getInstance()));
+    private Behavior<Command> finishStop() {
+        stopRequesters.forEach(replyTo -> replyTo.tell(Done.getInstance()));
         closed.complete(Done.getInstance());
-        if (restartReason != null && stopping.isEmpty()) {
+        if (restartReason != null && stopRequesters.isEmpty()) {
             onRemoved.accept(restartReason);
         }
         return Behaviors.receive(Command.class)

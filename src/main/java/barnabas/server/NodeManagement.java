@@ -33,7 +33,7 @@ final class NodeManagement implements ManagementSubjects.Status {
     private final Visitors visitors;
     private final List<Subject> subjects;
 
-    private volatile boolean serving;
+    private volatile boolean isServing;
     private @Nullable CompletionStage<ManagementServer> server;
     private @Nullable CatchUp catchUp;
 
@@ -97,14 +97,14 @@ final class NodeManagement implements ManagementSubjects.Status {
     }
 
     /** Sets whether the broker serves its clients. */
-    void serving(boolean now) {
-        serving = now;
+    void setServing(boolean now) {
+        isServing = now;
     }
 
     @Override
     public boolean isReady() {
         BearerTokens tokens = config.security().tokens();
-        return serving && (tokens == null || tokens.hasKeys()) && catchUp().isDone();
+        return isServing && (tokens == null || tokens.hasKeys()) && catchUp().isDone();
     }
 
     /** Created at the first call after the broker serves clients, because its time limits begin there. */
@@ -122,7 +122,7 @@ final class NodeManagement implements ManagementSubjects.Status {
 
     @Override
     public Optional<String> clockDoubt() {
-        return clockWatch.doubt();
+        return clockWatch.checkForDoubt();
     }
 
     @Override

@@ -138,7 +138,7 @@ final class NodeMetadata {
                 .exceptionally(refused -> {
                     throw refused instanceof UnsupportedMetadataException newer
                             ? new ConfigException(String.valueOf(newer.getMessage()), newer)
-                            : ofAnotherCluster(refused);
+                            : wrongClusterError(refused);
                 })
                 .thenApply(done -> {
                     registered = client;
@@ -146,7 +146,7 @@ final class NodeMetadata {
                 });
     }
 
-    private ConfigException ofAnotherCluster(Throwable refused) {
+    private ConfigException wrongClusterError(Throwable refused) {
         return new ConfigException(
                 "data-dir=" + config.dataDir() + " cannot be used in this cluster (" + refused.getMessage()
                         + "): set barnabas.data-dir to this broker's own directory",
@@ -163,8 +163,8 @@ final class NodeMetadata {
                                 listener.advertised().host(),
                                 listener.advertised().port())));
         Endpoint kafka = config.kafka();
-        String host = Hosts.isEvery(kafka.host()) ? config.cluster().host() : kafka.host();
-        addresses.put(BrokerImage.AMONG_BROKERS, new BrokerImage.Place(host, kafka.port()));
+        String host = Hosts.isWildcard(kafka.host()) ? config.cluster().host() : kafka.host();
+        addresses.put(BrokerImage.INTER_BROKER_LISTENER, new BrokerImage.Place(host, kafka.port()));
         return addresses;
     }
 

@@ -73,7 +73,7 @@ final class NodeParts {
     private static final String LEADER_BALANCE = "leader-balance";
 
     /** The part of the heap for batches that followers do not have yet. */
-    private static final int FEEDS_HEAP_PART = 32;
+    private static final int FEEDS_HEAP_DIVISOR = 32;
 
     private final ActorSystem<?> system;
     private final NodeConfig config;
@@ -143,7 +143,7 @@ final class NodeParts {
                 links,
                 metadata::initialVoters,
                 new FeedThrottle(new ReplicationQuotas(config.brokerId(), cache)),
-                new FeedMemory(Runtime.getRuntime().maxMemory() / FEEDS_HEAP_PART),
+                new FeedMemory(Runtime.getRuntime().maxMemory() / FEEDS_HEAP_DIVISOR),
                 storage.events(),
                 clockWatch,
                 new ProducerLimits(
@@ -291,7 +291,7 @@ final class NodeParts {
 
     /** Connects the brokers: Akka's membership and the links learn from each other (rules F2, F4). */
     void startMembershipBridge(ActorContext<?> context) {
-        LinkDowning.DowningInputs.of(system.classicSystem()).is(config.brokerId(), this::metadataVoters, links);
+        LinkDowning.DowningInputs.of(system.classicSystem()).set(config.brokerId(), this::metadataVoters, links);
         context.spawn(
                 MembershipBridge.create(config.brokerId(), links, storage.peers(), blocking, storage.events()),
                 "neighbours");
@@ -325,9 +325,9 @@ final class NodeParts {
     CompletionStage<BoundListeners> startServers(ControllerApi controller) {
         // The first block of ids is requested now, so that the first producer need not wait for it.
         ProducerIds ids = new ProducerIds(config.brokerId(), controller);
-        ids.prepare();
+        ids.prefetch();
         coordinators.takeProducerIdsFrom(ids);
-        coordinators.use(controller);
+        coordinators.setController(controller);
         // Kafka first, because HTTP takes longer to start.
         return new KafkaListeners(system, config, produceGate, meters, storage.events(), access)
                 .start(
@@ -338,19 +338,19 @@ final class NodeParts {
                     runTimeSettings.setListeners(gateways);
                     return management.bind().thenApply(server -> new BoundListeners(gateways, server, config));
                 })
-                .whenComplete((servers, failed) -> management.serving(failed == null));
+                .whenComplete((servers, failed) -> management.setServing(failed == null));
     }
 
     void reportStarted() {
-        start.serves();
+        start.markServing();
         storage.events()
-                .tell(Event.of(EventKind.BROKER_STARTED, clock.millis(), "it has found its cluster and serves")
+                .emit(Event.of(EventKind.BROKER_STARTED, clock.millis(), "it has found its cluster and serves")
                         .took(clock.millis() - incarnation)
                         .with("address", config.advertised()));
     }
 
     void reportStopping(String reason) {
-        storage.events().tell(Event.of(EventKind.BROKER_STOPPING, clock.millis(), reason));
+        storage.events().emit(Event.of(EventKind.BROKER_STOPPING, clock.millis(), reason));
     }
 
     /**
@@ -358,7 +358,7 @@ final class NodeParts {
      * {@code most} at the latest.
      */
     CompletionStage<Long> handOver(ActorContext<?> context, Duration most) {
-        management.serving(false);
+        management.setServing(false);
         context.getChild(LEADER_BALANCE).ifPresent(context::stop);
         SuccessorChoice successors = new SuccessorChoice(config.brokerId(), cache.image(), leaders, clock.millis());
         return new HandOver(
@@ -373,7 +373,7 @@ final class NodeParts {
      * answered, after {@code most} at the latest.
      */
     CompletionStage<Void> drain(BoundListeners servers, Duration most) {
-        management.serving(false);
+        management.setServing(false);
         return servers.drain(most);
     }
 

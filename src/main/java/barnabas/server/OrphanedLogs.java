@@ -37,7 +37,7 @@ final class OrphanedLogs implements BrokerEntity.Leftovers {
         this.blocking = blocking;
         directory.partitions().forEach(folder -> atStart.computeIfAbsent(folder.topicId(), id -> new ArrayList<>())
                 .add(folder));
-        stateLog.partitions().forEach(this::moved);
+        stateLog.partitions().forEach(this::markMoved);
     }
 
     @Override
@@ -71,7 +71,7 @@ final class OrphanedLogs implements BrokerEntity.Leftovers {
 
     /** The epoch and vote of a replica that has moved to another broker are kept until the topic is deleted. */
     @Override
-    public void moved(TopicIdPartition partition) {
+    public void markMoved(TopicIdPartition partition) {
         withState.computeIfAbsent(partition.topicId(), id -> new HashSet<>()).add(partition.partition());
     }
 

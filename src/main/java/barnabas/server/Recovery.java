@@ -88,7 +88,7 @@ public final class Recovery implements AutoCloseable {
         }
 
         /** Whether {@link Recovery#apply} changes this partition. */
-        public boolean isWanted() {
+        public boolean needsChange() {
             return verdict == Verdict.RECOVER || verdict == Verdict.REPLACE;
         }
     }
@@ -96,7 +96,7 @@ public final class Recovery implements AutoCloseable {
     private static final LogOptions OPTIONS =
             new LogOptions(Integer.MAX_VALUE, Duration.ofDays(36_500).toMillis(), -1, -1, 4096);
 
-    private static final String JOURNAL = "recovered";
+    private static final String HISTORY_FILE = "recovered";
 
     private final Set<BrokerId> lost;
     private final SegmentFiles files = new SegmentFiles(64);
@@ -162,7 +162,7 @@ public final class Recovery implements AutoCloseable {
     private void examine() {
         MetadataImage image;
         try (PartitionLog log = openLog(PartitionId.METADATA)) {
-            image = image(log.view());
+            image = replayImage(log.view());
             plans.add(planFor(PartitionId.METADATA, log, storage.founders().voters()));
         } catch (IOException damaged) {
             throw new ConfigException(
@@ -193,15 +193,15 @@ public final class Recovery implements AutoCloseable {
     /** Without a folder, the log is empty. The partition needs a leader all the same. */
     private PartitionPlan planFor(PartitionId id, MetadataImage image) {
         try (PartitionLog log = openLog(id)) {
-            return planFor(id, log, InitialVoters.at(image, id, self));
+            return planFor(id, log, InitialVoters.listFor(image, id, self));
         } catch (IOException damaged) {
             return new PartitionPlan(
                     id, Verdict.UNREADABLE, List.of(), Position.START, String.valueOf(damaged.getMessage()));
         }
     }
 
-    private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> founders) throws IOException {
-        List<ReplicaId> voters = voters(log, founders);
+    private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> initialVoters) throws IOException {
+        List<ReplicaId> voters = voters(log, initialVoters);
         BrokerId here = self.broker();
         List<ReplicaId> left = voters.stream()
                 .filter(voter -> voter.equals(self) || (!voter.broker().equals(here) && !lost.contains(voter.broker())))
@@ -251,11 +251,11 @@ public final class Recovery implements AutoCloseable {
      * The newest membership in the log. If there is none, that at the log's start, or else the voters with which the
      * partition was created (rule L3).
      */
-    private static List<ReplicaId> voters(PartitionLog log, List<ReplicaId> founders) throws IOException {
+    private static List<ReplicaId> voters(PartitionLog log, List<ReplicaId> initialVoters) throws IOException {
         LogView view = log.view();
         List<Vote> atStart = log.origin().voters();
         List<ReplicaId> voters = atStart.isEmpty()
-                ? founders
+                ? initialVoters
                 : atStart.stream()
                         .map(voter -> ReplicaId.of(voter.broker(), voter.directoryId()))
                         .toList();
@@ -285,10 +285,10 @@ public final class Recovery implements AutoCloseable {
     }
 
     /** Reads the metadata up to the log's end, because the recovery commits everything in this log. */
-    private static MetadataImage image(LogView view) throws IOException {
+    private static MetadataImage replayImage(LogView view) throws IOException {
         ImageReplay replay = new ImageReplay();
         if (view.startOffset() > 0) {
-            replay.skip();
+            replay.markGap();
         }
         long offset = view.startOffset();
         while (offset < view.endOffset()
@@ -311,7 +311,7 @@ public final class Recovery implements AutoCloseable {
      */
     public void apply() {
         List<PartitionPlan> wanted =
-                plans.stream().filter(PartitionPlan::isWanted).toList();
+                plans.stream().filter(PartitionPlan::needsChange).toList();
         try {
             recordRecovery(wanted);
             if (storage.stateLog().damage().isPresent()) {
@@ -380,7 +380,7 @@ public final class Recovery implements AutoCloseable {
                     .append(plan.end().epoch())
                     .append('\n');
         }
-        Path file = directory().root().resolve(JOURNAL);
+        Path file = directory().root().resolve(HISTORY_FILE);
         Files.writeString(file, event, StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
         DurableFiles.syncFolder(directory().root());
     }

@@ -23,7 +23,7 @@ final class RemotingTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String host, int port) {
-        return certificates.files().toItself(false);
+        return certificates.files().loopback(false);
     }
 
     @Override

@@ -33,13 +33,13 @@ final class RunTimeSettings {
     synchronized void apply(MetadataImage image) {
         BrokerSettings newer = BrokerConfigs.settings(image.configLayers(self, brokerKeys));
         if (!newer.cleaner().equals(settings.cleaner())) {
-            cleaner.reconfigure(ofCleaner(newer.cleaner()));
+            cleaner.reconfigure(cleanerSettings(newer.cleaner()));
         }
         settings = newer;
         limitConnections();
     }
 
-    private static CleanerSettings ofCleaner(BrokerSettings.Cleaner wanted) {
+    private static CleanerSettings cleanerSettings(BrokerSettings.Cleaner wanted) {
         long buffer = wanted.bufferBytes() / wanted.threads();
         return new CleanerSettings(
                 wanted.threads(),

@@ -30,7 +30,7 @@ public final class TlsChannel implements WireChannel {
     /** How many records without data may follow each other. Each change of keys is one. */
     private static final int EMPTY_MAX = 32;
 
-    private static final int LAST_WORDS_MAX = 4;
+    private static final int CLOSE_WRAPS_MAX = 4;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final WireChannel transport;
@@ -50,7 +50,7 @@ public final class TlsChannel implements WireChannel {
     /** Why the connection has ended. Null if it has not failed, or if the output has been closed since. */
     private @Nullable SSLException failure;
 
-    private int empty;
+    private int emptyRecords;
 
     /**
      * Begins a handshake.
@@ -114,8 +114,8 @@ public final class TlsChannel implements WireChannel {
         if (!established) {
             handshakeBytes += result.bytesConsumed();
         }
-        empty = established && result.bytesProduced() == 0 ? empty + 1 : 0;
-        if (empty > EMPTY_MAX) {
+        emptyRecords = established && result.bytesProduced() == 0 ? emptyRecords + 1 : 0;
+        if (emptyRecords > EMPTY_MAX) {
             throw new SSLException("more than " + EMPTY_MAX + " records without data");
         }
         if (established
@@ -141,7 +141,7 @@ public final class TlsChannel implements WireChannel {
         }
         output.flush();
         if (status == HandshakeStatus.NEED_TASK) {
-            compute();
+            runDelegatedTasks();
             return false;
         }
         if (!established && status == HandshakeStatus.NOT_HANDSHAKING) {
@@ -156,7 +156,7 @@ public final class TlsChannel implements WireChannel {
         return true;
     }
 
-    private void compute() throws SSLException {
+    private void runDelegatedTasks() throws SSLException {
         computing = true;
         try {
             LoginTasks.POOL.execute(() -> {
@@ -276,7 +276,7 @@ public final class TlsChannel implements WireChannel {
         }
         ended = true;
         engine.closeOutbound();
-        for (int i = 0; i < LAST_WORDS_MAX && !engine.isOutboundDone(); i++) {
+        for (int i = 0; i < CLOSE_WRAPS_MAX && !engine.isOutboundDone(); i++) {
             try {
                 output.writeTlsMessage();
             } catch (SSLException known) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Unauthenticated {
     /** The limit of a port for brokers or operators. Few of those connect at the same moment. */
-    public static final int FEW = 512;
+    public static final int INTERNAL_PORT_MAX = 512;
 
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
     private static final Duration WARN_EVERY = Duration.ofSeconds(10);

@@ -41,7 +41,7 @@ final class Certificates {
 
     private final SSLContext verifying;
     private final SSLContext unverified;
-    private final SSLContext toItself;
+    private final SSLContext loopback;
     private final X509TrustManager trusted;
     private final List<List<X509Certificate>> chains;
 
@@ -56,8 +56,8 @@ final class Certificates {
         this.unverified = SSLContext.getInstance("TLS");
         unverified.init(
                 keys.getKeyManagers(), new TrustManager[] {new TrustEverything(trusted.getAcceptedIssuers())}, null);
-        this.toItself = SSLContext.getInstance("TLS");
-        toItself.init(keys.getKeyManagers(), new TrustManager[] {new TrustEverything()}, null);
+        this.loopback = SSLContext.getInstance("TLS");
+        loopback.init(keys.getKeyManagers(), new TrustManager[] {new TrustEverything()}, null);
     }
 
     /** A key store can have several keys. The chain of each begins with its own certificate. */
@@ -99,7 +99,8 @@ final class Certificates {
      */
     static Certificates read(CertificateFiles files) {
         try {
-            Certificates read = new Certificates(KeyStores.own(files), files.password(), KeyStores.trusted(files));
+            Certificates read =
+                    new Certificates(KeyStores.loadKeyStore(files), files.password(), KeyStores.loadTrustStore(files));
             TestHandshake.run(read.serverEngine(ClientCertificates.NONE));
             return read;
         } catch (GeneralSecurityException | SSLException unusable) {
@@ -155,8 +156,8 @@ final class Certificates {
         return engine;
     }
 
-    SSLEngine toItself(boolean client) {
-        SSLEngine engine = toItself.createSSLEngine();
+    SSLEngine loopback(boolean client) {
+        SSLEngine engine = loopback.createSSLEngine();
         engine.setUseClientMode(client);
         engine.setNeedClientAuth(true);
         return engine;

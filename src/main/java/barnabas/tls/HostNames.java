@@ -21,7 +21,7 @@ final class HostNames {
     }
 
     /** Whether a client that connects to this host accepts the names in the certificate (RFC 2818). */
-    static boolean contain(X509Certificate certificate, String host) {
+    static boolean matchesHost(X509Certificate certificate, String host) {
         if (host.contains(":") || host.matches("[0-9.]+")) {
             return alternatives(certificate, ADDRESS).contains(canonical(host));
         }

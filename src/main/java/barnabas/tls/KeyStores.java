@@ -19,7 +19,7 @@ final class KeyStores {
     private KeyStores() {}
 
     /** The port's keys with their chains. The keys have the password of the files. */
-    static KeyStore own(CertificateFiles files) throws GeneralSecurityException {
+    static KeyStore loadKeyStore(CertificateFiles files) throws GeneralSecurityException {
         KeyFile certificates = KeyFile.read(files.certificate(), Part.CERTIFICATE);
         if (certificates.isStore()) {
             return withKeys(certificates, files.password());
@@ -77,7 +77,7 @@ final class KeyStores {
     }
 
     /** Null for the CAs that Java trusts. */
-    static @Nullable KeyStore trusted(CertificateFiles files) throws GeneralSecurityException {
+    static @Nullable KeyStore loadTrustStore(CertificateFiles files) throws GeneralSecurityException {
         if (files.ca() == null) {
             return null;
         }

@@ -27,8 +27,8 @@ public final class LiveCertificates {
     private final Set<String> hosts = new LinkedHashSet<>();
     private Replacement.@Nullable Broker broker;
     private volatile Certificates current;
-    private String used;
-    private String refused = "";
+    private String usedFingerprint;
+    private String refusedFingerprint = "";
     private int refusals;
 
     /** Why the files are not in use; null if they are. */
@@ -37,7 +37,7 @@ public final class LiveCertificates {
     LiveCertificates(CertificateFiles files, Supplier<List<LiveCertificates>> ofAllPorts) {
         this.files = files;
         this.ofAllPorts = ofAllPorts;
-        this.used = files.fingerprint();
+        this.usedFingerprint = files.fingerprint();
         this.current = Certificates.read(files);
     }
 
@@ -78,8 +78,8 @@ public final class LiveCertificates {
      * A new engine for one end of a connection within this process. It verifies nothing, because the trusted CAs need not
      * include that of the port's own certificate. The accepting end must ask {@link #isOwn}.
      */
-    public SSLEngine toItself(boolean client) {
-        return current.toItself(client);
+    public SSLEngine loopback(boolean client) {
+        return current.loopback(client);
     }
 
     /** Whether this is the certificate that new connections use. */
@@ -101,17 +101,17 @@ public final class LiveCertificates {
     public synchronized Optional<String> faultAsBroker() {
         return new Replacement(List.of(), broker, List.of(), Instant.now())
                 .fault(current)
-                .map(this::naming);
+                .map(this::describeFault);
     }
 
     /** The same for clients that connect to this host and compare it with the certificate. */
     public Optional<String> faultForHost(String host) {
-        return current.leaves().stream().anyMatch(leaf -> HostNames.contain(leaf, host))
+        return current.leaves().stream().anyMatch(leaf -> HostNames.matchesHost(leaf, host))
                 ? Optional.empty()
-                : Optional.of(naming("it is not valid for the host '" + host + "'"));
+                : Optional.of(describeFault("it is not valid for the host '" + host + "'"));
     }
 
-    private String naming(String fault) {
+    private String describeFault(String fault) {
         return "the certificate '" + files.certificate() + "', because " + fault;
     }
 
@@ -157,16 +157,16 @@ public final class LiveCertificates {
         String found = "";
         try {
             found = files.fingerprint();
-            if (!found.equals(used)) {
+            if (!found.equals(usedFingerprint)) {
                 current = checked(Certificates.read(files));
-                used = found;
+                usedFingerprint = found;
                 LOG.info("certificate={} has changed, new connections use it", files.certificate());
             }
             refusals = 0;
             refusal = null;
         } catch (IllegalArgumentException unusable) {
-            refusals = found.equals(refused) ? refusals + 1 : 1;
-            refused = found;
+            refusals = found.equals(refusedFingerprint) ? refusals + 1 : 1;
+            refusedFingerprint = found;
             // A certificate and its key are not written at the same moment, so the first failure may mean nothing.
             if (refusals == 2) {
                 refusal = unusable.getMessage();

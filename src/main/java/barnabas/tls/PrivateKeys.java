@@ -44,14 +44,14 @@ final class PrivateKeys {
             throw file.unusable(Part.KEY, "is a key for SSH: convert a copy with `ssh-keygen -p -m PKCS8 -f COPY`");
         }
         if (key.headers().contains("ENCRYPTED")) {
-            throw toConvert(file, "OpenSSL's traditional way");
+            throw unsupportedCipher(file, "OpenSSL's traditional way");
         }
         byte[] der = Utils.toArray(key.der());
         try {
             return decrypt(file, new EncryptedPrivateKeyInfo(der), password);
         } catch (IOException notEncryptedOrUnknown) {
             if (key.label().startsWith("ENCRYPTED")) {
-                throw toConvert(file, "a cipher that Java does not have");
+                throw unsupportedCipher(file, "a cipher that Java does not have");
             }
             return der;
         }
@@ -74,11 +74,11 @@ final class PrivateKeys {
         } catch (InvalidKeySpecException wrong) {
             throw file.unusable(Part.PASSWORD, "is encrypted, and its password is another one");
         } catch (GeneralSecurityException unknown) {
-            throw toConvert(file, "a cipher that Java does not have");
+            throw unsupportedCipher(file, "a cipher that Java does not have");
         }
     }
 
-    private static UnusableFile toConvert(KeyFile file, String how) {
+    private static UnusableFile unsupportedCipher(KeyFile file, String how) {
         return file.unusable(
                 Part.KEY,
                 "is encrypted with " + how + ": convert it with `openssl pkcs8 -topk8 -v2 aes-256-cbc -in "
@@ -119,15 +119,15 @@ final class PrivateKeys {
     /** PKCS#8 is one of the older forms behind the name of its algorithm, with which the public key begins as well. */
     private static byte[] asPkcs8(byte[] older, PublicKey other) {
         ByteBuffer publicKey = ByteBuffer.wrap(other.getEncoded());
-        enter(publicKey);
+        readTagAndLength(publicKey);
         int start = publicKey.position();
-        int length = enter(publicKey);
+        int length = readTagAndLength(publicKey);
         byte[] algorithm = Arrays.copyOfRange(other.getEncoded(), start, publicKey.position() + length);
-        return value(SEQUENCE, VERSION_0, algorithm, value(OCTETS, older));
+        return encodeDer(SEQUENCE, VERSION_0, algorithm, encodeDer(OCTETS, older));
     }
 
     /** Moves behind the tag and the length of a value in DER, and returns the length. */
-    private static int enter(ByteBuffer der) {
+    private static int readTagAndLength(ByteBuffer der) {
         der.get();
         int first = der.get();
         int length = Math.max(0, first);
@@ -137,7 +137,7 @@ final class PrivateKeys {
         return length;
     }
 
-    private static byte[] value(int tag, byte[]... parts) {
+    private static byte[] encodeDer(int tag, byte[]... parts) {
         int length = Stream.of(parts).mapToInt(part -> part.length).sum();
         ByteArrayOutputStream der = new ByteArrayOutputStream();
         der.write(tag);

@@ -74,7 +74,7 @@ record Replacement(Collection<String> hosts, @Nullable Broker broker, List<Certi
                     "it lacks the DNS name " + broker.name() + ", or belongs to a broker other than " + broker.id()));
         }
         hosts.forEach(host -> checks.add(
-                ofLeaf(leaf -> HostNames.contain(leaf, host), "it is not valid for the host '" + host + "'")));
+                ofLeaf(leaf -> HostNames.matchesHost(leaf, host), "it is not valid for the host '" + host + "'")));
         return checks;
     }
 

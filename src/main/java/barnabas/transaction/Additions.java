@@ -71,21 +71,21 @@ final class Additions {
         if (by.validityIn(state) != Validity.CURRENT) {
             context.refuse(request, by.validityIn(state));
             return true;
-        } else if (state.isKept()) {
+        } else if (state.isKeptPrepared()) {
             refuseToChange(request);
             return true;
         }
         context.recordConnection(request);
         boolean isOngoing = state.status() == Status.ONGOING;
         if (partitions.isEmpty() || (isOngoing && state.partitions().containsAll(partitions))) {
-            context.answer(request, accepted(request, state.startMs()));
+            context.answer(request, successResponse(request, state.startMs()));
             return true;
         }
         if (!isFirst || id.isWriting() || id.markers != null) {
             return false;
         }
-        next = (next == null ? state : next).with(partitions, version, context.nowMs());
-        answersOnCommit.add(new Answer(request.caller().ticket(), accepted(request, next.startMs())));
+        next = (next == null ? state : next).withPartitions(partitions, version, context.nowMs());
+        answersOnCommit.add(new Answer(request.caller().ticket(), successResponse(request, next.startMs())));
         return true;
     }
 
@@ -100,10 +100,10 @@ final class Additions {
         boolean isIn = state.status() == Status.ONGOING && state.partitions().contains(partition);
         if (by.validityIn(state) != Validity.CURRENT) {
             context.refuse(request, by.validityIn(state));
-        } else if (state.isKept()) {
+        } else if (state.isKeptPrepared()) {
             refuseToChange(request);
         } else if (isIn) {
-            context.answer(request, accepted(request, state.startMs()));
+            context.answer(request, successResponse(request, state.startMs()));
         } else if (id.isWriting()) {
             return false;
         } else {
@@ -118,7 +118,7 @@ final class Additions {
         context.refuse(request, Errors.INVALID_TXN_STATE);
     }
 
-    private static Object accepted(Waiting request, long transaction) {
+    private static Object successResponse(Waiting request, long transaction) {
         return request.request() instanceof TransactionRequest.Join
                 ? new JoinResult(Errors.NONE, transaction)
                 : request.request().refused(Errors.NONE);

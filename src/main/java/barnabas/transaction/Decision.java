@@ -21,7 +21,7 @@ final class Decision {
 
     /** Judges a new request. If it cannot be answered yet, it waits. */
     void on(Waiting request) {
-        if (!isHandled(request, id.waiting.isEmpty())) {
+        if (!tryHandle(request, id.waiting.isEmpty())) {
             id.waiting.add(request);
         }
         additions.write();
@@ -33,7 +33,7 @@ final class Decision {
         Iterator<Waiting> waiting = id.waiting.iterator();
         while (waiting.hasNext()) {
             Waiting next = waiting.next();
-            if (isHandled(next, isFirst)) {
+            if (tryHandle(next, isFirst)) {
                 waiting.remove();
                 context.out().report(new Notice.Waited(id.name, context.nowMs() - next.sinceMs()));
             } else {
@@ -44,7 +44,7 @@ final class Decision {
     }
 
     /** @param isFirst whether no earlier request waits. Otherwise the request can only read (rule X4) */
-    private boolean isHandled(Waiting next, boolean isFirst) {
+    private boolean tryHandle(Waiting next, boolean isFirst) {
         TransactionRequest request = next.request();
         if (request instanceof TransactionRequest.AddPartitions
                 || request instanceof TransactionRequest.AddOffsets

@@ -37,7 +37,7 @@ public record EndRequest(
         this(producerId, producerEpoch, commit, coordinatorEpoch, raisesEpoch, transaction, leaderEpoch, UNKNOWN);
     }
 
-    public EndRequest to(int newLeaderEpoch) {
+    public EndRequest withLeaderEpoch(int newLeaderEpoch) {
         return new EndRequest(
                 producerId,
                 producerEpoch,

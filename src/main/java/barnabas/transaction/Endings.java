@@ -12,9 +12,9 @@ import org.apache.kafka.common.protocol.Errors;
 /** Commits and aborts transactions. */
 final class Endings {
     /** From this version of EndTxn on, the response contains the identity with which the producer continues. */
-    static final int RETURNS_IDENTITY = 5;
+    static final int IDENTITY_SINCE = 5;
 
-    private static final int KNOWS_ABORTABLE = 4;
+    private static final int ABORTABLE_SINCE = 4;
 
     private final StepContext context;
     private final TransactionalId id;
@@ -38,7 +38,7 @@ final class Endings {
         boolean hasEnded = state.status() != Status.EMPTY && state.status() != Status.ONGOING;
         if (validity == Validity.LAST && state.isV2() && hasEnded) {
             context.recordConnection(request);
-            answer(request, retried(request, state, body.committed()), state);
+            answer(request, resultOfV2Retry(request, state, body.committed()), state);
             return true;
         } else if (validity != Validity.CURRENT) {
             context.refuse(request, validity == Validity.LAST ? Validity.FENCED : validity);
@@ -47,26 +47,26 @@ final class Endings {
         context.recordConnection(request);
         if (state.status() == Status.ONGOING) {
             return isFirst && endOngoing(request, state, body.committed());
-        } else if (request.caller().version() >= RETURNS_IDENTITY) {
+        } else if (request.caller().version() >= IDENTITY_SINCE) {
             return isFirst && id.markers == null && endEmpty(request, state, body.committed());
         }
-        answer(request, repeated(state, body.committed()), state);
+        answer(request, resultWithoutTxn(state, body.committed()), state);
         return true;
     }
 
     /** The result for a producer that has not received its next identity. */
-    private static Errors retried(Waiting request, TransactionState state, boolean commit) {
+    private static Errors resultOfV2Retry(Waiting request, TransactionState state, boolean commit) {
         if (commit == state.status().isCommit()) {
             return Errors.NONE;
         }
         // The transaction has timed out. The producer can abort it and continue (rule X13).
-        return commit && request.caller().version() >= KNOWS_ABORTABLE
+        return commit && request.caller().version() >= ABORTABLE_SINCE
                 ? Errors.TRANSACTION_ABORTABLE
                 : Errors.INVALID_TXN_STATE;
     }
 
     /** The result for a V1 producer without an open transaction. */
-    private static Errors repeated(TransactionState state, boolean commit) {
+    private static Errors resultWithoutTxn(TransactionState state, boolean commit) {
         if (state.status() == Status.EMPTY) {
             return commit ? Errors.INVALID_TXN_STATE : Errors.NONE;
         }
@@ -77,7 +77,7 @@ final class Endings {
 
     private boolean endOngoing(Waiting request, TransactionState state, boolean commit) {
         // After a restart, a client may end a V2 transaction with a V1 request (rule X3).
-        boolean raises = state.isV2() || request.caller().version() >= RETURNS_IDENTITY;
+        boolean raises = state.isV2() || request.caller().version() >= IDENTITY_SINCE;
         TransactionState next;
         if (raises) {
             OptionalLong spare = context.spareProducerId(state);
@@ -85,7 +85,7 @@ final class Endings {
                 context.refuse(request, Errors.COORDINATOR_LOAD_IN_PROGRESS);
                 return true;
             }
-            next = state.endingRaised(
+            next = state.endingWithBump(
                     commit, spare.getAsLong(), true, state.timeoutMs(), TransactionState.V2, context.nowMs());
         } else {
             next = state.ending(commit, context.nowMs());
@@ -116,7 +116,7 @@ final class Endings {
 
     private static EndTxnResponseData response(Waiting request, Errors error, TransactionState state) {
         EndTxnResponseData response = new EndTxnResponseData().setErrorCode(error.code());
-        if (error == Errors.NONE && request.caller().version() >= RETURNS_IDENTITY) {
+        if (error == Errors.NONE && request.caller().version() >= IDENTITY_SINCE) {
             Identity next = Identity.current(state);
             response.setProducerId(next.producerId()).setProducerEpoch(next.epoch());
         }
@@ -134,7 +134,7 @@ final class Endings {
         }
         id.cause = Cause.TIMED_OUT;
         id.write(
-                state.endingRaised(
+                state.endingWithBump(
                         false,
                         spare.getAsLong(),
                         state.isV2(),

@@ -32,7 +32,7 @@ final class IdExpiry {
             if (state != null && id.isIdle()) {
                 id.write(null, List.of(), out);
             }
-            if (id.isLeaving()) {
+            if (id.isBeingDeleted()) {
                 tooMany--;
             }
         }

@@ -22,7 +22,7 @@ record Identity(long producerId, short epoch) {
     Validity validityIn(TransactionState state) {
         if (equals(current(state))) {
             return Validity.CURRENT;
-        } else if ((state.status() != Status.ONGOING || state.isKept()) && equals(last(state))) {
+        } else if ((state.status() != Status.ONGOING || state.isKeptPrepared()) && equals(previous(state))) {
             return Validity.LAST;
         }
         boolean belongs = producerId == state.producerId()
@@ -40,16 +40,16 @@ record Identity(long producerId, short epoch) {
     }
 
     /** Whether clients get no later epoch of this producer id. */
-    boolean isLast() {
+    boolean isExhausted() {
         return epoch >= EPOCH_MAX;
     }
 
-    /** @param spareProducerId the producer id that comes next if this identity {@link #isLast} */
+    /** @param spareProducerId the producer id that comes next if this identity {@link #isExhausted} */
     Identity next(long spareProducerId) {
-        return isLast() ? new Identity(spareProducerId, (short) 0) : new Identity(producerId, (short) (epoch + 1));
+        return isExhausted() ? new Identity(spareProducerId, (short) 0) : new Identity(producerId, (short) (epoch + 1));
     }
 
-    private static @Nullable Identity last(TransactionState state) {
+    private static @Nullable Identity previous(TransactionState state) {
         long previous = state.previousProducerId();
         if (previous == TransactionState.NONE) {
             return null;

@@ -58,8 +58,8 @@ final class Initialization {
             return false;
         } else if (takesOver || (validity == Validity.LAST && (!isOngoing || keepsPreparedTransaction(request)))) {
             // The identity was not given to anybody, or only to this producer.
-            id.takingOver = null;
-            initialized(request);
+            id.pendingTakeover = null;
+            recordProducer(request);
             context.answer(request, response(request, state));
             return true;
         }
@@ -71,13 +71,13 @@ final class Initialization {
         boolean continues = requested != null;
         int timeoutMs = timeoutMs(request, state);
         if (isOngoing && keepsPreparedTransaction(request)) {
-            writeAndAnswer(request, state.kept(spare.getAsLong(), continues, timeoutMs, context.nowMs()));
+            writeAndAnswer(request, state.keepPrepared(spare.getAsLong(), continues, timeoutMs, context.nowMs()));
             return true;
         } else if (isOngoing) {
-            id.takingOver = request;
+            id.pendingTakeover = request;
             id.cause = Cause.FENCED;
             id.write(
-                    state.endingRaised(
+                    state.endingWithBump(
                             false, spare.getAsLong(), continues, timeoutMs, state.clientVersion(), context.nowMs()),
                     List.of(),
                     context.out());
@@ -103,12 +103,12 @@ final class Initialization {
     }
 
     private void writeAndAnswer(Waiting request, TransactionState next) {
-        initialized(request);
+        recordProducer(request);
         Answer answer = new Answer(request.caller().ticket(), response(request, next));
         id.write(next, List.of(answer), context.out());
     }
 
-    private void initialized(Waiting request) {
+    private void recordProducer(Waiting request) {
         context.recordConnection(request);
         id.producer = request.caller();
     }
@@ -145,7 +145,7 @@ final class Initialization {
         InitProducerIdResponseData response = new InitProducerIdResponseData()
                 .setProducerId(identity.producerId())
                 .setProducerEpoch(identity.epoch());
-        if (state.isKept()) {
+        if (state.isKeptPrepared()) {
             response.setOngoingTxnProducerId(state.producerId()).setOngoingTxnProducerEpoch(state.producerEpoch());
         }
         return response;

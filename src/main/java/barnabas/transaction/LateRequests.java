@@ -15,7 +15,7 @@ final class LateRequests {
     boolean isLate(Caller caller, TransactionRequest request, TransactionalId id) {
         boolean isEnd = request instanceof TransactionRequest.End;
         // A V2 client needs no such check, because each of its transactions has an epoch of its own.
-        boolean isV2 = isEnd && caller.version() >= Endings.RETURNS_IDENTITY;
+        boolean isV2 = isEnd && caller.version() >= Endings.IDENTITY_SINCE;
         if (caller.connection() == Caller.NO_CONNECTION || isV2) {
             return false;
         } else if (isEnd && caller.connection() <= lastConnection) {

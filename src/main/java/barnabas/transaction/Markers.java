@@ -39,7 +39,7 @@ final class Markers {
                     state.isV2(),
                     state.startMs(),
                     EndRequest.UNKNOWN);
-            out.end(new End(id.name, partition, request));
+            out.addMarker(new End(id.name, partition, request));
         }
     }
 
@@ -62,20 +62,20 @@ final class Markers {
         if (isDone) {
             id.markers.done(end.partition());
         } else {
-            id.markers.failed(end.partition(), nowMs);
+            id.markers.scheduleRetry(end.partition(), nowMs);
         }
     }
 
     /** Sends the markers again whose time has come. */
     void retry(TransactionalId id, long nowMs, StepBuilder out) {
         if (id.markers != null) {
-            id.markers.due(nowMs).forEach(partition -> send(id, partition, out));
+            id.markers.takeDue(nowMs).forEach(partition -> send(id, partition, out));
         }
     }
 
     void leaderChanged(TopicPartition partition, StepBuilder out) {
         for (TransactionalId id : ending) {
-            if (id.markers != null && id.markers.retry(partition)) {
+            if (id.markers != null && id.markers.takeIfFailed(partition)) {
                 send(id, partition, out);
             }
         }
@@ -99,7 +99,7 @@ final class Markers {
     }
 
     /** Whether all markers of a transaction have just become committed. */
-    boolean areAllCommitted(TransactionalId id) {
+    boolean removeIfAllCommitted(TransactionalId id) {
         return id.markers != null && id.markers.partitions().isEmpty() && ending.remove(id);
     }
 }

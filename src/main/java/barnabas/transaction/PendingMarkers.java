@@ -38,7 +38,7 @@ final class PendingMarkers {
         markers.keySet().removeIf(partition -> partition.topic().equals(topic));
     }
 
-    void failed(TopicPartition partition, long nowMs) {
+    void scheduleRetry(TopicPartition partition, long nowMs) {
         Marker marker = markers.get(partition);
         if (marker != null) {
             marker.retryMs = nowMs + marker.backOffMs;
@@ -47,7 +47,7 @@ final class PendingMarkers {
     }
 
     /** Whether a marker that has failed has to be sent now, because its partition has a new leader (rule X17). */
-    boolean retry(TopicPartition partition) {
+    boolean takeIfFailed(TopicPartition partition) {
         Marker marker = markers.get(partition);
         if (marker == null || marker.retryMs == Long.MAX_VALUE) {
             return false;
@@ -58,7 +58,7 @@ final class PendingMarkers {
     }
 
     /** The markers that have to be sent again. From now on, they are under way. */
-    List<TopicPartition> due(long nowMs) {
+    List<TopicPartition> takeDue(long nowMs) {
         List<TopicPartition> due = new ArrayList<>();
         markers.forEach((partition, marker) -> {
             if (marker.retryMs <= nowMs) {

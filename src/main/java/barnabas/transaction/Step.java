@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * What the coordinator has to do after one input to {@link Transactions}: first send the answers, then append the
  * writes, then send the markers. It reports the result of each write to {@link Transactions#committed} or
- * {@link Transactions#failed}, and the result of each marker to {@link Transactions#ended}.
+ * {@link Transactions#failed}, and the result of each marker to {@link Transactions#onMarkerResult}.
  */
 public record Step(List<Answer> answers, List<Write> writes, List<End> ends, List<Notice> notices)
         implements CoordinatorStep<Object, Write> {

@@ -19,7 +19,7 @@ final class StepBuilder {
         writes.add(write);
     }
 
-    void end(End end) {
+    void addMarker(End end) {
         ends.add(end);
     }
 

@@ -33,11 +33,11 @@ record StepContext(
         if (validity == Validity.FENCED && producer != null && !isBatch && id.cause != Notice.Cause.TIMED_OUT) {
             out.report(new Notice.Fenced(id.name, to.caller().client(), producer.client()));
         }
-        refuse(to, fenced(to));
+        refuse(to, fencedError(to));
     }
 
     /** The error for an older epoch, as far as the client knows it. */
-    static Errors fenced(Waiting to) {
+    static Errors fencedError(Waiting to) {
         TransactionRequest request = to.request();
         int knownFrom = request instanceof TransactionRequest.Init ? 4 : 2;
         // After this error, the producer that has sent a batch can abort and continue.

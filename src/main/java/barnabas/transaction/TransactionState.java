@@ -118,13 +118,13 @@ public record TransactionState(
     }
 
     /** Whether the open transaction was kept for a client with another identity (rule X46). */
-    boolean isKept() {
+    boolean isKeptPrepared() {
         return status == Status.ONGOING && nextProducerId != NONE;
     }
 
     /** Whether the client needs a new producer id before its epoch can be raised. */
     boolean isExhausted() {
-        return Identity.current(this).isLast();
+        return Identity.current(this).isExhausted();
     }
 
     /**
@@ -134,17 +134,18 @@ public record TransactionState(
      * @param continues whether this is the same producer as before (KIP-360)
      */
     TransactionState initialized(long spareProducerId, boolean continues, int newTimeoutMs, long nowMs) {
-        return raised(spareProducerId, continues, newTimeoutMs, Status.EMPTY, NONE, V1, Math.max(nowMs, lastUpdateMs));
+        return withBumpedEpoch(
+                spareProducerId, continues, newTimeoutMs, Status.EMPTY, NONE, V1, Math.max(nowMs, lastUpdateMs));
     }
 
     /** A transaction without partitions has ended. It needs no markers. */
     TransactionState endedEmpty(boolean commit, long spareProducerId, long nowMs) {
         Status ended = commit ? Status.COMPLETE_COMMIT : Status.COMPLETE_ABORT;
         long number = nextNumber(nowMs);
-        return raised(spareProducerId, true, timeoutMs, ended, number, V2, number);
+        return withBumpedEpoch(spareProducerId, true, timeoutMs, ended, number, V2, number);
     }
 
-    private TransactionState raised(
+    private TransactionState withBumpedEpoch(
             long spareProducerId,
             boolean continues,
             int newTimeoutMs,
@@ -173,7 +174,7 @@ public record TransactionState(
     }
 
     /** Partitions were added. If no transaction is open, this begins one. */
-    TransactionState with(Collection<TopicPartition> added, short version, long nowMs) {
+    TransactionState withPartitions(Collection<TopicPartition> added, short version, long nowMs) {
         boolean begins = status != Status.ONGOING;
         Set<TopicPartition> all = new LinkedHashSet<>(partitions);
         all.addAll(added);
@@ -198,7 +199,7 @@ public record TransactionState(
      * @param spareProducerId the next producer id if the current one {@link #isExhausted}. Otherwise {@link #NONE}
      * @param continues whether this is the same client as before
      */
-    TransactionState kept(long spareProducerId, boolean continues, int newTimeoutMs, long nowMs) {
+    TransactionState keepPrepared(long spareProducerId, boolean continues, int newTimeoutMs, long nowMs) {
         Identity before = Identity.current(this);
         Identity next = before.next(spareProducerId);
         return new TransactionState(
@@ -226,7 +227,7 @@ public record TransactionState(
      * @param spareProducerId the next producer id if the current one {@link #isExhausted}. Otherwise {@link #NONE}
      * @param continues whether the next identity belongs to the same client
      */
-    TransactionState endingRaised(
+    TransactionState endingWithBump(
             boolean commit, long spareProducerId, boolean continues, int newTimeoutMs, short version, long nowMs) {
         Identity before = Identity.current(this);
         return ending(

@@ -33,16 +33,16 @@ final class TransactionalId {
     private @Nullable TransactionState completed;
 
     /** When {@link #completed} has to be written. */
-    private long completeMs = Long.MAX_VALUE;
+    private long completeDueMs = Long.MAX_VALUE;
 
     /** The write that is under way. There is one at most. */
-    private @Nullable Write writing;
+    private @Nullable Write pendingWrite;
 
     /** The markers of the transaction that is ending. Null if none is missing. */
     @Nullable PendingMarkers markers;
 
     /** The request that has aborted the open transaction and gets the next identity when the markers are committed. */
-    @Nullable Waiting takingOver;
+    @Nullable Waiting pendingTakeover;
 
     /** The client that has initialized the producer. Null if it did so at a former coordinator. */
     @Nullable Caller producer;
@@ -51,7 +51,7 @@ final class TransactionalId {
     long connection = Caller.NO_CONNECTION;
 
     /** When the open transaction times out. */
-    long timeoutMs = Long.MAX_VALUE;
+    long deadlineMs = Long.MAX_VALUE;
 
     /** When the result of the last transaction was committed, and why it has ended. */
     long decidedMs;
@@ -73,20 +73,20 @@ final class TransactionalId {
     void replay(@Nullable TransactionState state) {
         stored = state;
         completed = null;
-        completeMs = Long.MAX_VALUE;
+        completeDueMs = Long.MAX_VALUE;
     }
 
     boolean isWriting() {
-        return writing != null;
+        return pendingWrite != null;
     }
 
     /** Whether the write that is under way may change the producer's identity or the result of the transaction. */
     boolean isDeciding() {
-        if (writing == null) {
+        if (pendingWrite == null) {
             return false;
         }
-        TransactionState next = written(writing);
-        return next == null || next.status() != Status.ONGOING || next.isKept();
+        TransactionState next = stateAfter(pendingWrite);
+        return next == null || next.status() != Status.ONGOING || next.isKeptPrepared();
     }
 
     /** The partitions of the open transaction. If it is ending, only those without a marker. */
@@ -99,11 +99,11 @@ final class TransactionalId {
     }
 
     /** Whether the id is being forgotten. */
-    boolean isLeaving() {
-        return writing != null && written(writing) == null;
+    boolean isBeingDeleted() {
+        return pendingWrite != null && stateAfter(pendingWrite) == null;
     }
 
-    private static @Nullable TransactionState written(Write write) {
+    private static @Nullable TransactionState stateAfter(Write write) {
         return write.records().get(write.records().size() - 1).state();
     }
 
@@ -118,24 +118,24 @@ final class TransactionalId {
         List<TransactionRecord> records = completed == null || completed.equals(next)
                 ? List.of(record)
                 : List.of(new TransactionRecord(name, completed), record);
-        writing = new Write(name, records, answersOnCommit);
-        out.write(writing);
+        pendingWrite = new Write(name, records, answersOnCommit);
+        out.write(pendingWrite);
     }
 
-    void written() {
-        writing = null;
+    void onWritten() {
+        pendingWrite = null;
     }
 
     /** Nothing was written. Whatever is due by itself gets another attempt later. */
-    void failed(long nowMs) {
-        writing = null;
-        timeoutMs = Math.max(timeoutMs, nowMs + RETRY_MS);
-        completeMs = Math.max(completeMs, nowMs + RETRY_MS);
+    void onWriteFailed(long nowMs) {
+        pendingWrite = null;
+        deadlineMs = Math.max(deadlineMs, nowMs + RETRY_MS);
+        completeDueMs = Math.max(completeDueMs, nowMs + RETRY_MS);
     }
 
     boolean isTakingOver(Waiting request) {
-        return takingOver != null
-                && takingOver.caller().ticket() == request.caller().ticket();
+        return pendingTakeover != null
+                && pendingTakeover.caller().ticket() == request.caller().ticket();
     }
 
     /** All markers are committed. The record about it follows later. */
@@ -143,7 +143,7 @@ final class TransactionalId {
         markers = null;
         if (stored != null) {
             completed = stored.completed(nowMs);
-            completeMs = nowMs + COMPLETE_WITHIN_MS;
+            completeDueMs = nowMs + COMPLETE_WITHIN_MS;
         }
     }
 
@@ -155,11 +155,11 @@ final class TransactionalId {
     }
 
     boolean isCompletedDue(long nowMs) {
-        return completeMs <= nowMs;
+        return completeDueMs <= nowMs;
     }
 
     long dueMs(long waitMaxMs) {
-        long due = Math.min(timeoutMs, completeMs);
+        long due = Math.min(deadlineMs, completeDueMs);
         if (isWriting()) {
             // The end of the write sets the timer again.
             due = Long.MAX_VALUE;

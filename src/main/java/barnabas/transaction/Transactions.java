@@ -73,7 +73,7 @@ public final class Transactions {
         for (TransactionalId id : ids.values()) {
             TransactionState state = id.state();
             if (state != null && state.status() == Status.ONGOING) {
-                id.timeoutMs = Math.max(timeoutMs(state, nowMs), nowMs + TIMEOUT_AFTER_TAKEOVER_MS);
+                id.deadlineMs = Math.max(deadlineMs(state, nowMs), nowMs + TIMEOUT_AFTER_TAKEOVER_MS);
             } else if (state != null && state.status().isPrepare()) {
                 id.decidedMs = nowMs;
                 sendMarkers(id, state, nowMs, out);
@@ -84,7 +84,7 @@ public final class Transactions {
     }
 
     /** The clock of a former coordinator may have been ahead. That must not give a transaction more time. */
-    private static long timeoutMs(TransactionState state, long nowMs) {
+    private static long deadlineMs(TransactionState state, long nowMs) {
         return state.isTwoPhaseCommit() ? Long.MAX_VALUE : Math.min(state.startMs(), nowMs) + state.timeoutMs();
     }
 
@@ -166,17 +166,17 @@ public final class Transactions {
         ids.put(id.name, id);
         TransactionState before = id.state();
         write.records().forEach(record -> id.replay(record.state()));
-        id.written();
+        id.onWritten();
         TransactionState state = id.state();
         if (state != null) {
-            applied(id, before, state, nowMs, out);
+            onTransition(id, before, state, nowMs, out);
         }
         decision(id, nowMs, out).advance();
         removeOrSchedule(id);
         return out.step();
     }
 
-    private void applied(
+    private void onTransition(
             TransactionalId id,
             @Nullable TransactionState before,
             TransactionState state,
@@ -184,9 +184,9 @@ public final class Transactions {
             StepBuilder out) {
         boolean wasOngoing = before != null && before.status() == Status.ONGOING;
         if (state.status() != Status.ONGOING) {
-            id.timeoutMs = Long.MAX_VALUE;
+            id.deadlineMs = Long.MAX_VALUE;
         } else if (before == null || !wasOngoing || before.timeoutMs() != state.timeoutMs()) {
-            id.timeoutMs = timeoutMs(state, nowMs);
+            id.deadlineMs = deadlineMs(state, nowMs);
         }
         if (state.status() == Status.ONGOING && !wasOngoing) {
             out.report(new Notice.Begun(id.name));
@@ -210,10 +210,10 @@ public final class Transactions {
         if (id == null) {
             return Step.NOTHING;
         }
-        id.failed(nowMs);
-        Waiting takingOver = id.takingOver;
+        id.onWriteFailed(nowMs);
+        Waiting takingOver = id.pendingTakeover;
         if (takingOver != null) {
-            id.takingOver = null;
+            id.pendingTakeover = null;
             id.waiting.remove(takingOver);
             out.answer(takingOver.caller().ticket(), takingOver.request().refused(error));
         }
@@ -238,7 +238,7 @@ public final class Transactions {
     }
 
     /** Handles the response of a partition's leader to a marker. Unless it is final, the marker is sent again later. */
-    public Step ended(End end, Errors result, long nowMs) {
+    public Step onMarkerResult(End end, Errors result, long nowMs) {
         TransactionalId id = ids.get(end.transactionalId());
         if (id == null) {
             return Step.NOTHING;
@@ -269,7 +269,7 @@ public final class Transactions {
 
     private void completeIfMarkersCommitted(TransactionalId id, long nowMs, StepBuilder out) {
         TransactionState state = id.state();
-        if (state != null && markers.areAllCommitted(id)) {
+        if (state != null && markers.removeIfAllCommitted(id)) {
             id.complete(nowMs);
             out.report(new Notice.Ended(id.name, state.status().isCommit(), nowMs - id.decidedMs));
             decision(id, nowMs, out).advance();
@@ -336,9 +336,9 @@ public final class Transactions {
         if (id.isWriting() || state == null) {
             return;
         }
-        if (id.timeoutMs <= nowMs) {
+        if (id.deadlineMs <= nowMs) {
             if (!new Endings(context(id, nowMs, out)).timeOut(state)) {
-                id.timeoutMs = nowMs + TransactionalId.RETRY_MS;
+                id.deadlineMs = nowMs + TransactionalId.RETRY_MS;
             }
         } else if (id.isCompletedDue(nowMs)) {
             id.writeCompleted(out);
@@ -350,7 +350,7 @@ public final class Transactions {
         while (!id.waiting.isEmpty() && id.waiting.element().sinceMs() <= sinceMs) {
             Waiting eldest = id.waiting.remove();
             if (id.isTakingOver(eldest)) {
-                id.takingOver = null;
+                id.pendingTakeover = null;
             }
             out.answer(eldest.caller().ticket(), eldest.request().refused(Errors.CONCURRENT_TRANSACTIONS));
         }

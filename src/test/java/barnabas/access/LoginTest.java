@@ -151,7 +151,7 @@ class LoginTest {
         assertThat(login.begin("PLAIN", false)).as("so soon").isEqualTo(Errors.ILLEGAL_SASL_STATE);
         nowNanos += TimeUnit.SECONDS.toNanos(60);
         assertThat(login.isOpen()).isFalse();
-        assertThat(login.isOver()).isTrue();
+        assertThat(login.needsReauth()).isTrue();
         assertThat(login.begin("PLAIN", false)).isEqualTo(Errors.NONE);
         login.evaluateToken(bytes("\0anna\0pears"));
         assertThat(login.isOpen()).isTrue();

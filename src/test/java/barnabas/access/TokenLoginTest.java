@@ -65,7 +65,7 @@ class TokenLoginTest {
         assertThat(login.sessionMs()).isBetween(1L, HOUR.toMillis());
         nowNanos += HOUR.toNanos();
         assertThat(login.isOpen()).isFalse();
-        assertThat(login.isOver()).isTrue();
+        assertThat(login.needsReauth()).isTrue();
     }
 
     @Test

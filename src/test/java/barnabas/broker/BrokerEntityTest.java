@@ -52,7 +52,7 @@ class BrokerEntityTest {
         }
 
         @Override
-        public void moved(TopicIdPartition partitionKey) {
+        public void markMoved(TopicIdPartition partitionKey) {
             moved.ref().tell(partitionKey);
         }
 

@@ -89,7 +89,7 @@ class BrokerServiceTest {
     void aRequestWithoutAnAnswerFailsAfterTheTimeout() {
         responders.put(TWO, KIT.spawn(Behaviors.ignore()));
 
-        assertThatThrownBy(service.within(Duration.ofMillis(10)).ask(TWO, Ask::new)::join)
+        assertThatThrownBy(service.withTimeout(Duration.ofMillis(10)).ask(TWO, Ask::new)::join)
                 .hasCauseInstanceOf(TimeoutException.class);
     }
 }

@@ -50,8 +50,8 @@ class ClockResponderTest {
         ClockWatch wrong = start(ONE, 7_200_000, TWO);
 
         Awaitility.await("the other broker has reported its time")
-                .until(() -> wrong.doubt().isPresent());
-        assertThat(wrong.doubt().get()).contains("2 hours ahead of that of broker 2");
+                .until(() -> wrong.checkForDoubt().isPresent());
+        assertThat(wrong.checkForDoubt().get()).contains("2 hours ahead of that of broker 2");
     }
 
     @Test

@@ -59,7 +59,7 @@ class ClockWatchTest {
         wrongMs = TEN_YEARS;
         assertThat(isTrusted()).isFalse();
         pass(Duration.ofSeconds(3));
-        assertThat(watch.doubt())
+        assertThat(watch.checkForDoubt())
                 .hasValueSatisfying(reason -> assertThat(reason).contains("3650 days ahead of"));
 
         wrongMs = 0;
@@ -120,7 +120,7 @@ class ClockWatchTest {
     @Test
     void aBrokerWaitsForTheFirstAnswerButNotForEver() {
         assertThat(isTrusted()).as("no broker has reported its time").isFalse();
-        assertThat(watch.doubt()).isEmpty();
+        assertThat(watch.checkForDoubt()).isEmpty();
 
         pass(ClockWatch.FIRST_ANSWER_MAX);
         assertThat(isTrusted()).as("brokers of an older release never answer").isTrue();
@@ -136,7 +136,7 @@ class ClockWatchTest {
             assertThat(isTrusted()).isFalse();
             pass(Duration.ofMinutes(1));
         }
-        assertThat(watch.doubt())
+        assertThat(watch.checkForDoubt())
                 .hasValueSatisfying(reason -> assertThat(reason).contains("broker 2", "broker 3"));
 
         wrongMs = 0;

@@ -88,7 +88,7 @@ class ClusterLeadersTest {
     void aLostBrokerWasAliveLatelyForSomeSeconds() {
         links.contacts.put(TWO, new ReplicationLinks.Contact(false, true, 1_000));
 
-        links.nowMs = 1_000 + ClusterLeaders.LATELY_MS - 1;
+        links.nowMs = 1_000 + ClusterLeaders.OFFLINE_GRACE_MS - 1;
         assertThat(leaders.isAlive(TWO)).isFalse();
         assertThat(leaders.wasAliveLately(TWO)).isTrue();
 

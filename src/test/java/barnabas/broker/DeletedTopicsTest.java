@@ -20,7 +20,7 @@ class DeletedTopicsTest {
                 (proxy, method, arguments) ->
                         CompletableFuture.completedFuture(List.of(Outcome.refused(ofController, ""))));
         return new DeletedTopics(controller)
-                .confirm("orders", ofMarker)
+                .ignoreIfDeleted("orders", ofMarker)
                 .toCompletableFuture()
                 .join();
     }

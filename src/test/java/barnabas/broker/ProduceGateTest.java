@@ -11,7 +11,7 @@ class ProduceGateTest {
     private final List<String> in = new ArrayList<>();
 
     private void enter(String request) {
-        gate.enter(() -> in.add(request));
+        gate.runOrQueue(() -> in.add(request));
     }
 
     @Test
@@ -23,7 +23,7 @@ class ProduceGateTest {
     @Test
     void waitingRequestsEnterBeforeNewOnes() {
         gate.close();
-        gate.enter(() -> {
+        gate.runOrQueue(() -> {
             in.add("first");
             enter("meanwhile");
         });

@@ -103,9 +103,9 @@ class ReplicaTargetsTest {
 
     @Test
     void anUnregisteredFounderVotesWithItsFirstDisk() {
-        Membership founders = new Membership(List.of(replica(1, 1), replica(2, 2), replica(3, 3)));
+        Membership initialVoters = new Membership(List.of(replica(1, 1), replica(2, 2), replica(3, 3)));
         register(3, 30);
-        assertThat(ReplicaTargets.ofMetadata(image, founders).voters())
+        assertThat(ReplicaTargets.ofMetadata(image, initialVoters).voters())
                 .containsExactly(replica(1, 1), replica(2, 2), replica(3, 30));
     }
 }

@@ -67,11 +67,11 @@ class OwnedPartitionTest {
     @Test
     void theEndIsReachedWhenTheChunkThatCrossesItIsRead() {
         OwnedPartition partition = halfRead(false);
-        partition.read();
+        partition.onChunkFinished();
         assertThat(partition.isReadToItsEnd()).isFalse();
         partition.onFetched(chunk(10, 0), 25);
         assertThat(partition.isReadToItsEnd()).isFalse();
-        partition.read();
+        partition.onChunkFinished();
         assertThat(partition.isReadToItsEnd()).isTrue();
     }
 

@@ -20,10 +20,10 @@ class SourceEndingTest {
 
     @Test
     void aSourceStaysUntilItIsAskedToLeaveAndThenLeavesOnce() {
-        assertThat(ending.shouldLeave(SETTLED)).isFalse();
+        assertThat(ending.tryLeave(SETTLED)).isFalse();
         ending.limitTo(Wait.FOR_RECORDS);
-        assertThat(ending.shouldLeave(SETTLED)).isTrue();
-        assertThat(ending.shouldLeave(SETTLED)).isFalse();
+        assertThat(ending.tryLeave(SETTLED)).isTrue();
+        assertThat(ending.tryLeave(SETTLED)).isFalse();
     }
 
     @Test
@@ -32,7 +32,7 @@ class SourceEndingTest {
         ending.stageEnded();
         staysQuiet();
 
-        assertThat(ending.shouldLeave(UNCOMMITTED)).isFalse();
+        assertThat(ending.tryLeave(UNCOMMITTED)).isFalse();
     }
 
     @Test
@@ -41,8 +41,8 @@ class SourceEndingTest {
         ending.stageEnded();
         staysQuiet();
 
-        assertThat(ending.shouldLeave(WITH_COMMITTER)).isFalse();
-        assertThat(ending.shouldLeave(UNCOMMITTED)).isTrue();
+        assertThat(ending.tryLeave(WITH_COMMITTER)).isFalse();
+        assertThat(ending.tryLeave(UNCOMMITTED)).isTrue();
     }
 
     @Test
@@ -50,7 +50,7 @@ class SourceEndingTest {
         ending.limitTo(Wait.FOR_COMMITTERS);
         staysQuiet();
 
-        assertThat(ending.shouldLeave(UNCOMMITTED)).isFalse();
+        assertThat(ending.tryLeave(UNCOMMITTED)).isFalse();
     }
 
     @Test
@@ -61,9 +61,9 @@ class SourceEndingTest {
         long second = ending.recordActivity();
 
         ending.stayedQuietSince(first);
-        assertThat(ending.shouldLeave(UNCOMMITTED)).isFalse();
+        assertThat(ending.tryLeave(UNCOMMITTED)).isFalse();
         ending.stayedQuietSince(second);
-        assertThat(ending.shouldLeave(UNCOMMITTED)).isTrue();
+        assertThat(ending.tryLeave(UNCOMMITTED)).isTrue();
     }
 
     @Test
@@ -71,7 +71,7 @@ class SourceEndingTest {
         ending.limitTo(Wait.FOR_NOTHING);
         ending.limitTo(Wait.FOR_RECORDS);
 
-        assertThat(ending.shouldLeave(COMMITTING)).isFalse();
-        assertThat(ending.shouldLeave(WITH_COMMITTER)).isTrue();
+        assertThat(ending.tryLeave(COMMITTING)).isFalse();
+        assertThat(ending.tryLeave(WITH_COMMITTER)).isTrue();
     }
 }

@@ -94,7 +94,7 @@ class BootstrapPromiseTest {
         answers("b");
         assertThat(look(0))
                 .isEqualTo(new BootstrapPromise.Wait("waits for a first response from the seeds [log-c:8558]"));
-        assertThat(a.seedsToProbe(0)).containsExactly("log-c:8558");
+        assertThat(a.takeSeedsToProbe(0)).containsExactly("log-c:8558");
         a.onSeedRefused("log-c:8558");
         assertThat(look(1)).isInstanceOf(Ask.class);
     }

@@ -113,7 +113,7 @@ final class FormingSimulation {
             if (decided) {
                 return;
             }
-            List<String> doubtful = promise.seedsToProbe(nowMs());
+            List<String> doubtful = promise.takeSeedsToProbe(nowMs());
             for (int seed = 0; seed < size; seed++) {
                 probe(seed, doubtful.contains(name(seed)));
             }

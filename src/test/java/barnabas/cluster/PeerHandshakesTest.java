@@ -39,7 +39,7 @@ class PeerHandshakesTest {
         private void join(Side other) {
             if (!joined) {
                 joined = true;
-                introductions.formed();
+                introductions.markFormed();
                 introduceTo(other);
             }
         }

@@ -18,7 +18,7 @@ class ProducerIdsTest {
 
     @Test
     void aBlockIsRequestedBeforeTheFirstProducerNeedsIt() {
-        ids.prepare();
+        ids.prefetch();
         asked.get(0).complete(block(5000));
 
         assertThat(next()).isEqualTo(new ProducerId(Errors.NONE, 5000));
@@ -28,7 +28,7 @@ class ProducerIdsTest {
 
     @Test
     void theNextBlockIsRequestedOnceAndInAdvance() {
-        ids.prepare();
+        ids.prefetch();
         asked.get(0).complete(block(0));
         for (int i = 0; i < 1000 - ProducerIds.LEFT_MIN; i++) {
             next();

@@ -11,6 +11,7 @@ public final class RequestEvents {
     /** The event of a refused {@link ControllerRequest}. */
     public static Event refused(Object request) {
         ControllerAnswer answer = new ControllerAnswer.Refused(Outcome.refused(Errors.POLICY_VIOLATION, "text"));
-        return MetadataEvents.refused((ControllerRequest) request, answer, 0).get(0);
+        return MetadataEvents.refusalEvents((ControllerRequest) request, answer, 0)
+                .get(0);
     }
 }

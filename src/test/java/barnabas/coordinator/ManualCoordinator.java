@@ -34,7 +34,7 @@ public final class ManualCoordinator {
     }
 
     public @Nullable Duration newlyDue() {
-        return runtime.newlyDue();
+        return runtime.updateTimer();
     }
 
     public void onTime() {

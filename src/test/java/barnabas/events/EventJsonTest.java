@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class EventJsonTest {
     @Test
     void anEventIsOneLineWithoutEmptyFields() {
-        KeptEvent kept = new KeptEvent(
+        StoredEvent stored = new StoredEvent(
                 17,
                 1,
                 Event.of(EventKind.LEADER_ELECTED, 1_000, "broker 2 does not answer")
@@ -15,13 +15,13 @@ class EventJsonTest {
                         .took(12)
                         .with("epoch", 5));
 
-        assertThat(EventJson.encode(kept))
+        assertThat(EventJson.encode(stored))
                 .isEqualTo(
                         "{\"sequence\":17,\"time\":\"1970-01-01T00:00:01Z\",\"broker\":1,\"kind\":\"leader-elected\","
                                 + "\"topic\":\"orders\",\"partition\":3,\"cause\":\"broker 2 does not answer\",\"tookMs\":12,"
                                 + "\"details\":{\"epoch\":\"5\"}}");
-        assertThat(EventJson.decode(EventJson.encode(kept))).contains(kept);
-        assertThat(EventJson.encode(new KeptEvent(1, 1, Event.of(EventKind.BROKER_STOPPING, 0, "a signal"))))
+        assertThat(EventJson.decode(EventJson.encode(stored))).contains(stored);
+        assertThat(EventJson.encode(new StoredEvent(1, 1, Event.of(EventKind.BROKER_STOPPING, 0, "a signal"))))
                 .isEqualTo(
                         "{\"sequence\":1,\"time\":\"1970-01-01T00:00:00Z\",\"broker\":1,\"kind\":\"broker-stopping\","
                                 + "\"cause\":\"a signal\"}");

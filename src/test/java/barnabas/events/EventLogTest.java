@@ -30,17 +30,17 @@ class EventLogTest {
     @Test
     void eventsSurviveARestartAndTheirNumbersContinue() {
         try (EventLog log = open(MIB)) {
-            log.tell(elected(1));
-            log.tell(elected(2));
+            log.emit(elected(1));
+            log.emit(elected(2));
         }
         try (EventLog log = open(MIB)) {
-            log.tell(elected(3));
+            log.emit(elected(3));
             await(log, 3);
 
             assertThat(log.find(EventFilter.last(10)).events())
-                    .extracting(KeptEvent::sequence)
+                    .extracting(StoredEvent::sequence)
                     .containsExactly(1L, 2L, 3L);
-            assertThat(log.find(EventFilter.last(10)).events().get(0)).isEqualTo(new KeptEvent(1, 7, elected(1)));
+            assertThat(log.find(EventFilter.last(10)).events().get(0)).isEqualTo(new StoredEvent(1, 7, elected(1)));
         }
     }
 
@@ -55,15 +55,15 @@ class EventLogTest {
     @Test
     void anIncompleteLineIsCutOffAfterACrash() throws IOException {
         try (EventLog log = open(MIB)) {
-            log.tell(elected(1));
+            log.emit(elected(1));
         }
         Files.writeString(files().get(0), "{\"sequence\":2,\"ti", StandardOpenOption.APPEND);
         try (EventLog log = open(MIB)) {
-            log.tell(elected(2));
+            log.emit(elected(2));
             await(log, 2);
 
             assertThat(log.find(EventFilter.last(10)).events())
-                    .extracting(kept -> kept.event().partition())
+                    .extracting(stored -> stored.event().partition())
                     .containsExactly(1, 2);
         }
         assertThat(Files.readString(files().get(0)).lines()).hasSize(2);
@@ -75,11 +75,11 @@ class EventLogTest {
             int told = 0;
             while (told < 8000) {
                 for (int i = 0; i < 1000; i++) {
-                    log.tell(elected(++told));
+                    log.emit(elected(++told));
                 }
                 await(log, told);
             }
-            List<KeptEvent> kept = log.find(EventFilter.last(100_000)).events();
+            List<StoredEvent> kept = log.find(EventFilter.last(100_000)).events();
 
             assertThat(kept.get(kept.size() - 1).sequence()).isEqualTo(8000);
             assertThat(kept.get(0).sequence()).isGreaterThan(1);
@@ -96,7 +96,7 @@ class EventLogTest {
     void aFollowerGetsTheFirstEventsAfterItsPosition() {
         try (EventLog log = open(MIB)) {
             for (int i = 1; i <= 3000; i++) {
-                log.tell(elected(i));
+                log.emit(elected(i));
             }
             await(log, 3000);
 
@@ -113,10 +113,10 @@ class EventLogTest {
     @Test
     void aFilterSelectsEvents() {
         try (EventLog log = open(MIB)) {
-            log.tell(elected(1));
-            log.tell(Event.of(EventKind.REBALANCE, 5000, "a member joined").ofGroup("kitchen"));
-            log.tell(Event.of(EventKind.LEADER_RESIGNED, 6000, "it stops").at("orders", 1));
-            log.tell(elected(2));
+            log.emit(elected(1));
+            log.emit(Event.of(EventKind.REBALANCE, 5000, "a member joined").ofGroup("kitchen"));
+            log.emit(Event.of(EventKind.LEADER_RESIGNED, 6000, "it stops").at("orders", 1));
+            log.emit(elected(2));
             await(log, 4);
 
             assertThat(sequences(log, new EventFilter("orders", 1, null, Set.of(), 0, -1, 10)))
@@ -135,15 +135,15 @@ class EventLogTest {
     void repeatedEventsAreCountedAndHideNoOthers() {
         try (EventLog log = open(MIB)) {
             for (int i = 0; i < 100_000; i++) {
-                log.tell(Event.of(EventKind.REQUEST_REFUSED, now.get(), "NOT_LEADER: epoch " + i)
+                log.emit(Event.of(EventKind.REQUEST_REFUSED, now.get(), "NOT_LEADER: epoch " + i)
                         .at("orders", 1));
             }
-            log.tell(elected(1));
+            log.emit(elected(1));
             await(log, 2);
             now.addAndGet(Repetitions.WINDOW_MS);
             await(log, 3);
 
-            List<KeptEvent> kept = log.find(EventFilter.last(10)).events();
+            List<StoredEvent> kept = log.find(EventFilter.last(10)).events();
             assertThat(kept)
                     .extracting(event -> event.event().kind())
                     .containsExactly(EventKind.REQUEST_REFUSED, EventKind.LEADER_ELECTED, EventKind.REQUEST_REFUSED);
@@ -161,10 +161,10 @@ class EventLogTest {
             return Instant.ofEpochMilli(now.get());
         };
         try (EventLog log = EventLog.open(folder, 7, 16 * MIB, stuck)) {
-            log.tell(elected(1));
+            log.emit(elected(1));
             assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
             for (int i = 0; i < EventLog.QUEUED_MAX + 5; i++) {
-                log.tell(elected(2));
+                log.emit(elected(2));
             }
             goOn.countDown();
             EventFilter lost = new EventFilter(null, -1, null, Set.of(EventKind.EVENTS_LOST), 0, -1, 10);
@@ -173,7 +173,7 @@ class EventLogTest {
 
             assertThat(log.find(lost).events())
                     .singleElement()
-                    .satisfies(kept -> assertThat(kept.event().details()).containsEntry("times", "5"));
+                    .satisfies(stored -> assertThat(stored.event().details()).containsEntry("times", "5"));
         }
     }
 
@@ -189,7 +189,7 @@ class EventLogTest {
     void hostileTextIsShortenedAndStaysOnOneLine() throws IOException {
         String script = "</script>\n\"\u0000\u2028" + "x".repeat(100_000);
         try (EventLog log = open(MIB)) {
-            log.tell(Event.of(EventKind.REQUEST_REFUSED, 1, script).at(script).with("clientId", script));
+            log.emit(Event.of(EventKind.REQUEST_REFUSED, 1, script).at(script).with("clientId", script));
             await(log, 1);
 
             Event kept = log.find(EventFilter.last(1)).events().get(0).event();
@@ -201,7 +201,7 @@ class EventLogTest {
     }
 
     private static List<Long> sequences(EventLog log, EventFilter filter) {
-        return log.find(filter).events().stream().map(KeptEvent::sequence).toList();
+        return log.find(filter).events().stream().map(StoredEvent::sequence).toList();
     }
 
     private static void await(EventLog log, long end) {

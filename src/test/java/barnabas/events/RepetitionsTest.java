@@ -10,46 +10,46 @@ class RepetitionsTest {
 
     @Test
     void causesThatDifferOnlyInNumbersAreTheSame() {
-        assertThat(repetitions.isFirst(refused(0, "connections=10 limit reached")))
+        assertThat(repetitions.admit(refused(0, "connections=10 limit reached")))
                 .isTrue();
-        assertThat(repetitions.isFirst(refused(5, "connections=11 limit reached")))
+        assertThat(repetitions.admit(refused(5, "connections=11 limit reached")))
                 .isFalse();
-        assertThat(repetitions.isFirst(refused(6, "it is too large"))).isTrue();
+        assertThat(repetitions.admit(refused(6, "it is too large"))).isTrue();
     }
 
     @Test
     void anEventWithoutRepetitionsIsNotReportedAgain() {
-        repetitions.isFirst(refused(0, "once"));
-        repetitions.isFirst(refused(0, "twice"));
-        repetitions.isFirst(refused(0, "twice"));
+        repetitions.admit(refused(0, "once"));
+        repetitions.admit(refused(0, "twice"));
+        repetitions.admit(refused(0, "twice"));
 
-        assertThat(repetitions.dueSummaries(Repetitions.WINDOW_MS - 1)).isEmpty();
-        assertThat(repetitions.dueSummaries(Repetitions.WINDOW_MS))
+        assertThat(repetitions.takeSummaries(Repetitions.WINDOW_MS - 1)).isEmpty();
+        assertThat(repetitions.takeSummaries(Repetitions.WINDOW_MS))
                 .singleElement()
                 .satisfies(event -> {
                     assertThat(event.cause()).isEqualTo("twice");
                     assertThat(event.details()).containsEntry("times", "1");
                     assertThat(event.tookMs()).isEqualTo(Repetitions.WINDOW_MS);
                 });
-        assertThat(repetitions.isFirst(refused(Repetitions.WINDOW_MS, "twice"))).isTrue();
+        assertThat(repetitions.admit(refused(Repetitions.WINDOW_MS, "twice"))).isTrue();
     }
 
     @Test
     void tooManyDifferentCausesAreCountedTogether() {
         for (int i = 0; i < Repetitions.KEYS_MAX; i++) {
-            assertThat(repetitions.isFirst(refused(0, "z" + "x".repeat(i % 100) + "y".repeat(i / 100))))
+            assertThat(repetitions.admit(refused(0, "z" + "x".repeat(i % 100) + "y".repeat(i / 100))))
                     .isTrue();
         }
-        assertThat(repetitions.isFirst(refused(0, "one more"))).isTrue();
-        assertThat(repetitions.isFirst(refused(0, "and another"))).isFalse();
+        assertThat(repetitions.admit(refused(0, "one more"))).isTrue();
+        assertThat(repetitions.admit(refused(0, "and another"))).isFalse();
     }
 
     @Test
     void failedLoginsOfDifferentAddressesAreCountedSeparately() throws Exception {
         for (String address : new String[] {"192.0.2.1", "192.0.2.2"}) {
             Event event = FailedLogin.event("kafka", InetAddress.getByName(address), "wrong password");
-            assertThat(repetitions.isFirst(event)).isTrue();
-            assertThat(repetitions.isFirst(event)).isFalse();
+            assertThat(repetitions.admit(event)).isTrue();
+            assertThat(repetitions.admit(event)).isFalse();
         }
     }
 
@@ -65,8 +65,8 @@ class RepetitionsTest {
             "User:app2 was refused READ on TOPIC 'orders-2'"
         }) {
             Event event = Event.of(EventKind.ACCESS_DENIED, 0, cause);
-            assertThat(repetitions.isFirst(event)).as(cause).isTrue();
-            assertThat(repetitions.isFirst(event)).isFalse();
+            assertThat(repetitions.admit(event)).as(cause).isTrue();
+            assertThat(repetitions.admit(event)).isFalse();
         }
     }
 }

@@ -42,31 +42,31 @@ class ByteBudgetTest {
     @Test
     void aConnectionThatHasToWaitIsWokenWhenBytesAreReleased() {
         budget.acquire(75);
-        assertThat(budget.mayRead(one, false)).isFalse();
+        assertThat(budget.admitReader(one, false)).isFalse();
         budget.release(1);
         assertThat(one.wakes).isEqualTo(1);
-        assertThat(budget.mayRead(one, false)).isTrue();
+        assertThat(budget.admitReader(one, false)).isTrue();
     }
 
     @Test
     void oneIncompleteRequestAtATimeIsReadToItsEnd() {
         budget.acquire(75);
-        assertThat(budget.mayRead(one, true)).isTrue();
-        assertThat(budget.mayRead(two, true)).isFalse();
-        assertThat(budget.mayRead(one, true)).isTrue();
+        assertThat(budget.admitReader(one, true)).isTrue();
+        assertThat(budget.admitReader(two, true)).isFalse();
+        assertThat(budget.admitReader(one, true)).isTrue();
         budget.requestBegan(one, 20, 0);
         assertThat(two.wakes).isEqualTo(1);
-        assertThat(budget.mayRead(two, true)).isTrue();
+        assertThat(budget.admitReader(two, true)).isTrue();
     }
 
     @Test
     void theNextOneHasToWaitWhileCompleteRequestsUseAQuarterOfTheBudget() {
         budget.acquire(120);
         budget.requestBegan(one, 25, 0);
-        assertThat(budget.mayRead(two, true)).isFalse();
+        assertThat(budget.admitReader(two, true)).isFalse();
         budget.requestEnded(25);
         assertThat(two.wakes).isEqualTo(1);
-        assertThat(budget.mayRead(two, true)).isTrue();
+        assertThat(budget.admitReader(two, true)).isTrue();
     }
 
     @Test
@@ -77,7 +77,7 @@ class ByteBudgetTest {
         for (int now = 0; now < 100; now++) {
             for (Counting client : clients) {
                 int bytes = received.getOrDefault(client, 0);
-                while (bytes < requestBytes - 1 && budget.mayRead(client, bytes > 0)) {
+                while (bytes < requestBytes - 1 && budget.admitReader(client, bytes > 0)) {
                     budget.acquire(1);
                     bytes++;
                 }
@@ -91,17 +91,17 @@ class ByteBudgetTest {
     @Test
     void aConnectionIsOverdueWhenItsRequestKeepsOthersWaiting() {
         budget.acquire(75);
-        assertThat(budget.mayRead(one, true)).isTrue();
+        assertThat(budget.admitReader(one, true)).isTrue();
         assertThat(budget.overdueWaiter(0, TIMEOUT)).isNull();
         assertThat(budget.overdueWaiter(100, TIMEOUT)).as("nobody waits").isNull();
-        assertThat(budget.mayRead(two, true)).isFalse();
+        assertThat(budget.admitReader(two, true)).isFalse();
         assertThat(budget.overdueWaiter(100, TIMEOUT)).isNull();
         assertThat(budget.overdueWaiter(109, TIMEOUT)).isNull();
         assertThat(budget.overdueWaiter(110, TIMEOUT)).isSameAs(one);
 
         budget.onRequestComplete(one);
         assertThat(two.wakes).isEqualTo(1);
-        assertThat(budget.mayRead(one, true)).isFalse();
+        assertThat(budget.admitReader(one, true)).isFalse();
         assertThat(budget.overdueWaiter(111, TIMEOUT))
                 .as("each has the same time")
                 .isNull();

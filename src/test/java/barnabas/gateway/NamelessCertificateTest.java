@@ -47,8 +47,8 @@ class NamelessCertificateTest {
     static void createCertificates() throws Exception {
         Authority authority = new Authority(folder.resolve("certs"));
         authority.create();
-        Path user = authority.user("mallory");
-        Path broker = authority.broker(1, List.of("127.0.0.1"), "barnabas-broker");
+        Path user = authority.issueForUser("mallory");
+        Path broker = authority.issueForBroker(1, List.of("127.0.0.1"), "barnabas-broker");
         certificates = new PortCertificates(
                 LiveCertificates.read(new CertificateFiles(
                         broker.resolve("certificate.pem"), broker.resolve("key.pem"), "", authority.certificate(), "")),

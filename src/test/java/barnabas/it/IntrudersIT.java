@@ -45,9 +45,9 @@ class IntrudersIT {
     static void start() throws Exception {
         authority = new Authority(dir.resolve("certs"));
         authority.create();
-        admin = authority.user("admin");
+        admin = authority.issueForUser("admin");
         closed = BrokerProcess.create()
-                .with(tls(authority.broker(1, List.of("127.0.0.1"), NAME)))
+                .with(tls(authority.issueForBroker(1, List.of("127.0.0.1"), NAME)))
                 .with("kafka { protocol = SSL, client-certificates = required }")
                 .with("security { exposed = refuse, super-users = [\"User:CN=admin\"] }")
                 .start();
@@ -122,7 +122,7 @@ class IntrudersIT {
 
     @Test
     void aBrokerWithTheCertificateOfAUserJoinsNothing() throws Exception {
-        BrokerProcess intruder = intrude(3, tls(authority.user("alice")));
+        BrokerProcess intruder = intrude(3, tls(authority.issueForUser("alice")));
         awaitFailedLogin("its certificate is not that of broker-id=3");
         requireAlone(intruder);
     }
@@ -131,14 +131,14 @@ class IntrudersIT {
     void aBrokerWithACertificateOfAnotherCaJoinsNothing() throws Exception {
         Authority other = new Authority(dir.resolve("other"));
         other.create();
-        BrokerProcess intruder = intrude(4, tls(other.broker(4, List.of("127.0.0.1"), NAME)));
+        BrokerProcess intruder = intrude(4, tls(other.issueForBroker(4, List.of("127.0.0.1"), NAME)));
         awaitFailedLogin("the certificate is not valid: PKIX");
         requireAlone(intruder);
     }
 
     @Test
     void aBrokerCannotSpeakForAnotherOnTheLinks() throws Exception {
-        intrude(6, tls(authority.broker(5, List.of("127.0.0.1"), NAME)));
+        intrude(6, tls(authority.issueForBroker(5, List.of("127.0.0.1"), NAME)));
         awaitFailedLogin("its certificate is not that of broker-id=6");
         assertThat(closed.log()).doesNotContain(" session=");
     }

@@ -76,9 +76,9 @@ class RenewalIT {
     private void startBrokers() throws IOException {
         authority = new Authority(dir.resolve("certs"));
         authority.create();
-        client = authority.user("admin").resolve("client.properties");
+        client = authority.issueForUser("admin").resolve("client.properties");
         for (int id = 1; id <= 3; id++) {
-            authority.broker(id, List.of("127.0.0.1"), NAME);
+            authority.issueForBroker(id, List.of("127.0.0.1"), NAME);
             BrokerProcess broker = BrokerProcess.create();
             Path own = Files.createDirectory(broker.folder().resolve("tls"));
             broker.with("broker-id = " + id)

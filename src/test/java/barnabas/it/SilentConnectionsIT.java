@@ -28,7 +28,7 @@ class SilentConnectionsIT {
     private Path dir;
 
     private static BrokerProcess secured(int id, Authority authority) throws IOException {
-        Path own = authority.broker(id, List.of("127.0.0.1"), "barnabas-broker");
+        Path own = authority.issueForBroker(id, List.of("127.0.0.1"), "barnabas-broker");
         return BrokerProcess.create()
                 .heap("-Xmx256m")
                 .with("broker-id = " + id)
@@ -55,7 +55,7 @@ class SilentConnectionsIT {
     void theBrokerStaysReadyAndAnotherOneJoinsIt() throws Exception {
         Authority authority = new Authority(dir.resolve("certs"));
         authority.create();
-        Path admin = authority.user("admin");
+        Path admin = authority.issueForUser("admin");
         try (BrokerProcess one = secured(1, authority).start();
                 BrokerProcess two = secured(2, authority);
                 SilentConnections silent = new SilentConnections()) {

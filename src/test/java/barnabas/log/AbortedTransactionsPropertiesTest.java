@@ -133,7 +133,7 @@ class AbortedTransactionsPropertiesTest {
             Checkpoint sent =
                     new Checkpoint(log.position(), 1, producers.snapshot().below(log.endOffset()));
             CheckpointFile.delete(folder);
-            log.beginAnew(new LogOrigin(sent.position(), List.of()));
+            log.reset(new LogOrigin(sent.position(), List.of()));
             CheckpointFile.write(folder, sent);
             recover();
         }

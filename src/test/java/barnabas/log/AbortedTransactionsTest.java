@@ -133,7 +133,7 @@ class AbortedTransactionsTest {
     void aFollowerThatBeginsLaterHasTheSameRows() throws IOException {
         append(Transactional.batch(0, 1, 0, 2));
         Checkpoint sent = new Checkpoint(log.position(), 1, producers.snapshot());
-        log.beginAnew(new LogOrigin(sent.position(), List.of()));
+        log.reset(new LogOrigin(sent.position(), List.of()));
         CheckpointFile.write(folder, sent);
         producers = Transactional.recover(log, folder);
         append(Transactional.batch(2, 1, 2, 1), Transactional.marker(3, 1, false));
@@ -203,7 +203,7 @@ class AbortedTransactionsTest {
     void aMissingIndexNeverLooksLikeNoAbortedTransaction() throws IOException {
         appendTransactions();
         Transactional.checkpoint(log, folder, producers);
-        log.rest();
+        log.releaseFiles();
         Files.delete(folder.resolve(INDEX));
         assertThatThrownBy(this::all).isInstanceOf(DamagedLogException.class).hasMessageContaining(INDEX);
     }

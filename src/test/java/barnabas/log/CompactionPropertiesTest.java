@@ -398,7 +398,7 @@ class CompactionPropertiesTest {
                     case 1 -> world.reopen();
                     case 2, 3, 4 -> world.clean(world.log::replace);
                     case 5 -> world.crashInSwap();
-                    case 6 -> world.log.dueStart(world.nowMs, 0);
+                    case 6 -> world.log.prepareRetention(world.nowMs, 0);
                     case 7 -> Transactional.checkpoint(world.log, world.folder, world.producers);
                     default -> world.append();
                 }

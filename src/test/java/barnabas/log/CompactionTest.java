@@ -338,14 +338,14 @@ class CompactionTest {
         LogView before = log.view();
         List<String> records = Compaction.records(before);
         Compaction.clean(log, log.endOffset(), NOW);
-        log.rest(); // closes the old files, so that the read opens them again
+        log.releaseFiles(); // closes the old files, so that the read opens them again
         assertThat(Compaction.records(before)).isEqualTo(records).hasSize(3);
         assertThat(before.offsetForTimestamp(0, 3)).isEqualTo(Optional.of(new OffsetAtTime(0, NOW)));
 
-        log.dueStart(NOW, 3);
-        log.dueStart(NOW + CleanerState.DELETE_DELAY.toMillis() - 1, 3);
+        log.prepareRetention(NOW, 3);
+        log.prepareRetention(NOW + CleanerState.DELETE_DELAY.toMillis() - 1, 3);
         assertThat(Compaction.records(before)).hasSize(3);
-        log.dueStart(NOW + CleanerState.DELETE_DELAY.toMillis(), 3);
+        log.prepareRetention(NOW + CleanerState.DELETE_DELAY.toMillis(), 3);
         assertThat(LogFolder.files(folder.resolve("p"))).noneMatch(name -> name.endsWith(SegmentSwap.DELETED));
         assertThat(Compaction.records(log.view())).containsExactly("1 a=2", "2 b=1");
     }
@@ -368,7 +368,7 @@ class CompactionTest {
                 pass,
                 bytes -> {
                     if (moved[0]++ == 3) {
-                        log.beginAnew(new LogOrigin(new Position(1, 50), List.of()));
+                        log.reset(new LogOrigin(new Position(1, 50), List.of()));
                     }
                 },
                 log::replace);

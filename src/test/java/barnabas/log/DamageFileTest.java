@@ -106,7 +106,7 @@ class DamageFileTest {
         byte[] held = fill();
         DamageFile.write(folder(), true, 4711);
         try (PartitionLog log = open(LogStart.NEW)) {
-            log.beginAnew(new LogOrigin(new Position(3, 40), List.of()));
+            log.reset(new LogOrigin(new Position(3, 40), List.of()));
             assertThat(log.startOffset()).isEqualTo(40);
         }
         assertThat(Files.readAllBytes(folder().resolve("damaged-4711").resolve(FIRST)))

@@ -36,7 +36,7 @@ class FlushLogThreadsTest extends FlushLogFixture {
                     ChannelFile::open,
                     threads.frames(),
                     threads::later,
-                    threads::sideBySide,
+                    threads::runInParallel,
                     new Random(1),
                     threads::stop),
             doubts,
@@ -63,7 +63,9 @@ class FlushLogThreadsTest extends FlushLogFixture {
     private ByteBuffer appendAndWait(PartitionLog log, int valueBytes) throws Exception {
         ByteBuffer batch = Batches.batch(log.endOffset(), 0, 1, valueBytes);
         log.append(new ByteBuffer[] {batch.duplicate()}, log.endOffset());
-        assertThat(flusher.secure(log, log.endOffset()).toCompletableFuture().get())
+        assertThat(flusher.makeDurable(log, log.endOffset())
+                        .toCompletableFuture()
+                        .get())
                 .isEqualTo(log.endOffset());
         return batch;
     }
@@ -97,7 +99,7 @@ class FlushLogThreadsTest extends FlushLogFixture {
             if (random.nextInt(30) == 0) {
                 // The flush thread copies this batch while it is cut.
                 log.append(Batches.one(log.endOffset(), 0, 1, 100), log.endOffset());
-                flusher.secure(log, log.endOffset());
+                flusher.makeDurable(log, log.endOffset());
                 batches.remove(batches.size() - 1);
                 log.truncateTo(batches.size());
             }
@@ -138,6 +140,6 @@ class FlushLogThreadsTest extends FlushLogFixture {
             begun.countDown();
             await().until(() -> begun.getCount() == 0);
         };
-        assertThatNoException().isThrownBy(() -> threads.sideBySide(List.of(waitsForTheOther, waitsForTheOther)));
+        assertThatNoException().isThrownBy(() -> threads.runInParallel(List.of(waitsForTheOther, waitsForTheOther)));
     }
 }

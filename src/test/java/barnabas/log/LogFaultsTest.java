@@ -145,12 +145,12 @@ class LogFaultsTest {
     @Test
     void aFullDiskIsRecognizedByItsFreeSpaceIfTheMessageIsTranslated() {
         IOException german = new IOException("Auf dem Gerät ist kein Speicherplatz mehr verfügbar");
-        assertThat(DiskFullException.isReason(german, diskOf(1 << 30, 0), 0)).isTrue();
-        assertThat(DiskFullException.isReason(german, diskOf(1 << 30, 1 << 20), 2 << 20))
+        assertThat(DiskFullException.isCauseOf(german, diskOf(1 << 30, 0), 0)).isTrue();
+        assertThat(DiskFullException.isCauseOf(german, diskOf(1 << 30, 1 << 20), 2 << 20))
                 .isTrue();
-        assertThat(DiskFullException.isReason(german, diskOf(1 << 30, 1 << 20), 0))
+        assertThat(DiskFullException.isCauseOf(german, diskOf(1 << 30, 1 << 20), 0))
                 .isFalse();
-        assertThat(DiskFullException.isReason(german, diskOf(0, 0), 0))
+        assertThat(DiskFullException.isCauseOf(german, diskOf(0, 0), 0))
                 .as("a file system that does not report its size")
                 .isFalse();
     }

@@ -118,7 +118,7 @@ class LogModelTest {
                                 batch -> BatchHeader.read(batch, 0).lastOffset() < model.start);
                     }
                     case 5 -> model.epoch++;
-                    case 6 -> log.rest();
+                    case 6 -> log.releaseFiles();
                     default -> append(log, model, random);
                 }
                 check(log, model, random);

@@ -83,7 +83,7 @@ class LogOriginTest {
         try (PartitionLog log = open()) {
             fill(log, 20, 2);
             LogView before = log.view();
-            log.beginAnew(origin);
+            log.reset(origin);
             assertThat(log.position()).isEqualTo(origin.position());
             assertThat(log.startOffset()).isEqualTo(1_000);
             // A reader of the old log finds nothing, and never gets bytes of the new log.

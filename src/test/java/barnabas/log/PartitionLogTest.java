@@ -338,9 +338,9 @@ class PartitionLogTest {
             fill(log, 2, 1); // the first batch has the timestamp 1002
         }
         try (PartitionLog log = open(options, new LogStart(0, 6))) {
-            log.dueStart(6_001, 6);
+            log.prepareRetention(6_001, 6);
             assertThat(log.view().activeSegment().baseOffset()).isZero();
-            log.dueStart(6_002, 6);
+            log.prepareRetention(6_002, 6);
             assertThat(log.view().activeSegment().baseOffset()).isEqualTo(6);
         }
     }

@@ -148,7 +148,7 @@ class RaftControlBatchesTest {
     void electionsDoNotDelayRetention() throws IOException {
         records(3);
         elections(2);
-        assertThat(log.dueStart(1_002 + RETENTION_MS, log.endOffset())).isZero();
-        assertThat(log.dueStart(1_003 + RETENTION_MS, log.endOffset())).isEqualTo(5);
+        assertThat(log.prepareRetention(1_002 + RETENTION_MS, log.endOffset())).isZero();
+        assertThat(log.prepareRetention(1_003 + RETENTION_MS, log.endOffset())).isEqualTo(5);
     }
 }

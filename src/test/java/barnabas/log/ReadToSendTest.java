@@ -201,7 +201,7 @@ class ReadToSendTest {
     @Test
     void afterAResetOldBytesAreNotReadFromTheNewFiles() throws IOException {
         WireBytes.InFile left = ((ReadResult.InFile) log.view().readToSend(0, MAX, END, true)).batches();
-        log.beginAnew(new LogOrigin(Position.START, List.of()));
+        log.reset(new LogOrigin(Position.START, List.of()));
         while (log.endOffset() < END) {
             log.append(Batches.one(log.endOffset(), 0, 1, 700), log.endOffset());
         }

@@ -8,7 +8,7 @@ final class Retained {
 
     /** Deletes the oldest segments by age and size. Returns the log's new start. */
     static long apply(PartitionLog log, long nowMs, long highWatermark) throws IOException {
-        log.advanceStart(log.dueStart(nowMs, highWatermark));
+        log.advanceStart(log.prepareRetention(nowMs, highWatermark));
         return log.startOffset();
     }
 }

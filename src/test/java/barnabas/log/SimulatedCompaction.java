@@ -44,7 +44,7 @@ public final class SimulatedCompaction {
         for (int index = 0; index < batches.size(); index++) {
             ByteBuffer batch = batches.get(index);
             BatchHeader header = BatchHeader.read(batch, batch.position());
-            ByteBuffer rest = retained.of(
+            ByteBuffer rest = retained.filter(
                     header, batch.duplicate(), abortedBatches.contains(header), index == batches.size() - 1);
             if (rest != null) {
                 left.add(rest);

@@ -153,7 +153,7 @@ final class SimulatedLog {
         cuts++;
         recorded = 0;
         expected.movingStart(to);
-        log.beginAnew(new LogOrigin(new Position(EPOCH, to), List.of()));
+        log.reset(new LogOrigin(new Position(EPOCH, to), List.of()));
         expected.deletedBelow(to);
         committed = to;
     }
@@ -162,8 +162,9 @@ final class SimulatedLog {
     void deleteOldest() throws IOException {
         long safe = log.safeOffset();
         log.reconfigure(SteppedFlushLog.OPTIONS.withRetention(random.nextInt(4_000), -1));
-        long to =
-                random.nextBoolean() ? log.dueStartBySize(safe) : Math.max(log.startOffset(), safe - random.nextInt(4));
+        long to = random.nextBoolean()
+                ? log.prepareSizeRetention(safe)
+                : Math.max(log.startOffset(), safe - random.nextInt(4));
         log.reconfigure(SteppedFlushLog.OPTIONS);
         committed = Math.max(committed, to);
         expected.movingStart(to);
@@ -199,7 +200,7 @@ final class SimulatedLog {
                 writer.append(ByteBuffer.wrap(batch.bytes()), null);
             }
             Replacement replacement = new Replacement(pass, old, writer.finish(0));
-            log.cleaner().allow(end, 0);
+            log.cleaner().raiseBounds(end, 0);
             expected.compacting(end, removed);
             expected.require(log.replace(replacement), "refuses a compaction");
             expected.compacted(base, kept);
@@ -210,8 +211,8 @@ final class SimulatedLog {
 
     /** Two rounds of retention without an append between them. */
     void rest() throws IOException {
-        log.dueStart(0, log.safeOffset());
-        log.dueStart(0, log.safeOffset());
+        log.prepareRetention(0, log.safeOffset());
+        log.prepareRetention(0, log.safeOffset());
         requireNoTokenFile("rests");
     }
 

@@ -9,20 +9,20 @@ class LogThrottleTest {
 
     @Test
     void aKeyIsAdmittedAgainAfterTheQuietTime() {
-        assertThat(throttle.admits("a", 0)).isTrue();
-        assertThat(throttle.admits("a", 999)).isFalse();
-        assertThat(throttle.admits("b", 999)).isTrue();
-        assertThat(throttle.admits("a", 1_000)).isTrue();
+        assertThat(throttle.tryAdmit("a", 0)).isTrue();
+        assertThat(throttle.tryAdmit("a", 999)).isFalse();
+        assertThat(throttle.tryAdmit("b", 999)).isTrue();
+        assertThat(throttle.tryAdmit("a", 1_000)).isTrue();
     }
 
     @Test
     void theKeyWithTheOldestLineIsForgottenFirst() {
-        throttle.admits("a", 0);
-        throttle.admits("b", 500);
-        throttle.admits("a", 1_000);
-        throttle.admits("c", 1_000);
+        throttle.tryAdmit("a", 0);
+        throttle.tryAdmit("b", 500);
+        throttle.tryAdmit("a", 1_000);
+        throttle.tryAdmit("c", 1_000);
 
-        assertThat(throttle.admits("a", 1_001)).isFalse();
-        assertThat(throttle.admits("b", 1_001)).isTrue();
+        assertThat(throttle.tryAdmit("a", 1_001)).isFalse();
+        assertThat(throttle.tryAdmit("b", 1_001)).isTrue();
     }
 }

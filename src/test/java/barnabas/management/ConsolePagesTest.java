@@ -62,10 +62,10 @@ class ConsolePagesTest extends ManagementTestBase {
                 EventResponder.create(events::find, Runnable::run), "recorded-events", Props.empty());
         node.responds(ONE, EventResponder.NAME, responder);
         long now = System.currentTimeMillis();
-        events.tell(Event.of(EventKind.BROKER_DOUBTED, now - 60_000, "its heartbeats have stopped")
+        events.emit(Event.of(EventKind.BROKER_DOUBTED, now - 60_000, "its heartbeats have stopped")
                 .with("of", "broker 2"));
         for (int partition = 0; partition < 30; partition++) {
-            events.tell(Event.of(
+            events.emit(Event.of(
                             EventKind.LEADER_ELECTED,
                             now - 59_000 + partition,
                             "broker 2, the former leader, does not answer")
@@ -73,7 +73,7 @@ class ConsolePagesTest extends ManagementTestBase {
                     .took(12)
                     .with("epoch", partition));
         }
-        events.tell(Event.of(EventKind.REBALANCE, now - 1000, HOSTILE)
+        events.emit(Event.of(EventKind.REBALANCE, now - 1000, HOSTILE)
                 .ofGroup("kitchen")
                 .took(3));
         Awaitility.await("the events are written")

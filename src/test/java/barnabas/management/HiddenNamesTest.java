@@ -89,9 +89,9 @@ class HiddenNamesTest {
             broker.begin(prefix + ID_MARK, "own1");
         }
         join("own1");
-        broker.events.tell(Event.of(EventKind.TOPIC_CREATED, 1, "on request").at(TOPIC_MARK));
-        broker.events.tell(Event.of(EventKind.REBALANCE, 2, "member joined").ofGroup("a-" + MARK));
-        broker.events.tell(Event.of(EventKind.PRODUCER_FENCED, 3, "fenced").with("transactionalId", "a-" + ID_MARK));
+        broker.events.emit(Event.of(EventKind.TOPIC_CREATED, 1, "on request").at(TOPIC_MARK));
+        broker.events.emit(Event.of(EventKind.REBALANCE, 2, "member joined").ofGroup("a-" + MARK));
+        broker.events.emit(Event.of(EventKind.PRODUCER_FENCED, 3, "fenced").with("transactionalId", "a-" + ID_MARK));
         Awaitility.await().until(() -> broker.get(ROOT, "/api/events").body().contains(ID_MARK));
     }
 

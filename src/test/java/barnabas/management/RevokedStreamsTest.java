@@ -101,7 +101,7 @@ class RevokedStreamsTest {
         assertThat(broker.post(port, "/api/topics/orders/messages", "{\"value\":\"" + text + "\"}")
                         .statusCode())
                 .isEqualTo(200);
-        broker.events.tell(Event.of(EventKind.BROKER_JOINED, System.currentTimeMillis(), text));
+        broker.events.emit(Event.of(EventKind.BROKER_JOINED, System.currentTimeMillis(), text));
     }
 
     private static void assertEnded(List<Reader> readers) {

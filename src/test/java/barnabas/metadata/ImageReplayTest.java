@@ -150,7 +150,7 @@ class ImageReplayTest {
 
     @Test
     void aSnapshotRestoresItsImage() {
-        replay.skip();
+        replay.markGap();
         replay(true, ImageRecords.snapshot(image()));
         assertThat(replay.isWhole()).isTrue();
         assertSame(replay.image(), image());
@@ -165,7 +165,7 @@ class ImageReplayTest {
 
     @Test
     void anEmptyImageHasASnapshotToo() {
-        replay.skip();
+        replay.markGap();
         replay(true, ImageRecords.snapshot(MetadataImage.EMPTY));
         assertThat(replay.isWhole()).isTrue();
         assertSame(replay.image(), MetadataImage.EMPTY);
@@ -192,7 +192,7 @@ class ImageReplayTest {
         replay(true, snapshot.subList(4, snapshot.size()));
         assertThat(replay.image().topics()).isEmpty();
         assertThat(replay.snapshotBytes()).isZero();
-        replay.skip();
+        replay.markGap();
         replay(true, snapshot.subList(0, 4));
         assertThat(replay.isWhole()).isFalse();
         replay(true, snapshot);
@@ -204,7 +204,7 @@ class ImageReplayTest {
     void aSnapshotWithAMissingRecordIsIgnored() {
         List<MetadataRecord> snapshot = new ArrayList<>(ImageRecords.snapshot(image()));
         snapshot.remove(3);
-        replay.skip();
+        replay.markGap();
         replay(true, snapshot);
         assertThat(replay.isWhole()).isFalse();
         assertThatThrownBy(() -> replay(false, List.of(new TopicDeleted(ORDERS))))
@@ -216,7 +216,7 @@ class ImageReplayTest {
     @Test
     void aSnapshotReportsTheTopicsThatWereDeletedInTheMeantime() {
         replay(false, HISTORY.subList(0, 5));
-        replay.skip();
+        replay.markGap();
         assertThat(replay(true, ImageRecords.snapshot(image()))).containsExactly(new TopicDeleted(GONE));
         assertSame(replay.image(), image());
     }
@@ -226,7 +226,7 @@ class ImageReplayTest {
         Map<String, String> none = new HashMap<>();
         none.put("a", null);
         MetadataImage taken = image().replay(new BrokerConfigChanged(new BrokerId(2), none));
-        replay.skip();
+        replay.markGap();
         replay(true, ImageRecords.snapshot(taken));
         assertThat(replay.image().brokerConfigs(new BrokerId(2))).isEmpty();
     }

@@ -61,10 +61,10 @@ class ReassignmentsTest {
 
     @Test
     void aReassignmentKeepsTheFoundersOfThePartition() {
-        List<PartitionImage.Founder> founders = places().founders();
+        List<PartitionImage.Founder> initialVoters = places().founders();
         alter(0, brokers(4, 5));
         complete(1, 4, 5);
-        assertThat(places().founders()).isEqualTo(founders);
+        assertThat(places().founders()).isEqualTo(initialVoters);
     }
 
     @Test

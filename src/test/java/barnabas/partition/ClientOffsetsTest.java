@@ -28,12 +28,14 @@ class ClientOffsetsTest {
         record(0);
         election(1);
         election(2);
-        assertThat(offsets.shown(1)).isEqualTo(1);
-        assertThat(offsets.shown(2)).isEqualTo(1);
-        assertThat(offsets.shown(3)).isEqualTo(1);
+        assertThat(offsets.visibleOffset(1)).isEqualTo(1);
+        assertThat(offsets.visibleOffset(2)).isEqualTo(1);
+        assertThat(offsets.visibleOffset(3)).isEqualTo(1);
         record(3);
-        assertThat(offsets.shown(3)).as("while the record is not committed").isEqualTo(1);
-        assertThat(offsets.shown(4)).isEqualTo(4);
+        assertThat(offsets.visibleOffset(3))
+                .as("while the record is not committed")
+                .isEqualTo(1);
+        assertThat(offsets.visibleOffset(4)).isEqualTo(4);
     }
 
     /**
@@ -44,13 +46,13 @@ class ClientOffsetsTest {
     void clientsSeeTheLogStartBeforeElectionsThatAreDeletedWithTheRecords() {
         record(0);
         election(1);
-        offsets.decided(2, 2);
-        assertThat(offsets.shown(2)).isEqualTo(1);
+        offsets.prune(2, 2);
+        assertThat(offsets.visibleOffset(2)).isEqualTo(1);
         record(2);
         election(3);
-        offsets.decided(2, 4);
-        assertThat(offsets.shown(2)).isEqualTo(1);
-        assertThat(offsets.shown(4)).isEqualTo(3);
+        offsets.prune(2, 4);
+        assertThat(offsets.visibleOffset(2)).isEqualTo(1);
+        assertThat(offsets.visibleOffset(4)).isEqualTo(3);
     }
 
     /** Rule X25: a consumer of committed records that has read them all must not lag behind either. */
@@ -60,11 +62,11 @@ class ClientOffsetsTest {
         election(1);
         record(2);
         election(3);
-        offsets.decided(0, 2);
-        assertThat(offsets.shown(2)).isEqualTo(1);
+        offsets.prune(0, 2);
+        assertThat(offsets.visibleOffset(2)).isEqualTo(1);
         record(4);
-        offsets.decided(0, 5);
-        assertThat(offsets.shown(5)).isEqualTo(5);
+        offsets.prune(0, 5);
+        assertThat(offsets.visibleOffset(5)).isEqualTo(5);
     }
 
     @Test
@@ -74,9 +76,9 @@ class ClientOffsetsTest {
         election(2);
         offsets.cut(2);
         record(2);
-        assertThat(offsets.shown(2)).isEqualTo(1);
-        assertThat(offsets.shown(3)).isEqualTo(3);
+        assertThat(offsets.visibleOffset(2)).isEqualTo(1);
+        assertThat(offsets.visibleOffset(3)).isEqualTo(3);
         offsets.cut(1);
-        assertThat(offsets.shown(2)).isEqualTo(2);
+        assertThat(offsets.visibleOffset(2)).isEqualTo(2);
     }
 }

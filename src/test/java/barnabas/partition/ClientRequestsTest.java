@@ -31,13 +31,13 @@ class ClientRequestsTest {
         CompletableFuture<ProduceResult> none = await(0, 5);
         CompletableFuture<ProduceResult> one = await(1, 5);
         CompletableFuture<ProduceResult> all = await(ALL, 5);
-        requests.reachedWritten(6);
+        requests.answerWritten(6);
         assertThat(none).isDone();
         assertThat(one).isNotDone();
-        requests.reachedSafe(6);
+        requests.answerSafe(6);
         assertThat(one).isDone();
         assertThat(all).isNotDone();
-        requests.reachedCommitted(6);
+        requests.answerCommitted(6);
         assertThat(all).isCompletedWithValueMatching(result -> result.error() == Errors.NONE);
         assertThat(requests.isEmpty()).isTrue();
     }
@@ -130,9 +130,9 @@ class ClientRequestsTest {
     void aDeletionWaitsUntilTheLogStartHasReachedItsOffset() {
         CompletableFuture<Replica.DeletedRecords> deletion = new CompletableFuture<>();
         requests.awaitDeletion(7, deletion);
-        requests.reachedStart(6);
+        requests.answerDeletions(6);
         assertThat(deletion).isNotDone();
-        requests.reachedStart(9);
+        requests.answerDeletions(9);
         assertThat(deletion.join()).isEqualTo(new Replica.DeletedRecords(Errors.NONE, 9));
     }
 

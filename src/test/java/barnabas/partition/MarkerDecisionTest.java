@@ -43,9 +43,9 @@ class MarkerDecisionTest {
 
     @Test
     void aRequestForAnotherLeaderEpochIsRefusedBeforeAnythingElse() {
-        assertThat(decide(end(5, 3, false).to(7), OPEN)).isEqualTo(NOT_LEADER);
-        assertThat(decide(end(5, 2, false).to(9), ENDED)).isEqualTo(NOT_LEADER);
-        assertThat(decide(end(5, 3, false).to(EndRequest.UNKNOWN), OPEN))
+        assertThat(decide(end(5, 3, false).withLeaderEpoch(7), OPEN)).isEqualTo(NOT_LEADER);
+        assertThat(decide(end(5, 2, false).withLeaderEpoch(9), ENDED)).isEqualTo(NOT_LEADER);
+        assertThat(decide(end(5, 3, false).withLeaderEpoch(EndRequest.UNKNOWN), OPEN))
                 .as("from Kafka's tools")
                 .isEqualTo(WRITE);
     }

@@ -37,7 +37,7 @@ class MovingReplicasTest {
     Path dir;
 
     private final MemoryLinks links = new MemoryLinks();
-    private final AtomicReference<Membership> founders = new AtomicReference<>(Membership.NONE);
+    private final AtomicReference<Membership> initialVoters = new AtomicReference<>(Membership.NONE);
     private final List<ReplicaHost> hosts = new ArrayList<>();
     private final Map<ReplicaHost, Replica> replicas = new HashMap<>();
     private final Map<ReplicaHost, ActorRef<ReplicaCommand>> actors = new HashMap<>();
@@ -46,9 +46,9 @@ class MovingReplicasTest {
     void open() {
         for (int number = 1; number <= 4; number++) {
             BrokerId broker = new BrokerId(number);
-            hosts.add(new ReplicaHost(dir.resolve("broker-" + broker), broker, links.of(broker), founders));
+            hosts.add(new ReplicaHost(dir.resolve("broker-" + broker), broker, links.of(broker), initialVoters));
         }
-        founders.set(new Membership(
+        initialVoters.set(new Membership(
                 hosts.subList(0, 3).stream().map(ReplicaHost::self).toList()));
         hosts.forEach(host -> links.knows(host.self()));
         hosts.subList(0, 3).forEach(this::start);

@@ -498,7 +498,7 @@ class PartitionReplicaTest {
         assertThat(produce(replica, 1, Batches.idempotent(5, 0, 0, "a")).baseOffset())
                 .as("the producer is known still")
                 .isZero();
-        assertThat(result(host.storage.dueStart(host.log(), 2).toCompletableFuture()))
+        assertThat(result(host.storage.prepareRetention(host.log(), 2).toCompletableFuture()))
                 .isZero();
 
         host.clockTrusted.set(true);

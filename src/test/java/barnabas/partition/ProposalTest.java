@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ProposalTest {
     private final Proposal proposal = new Proposal(
             new LeaderBatches(new BrokerId(1), InstantSource.system(), () -> Membership.NONE),
-            Producers.limits(100, Duration.ofHours(1)).of(ReplicaHost.ORDERS),
+            Producers.limits(100, Duration.ofHours(1)).createStates(ReplicaHost.ORDERS),
             -1);
 
     private static Produce request(long producerId, int sequence, String... values) {

@@ -60,7 +60,7 @@ class RecentBatchesTest {
     @Test
     void aFollowerThatLagsBehindNeedsTheLog() {
         keep(5, 9);
-        recent.committed(7);
+        recent.dropCommitted(7);
 
         assertThat(recent.read(6, MUCH, 9)).isNull();
         assertThat(recent.read(7, MUCH, 9)).isEqualTo(joined(at(7), at(8)));
@@ -69,7 +69,7 @@ class RecentBatchesTest {
     @Test
     void memoryIsFreeAgainWhenTheBatchesAreCommittedOrTheLeaderEnds() {
         keep(5, 9);
-        recent.committed(7);
+        recent.dropCommitted(7);
         assertThat(memory.used()).isEqualTo(2L * size());
 
         recent.clear();

@@ -84,8 +84,8 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
         this(dir, new BrokerId(1), new MemoryLinks().of(new BrokerId(1)), new AtomicReference<>(Membership.NONE));
     }
 
-    /** @param founders the first voters of every partition; if there are none, this broker is the only one */
-    ReplicaHost(Path dir, BrokerId broker, ReplicationLinks links, AtomicReference<Membership> founders) {
+    /** @param initialVoters the first voters of every partition; if there are none, this broker is the only one */
+    ReplicaHost(Path dir, BrokerId broker, ReplicationLinks links, AtomicReference<Membership> initialVoters) {
         kit = ActorTestKit.create(ConfigFactory.parseString(
                         """
                         akka.actor.allow-java-serialization = off
@@ -109,7 +109,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 blocking,
                 this,
                 links,
-                id -> founders(founders.get()),
+                id -> founders(initialVoters.get()),
                 new FeedThrottle(rates()),
                 new FeedMemory(1 << 20),
                 event -> {

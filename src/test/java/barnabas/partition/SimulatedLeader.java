@@ -146,8 +146,8 @@ public final class SimulatedLeader {
     /** Answers what no longer has to wait. */
     public void committed() {
         if (!isOver) {
-            requests.reachedCommitted(host.highWatermark());
-            requests.markers().committed(host.highWatermark());
+            requests.answerCommitted(host.highWatermark());
+            requests.markers().answerCommitted(host.highWatermark());
         }
     }
 

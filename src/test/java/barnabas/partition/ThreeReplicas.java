@@ -30,7 +30,7 @@ abstract class ThreeReplicas {
     Path dir;
 
     final MemoryLinks links = new MemoryLinks();
-    final AtomicReference<Membership> founders = new AtomicReference<>(Membership.NONE);
+    final AtomicReference<Membership> initialVoters = new AtomicReference<>(Membership.NONE);
     final List<ReplicaHost> hosts = new ArrayList<>();
     final Map<ReplicaHost, Replica> replicas = new HashMap<>();
     final Map<ReplicaHost, ActorRef<ReplicaCommand>> actors = new HashMap<>();
@@ -39,9 +39,9 @@ abstract class ThreeReplicas {
     void open() {
         for (int i = 0; i < BROKERS; i++) {
             BrokerId broker = new BrokerId(i + 1);
-            hosts.add(new ReplicaHost(dir.resolve("broker-" + broker), broker, links.of(broker), founders));
+            hosts.add(new ReplicaHost(dir.resolve("broker-" + broker), broker, links.of(broker), initialVoters));
         }
-        founders.set(new Membership(hosts.stream().map(ReplicaHost::self).toList()));
+        initialVoters.set(new Membership(hosts.stream().map(ReplicaHost::self).toList()));
         hosts.forEach(host -> links.knows(host.self()));
         hosts.forEach(this::start);
     }

@@ -11,8 +11,8 @@ class WaitingAcksTest {
     void answersInTheOrderOfOffsets() {
         acks.add(10, 0, "first");
         acks.add(20, 0, "second");
-        assertThat(acks.reached(9)).isEmpty();
-        assertThat(acks.reached(20)).containsExactly("first", "second");
+        assertThat(acks.removeReached(9)).isEmpty();
+        assertThat(acks.removeReached(20)).containsExactly("first", "second");
         assertThat(acks.isEmpty()).isTrue();
     }
 
@@ -21,16 +21,16 @@ class WaitingAcksTest {
         acks.add(10, 0, "original");
         acks.add(20, 0, "later");
         acks.add(10, 0, "resent");
-        assertThat(acks.reached(10)).containsExactly("original", "resent");
-        assertThat(acks.reached(20)).containsExactly("later");
+        assertThat(acks.removeReached(10)).containsExactly("original", "resent");
+        assertThat(acks.removeReached(20)).containsExactly("later");
     }
 
     @Test
     void requestsThatWaitTooLongExpireAndTheOthersStay() {
         acks.add(10, 500, "patient");
         acks.add(20, 100, "hasty");
-        assertThat(acks.expired(99)).isEmpty();
-        assertThat(acks.expired(100)).containsExactly("hasty");
-        assertThat(acks.reached(100)).containsExactly("patient");
+        assertThat(acks.removeExpired(99)).isEmpty();
+        assertThat(acks.removeExpired(100)).containsExactly("hasty");
+        assertThat(acks.removeReached(100)).containsExactly("patient");
     }
 }

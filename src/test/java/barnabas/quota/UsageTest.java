@@ -29,7 +29,7 @@ class UsageTest {
         for (int request : new int[] {1, 30, 700, 5_000}) {
             long began = 17 * SECOND;
             long now = began;
-            double sent = -100 * TokenBucket.SAVED_SECONDS; // at the beginning, it may use what it has saved
+            double sent = -100 * TokenBucket.BURST_SECONDS; // at the beginning, it may use what it has saved
             while (now - began < 600 * SECOND) {
                 double seconds = usage.add(PRODUCER_BYTE_RATE, "user-" + request, "", request, now);
                 sent += request;
@@ -99,7 +99,7 @@ class UsageTest {
         for (long now = 0; now <= 60 * SECOND; now += SECOND / 10) {
             accepted += usage.tryAdmitConnection("10.0.0.7", now) == 0 ? 1 : 0;
         }
-        assertThat(accepted).isCloseTo(2 * (TokenBucket.SAVED_SECONDS + 60), within(1));
+        assertThat(accepted).isCloseTo(2 * (TokenBucket.BURST_SECONDS + 60), within(1));
     }
 
     @Test

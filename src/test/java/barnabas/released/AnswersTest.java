@@ -3,7 +3,7 @@ package barnabas.released;
 import barnabas.controller.ControllerRequest;
 import barnabas.controller.RequestEvents;
 import barnabas.events.EventJson;
-import barnabas.events.KeptEvent;
+import barnabas.events.StoredEvent;
 import barnabas.management.ApiAnswers;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -34,11 +34,11 @@ class AnswersTest {
     void everyReleasedEventHasItsNames() throws JsonProcessingException {
         Samples samples = new Samples();
         Set<String> today = new TreeSet<>();
-        for (Object event : samples.of(KeptEvent.class)) {
-            today.addAll(shape((KeptEvent) event));
+        for (Object event : samples.of(StoredEvent.class)) {
+            today.addAll(shape((StoredEvent) event));
         }
         for (Object request : samples.of(ControllerRequest.class)) {
-            shape(new KeptEvent(1, 1, RequestEvents.refused(request))).stream()
+            shape(new StoredEvent(1, 1, RequestEvents.refused(request))).stream()
                     .filter(line -> line.contains("request"))
                     .forEach(today::add);
         }
@@ -49,7 +49,7 @@ class AnswersTest {
                         + " New kinds and new details are allowed.");
     }
 
-    private static Set<String> shape(KeptEvent event) throws JsonProcessingException {
+    private static Set<String> shape(StoredEvent event) throws JsonProcessingException {
         return Shape.of("event", new ObjectMapper().readTree(EventJson.encode(event)));
     }
 }

@@ -52,11 +52,11 @@ class FrameReaderTest {
                 for (Frame frame = cut.next(); frame != null; frame = cut.next()) {
                     frames.add(frame);
                     if (frame instanceof Frame.RaftMessage) {
-                        got.add(cut.records());
+                        got.add(cut.takeRecords());
                     }
                 }
             }
-            outbox.written();
+            outbox.onWritten();
             if (pings < 5) {
                 outbox.ping();
                 outbox.offerRequestOrResponse(FrameCodec.encode(request(pings)));

@@ -46,9 +46,9 @@ class LinkTlsTest {
     static void create() throws IOException {
         authority = new Authority(dir.resolve("certs"));
         authority.create();
-        first = authority.broker(1, List.of("127.0.0.1"), NAME);
-        second = authority.broker(2, List.of("127.0.0.1"), NAME);
-        user = authority.user("alice");
+        first = authority.issueForBroker(1, List.of("127.0.0.1"), NAME);
+        second = authority.issueForBroker(2, List.of("127.0.0.1"), NAME);
+        user = authority.issueForUser("alice");
     }
 
     @AfterEach

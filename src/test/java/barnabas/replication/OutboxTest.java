@@ -28,7 +28,7 @@ class OutboxTest {
     private void begin() {
         outbox.offerControl(LIST);
         outbox.take(0);
-        outbox.written();
+        outbox.onWritten();
     }
 
     @Test
@@ -36,7 +36,7 @@ class OutboxTest {
         outbox.ping();
         outbox.offerControl(LIST);
         assertThat(type(outbox.take(1))).isEqualTo((byte) 2);
-        outbox.written();
+        outbox.onWritten();
         assertThat(type(outbox.take(1))).as("ping").isEqualTo((byte) 6);
     }
 
@@ -48,7 +48,7 @@ class OutboxTest {
         assertThat(first).isBetween(Outbox.WRITE_MAX / 2, Outbox.WRITE_MAX);
         outbox.ping();
         outbox.echo(7);
-        outbox.written();
+        outbox.onWritten();
         ByteBuffer second = outbox.take(42);
         assertThat(second.get(Integer.BYTES)).as("echo").isEqualTo((byte) 7);
         assertThat(second.getLong(FrameCodec.HEAD_BYTES)).isEqualTo(7);
@@ -65,7 +65,7 @@ class OutboxTest {
             outbox.offer(message(), ByteBuffer.allocate(100));
         }
         outbox.take(1);
-        outbox.written();
+        outbox.onWritten();
         assertThat(outbox.take(1).hasRemaining()).isFalse();
         assertThat(outbox.isIdle()).isTrue();
     }
@@ -75,7 +75,7 @@ class OutboxTest {
         begin();
         assertThat(outbox.offer(message(), NOTHING)).as("a write is under way").isEqualTo(Offer.QUEUED);
         outbox.take(1);
-        outbox.written();
+        outbox.onWritten();
         assertThat(outbox.take(1).hasRemaining()).isFalse();
         assertThat(outbox.offer(message(), NOTHING)).isEqualTo(Offer.WAKE);
         assertThat(outbox.offer(message(), NOTHING)).isEqualTo(Offer.QUEUED);
@@ -128,7 +128,7 @@ class OutboxTest {
         outbox.offerRequestOrResponse(request(10));
         outbox.offerControl(LIST);
         assertThat(type(outbox.take(1))).as("nothing overtakes the list").isEqualTo((byte) 2);
-        outbox.written();
+        outbox.onWritten();
         for (int i = 0; i < 3; i++) {
             outbox.offer(message(), ByteBuffer.allocate(MIB));
         }
@@ -151,9 +151,9 @@ class OutboxTest {
             taken += 60_000;
         }
         assertThat(outbox.offerRequestOrResponse(request(60_000))).isEqualTo(Offer.FULL);
-        assertThat(taken).isBetween(Outbox.REQUESTS_MAX - 100_000L, (long) Outbox.REQUESTS_MAX);
+        assertThat(taken).isBetween(Outbox.REQUEST_BYTES_MAX - 100_000L, (long) Outbox.REQUEST_BYTES_MAX);
         assertThat(outbox.take(1).remaining()).isLessThanOrEqualTo(Outbox.WRITE_MAX);
-        outbox.written();
+        outbox.onWritten();
         assertThat(drained()).isGreaterThan(9 * MIB);
         assertThat(outbox.isIdle()).isTrue();
     }
@@ -167,7 +167,7 @@ class OutboxTest {
                 // Repeat until it is full.
             }
             outbox.take(1);
-            outbox.written();
+            outbox.onWritten();
         }
         assertThat(outbox.queuedBytes()).isZero();
     }
@@ -188,7 +188,7 @@ class OutboxTest {
         ByteBuffer write = outbox.take(1);
         while (write.hasRemaining()) {
             bytes += write.remaining();
-            outbox.written();
+            outbox.onWritten();
             write = outbox.take(1);
         }
         return bytes;

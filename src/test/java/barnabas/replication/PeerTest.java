@@ -179,7 +179,7 @@ class PeerTest {
     private List<Frame> said(LinkSession session) throws BadFrameException {
         FrameReader reader = new FrameReader(0);
         reader.add(session.outbox().take(nowMs));
-        session.outbox().written();
+        session.outbox().onWritten();
         List<Frame> frames = new ArrayList<>();
         for (Frame frame = reader.next(); frame != null; frame = reader.next()) {
             frames.add(frame);

@@ -31,7 +31,7 @@ class SuspendAwareClockTest {
     void aSuspensionThatTheWallClockMissesCountsAfterTheNextComparison() {
         long before = clock.getAsLong();
         uptimeMs += 5000;
-        clock.compare();
+        clock.detectSuspend();
         assertThat(clock.getAsLong() - before).isEqualTo(5000);
     }
 

@@ -42,7 +42,7 @@ class CatchUpTest {
     @Test
     void aReplicaThatCannotCatchUpDelaysAnUpdateForALimitedTime() {
         leaders.leads(SHARED, 2, 1, 2);
-        nanos += CatchUp.BEHIND_MAX.toNanos();
+        nanos += CatchUp.CATCH_UP_TIMEOUT.toNanos();
         assertThat(catchUp.isDone()).isFalse();
         nanos++;
         assertThat(catchUp.isDone()).isTrue();

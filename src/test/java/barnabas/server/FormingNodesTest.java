@@ -196,7 +196,7 @@ class FormingNodesTest {
         List<Integer> cluster = FreePorts.take(2);
         List<Node> members = new ArrayList<>();
         for (int id : List.of(1, 2)) {
-            Path made = authority.broker(id, List.of("127.0.0.1"), "barnabas-broker");
+            Path made = authority.issueForBroker(id, List.of("127.0.0.1"), "barnabas-broker");
             members.add(launch(
                     id,
                     management,
@@ -214,7 +214,7 @@ class FormingNodesTest {
         }
         members.forEach(Node::awaitStart);
 
-        Path client = authority.user("admin").resolve("client.properties");
+        Path client = authority.issueForUser("admin").resolve("client.properties");
         Properties settings = new Properties();
         try (var in = Files.newInputStream(client)) {
             settings.load(in);

@@ -12,7 +12,7 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.KnownPeers;
-import barnabas.log.directory.KnownPeers.Place;
+import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
 import barnabas.replication.NoReplicationLinks;
 import com.typesafe.config.Config;
@@ -80,7 +80,7 @@ class MembershipBridgeTest {
         Told links = new Told();
         try (DataDirectory directory = DataDirectory.open(dir.resolve("data"), ONE, Optional.empty())) {
             KnownPeers kept = new KnownPeers(directory);
-            kept.write(Map.of(THREE, new Place("three", 998, 999)));
+            kept.write(Map.of(THREE, new Address("three", 998, 999)));
             here.spawn(MembershipBridge.create(ONE, links, kept, Runnable::run, happened::add));
             await("the stored addresses").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.peers)
                     .containsOnly(Map.entry(THREE, InetSocketAddress.createUnresolved("three", 999))));
@@ -92,7 +92,7 @@ class MembershipBridgeTest {
                     .containsOnlyKeys(TWO, THREE)
                     .containsEntry(TWO, InetSocketAddress.createUnresolved("127.0.0.1", 888)));
             await("its address is stored").atMost(TIMEOUT).untilAsserted(() -> assertThat(kept.read())
-                    .containsEntry(TWO, new Place("127.0.0.1", port(there), 888))
+                    .containsEntry(TWO, new Address("127.0.0.1", port(there), 888))
                     .containsKey(THREE));
             assertThat(links.suspected).isEmpty();
 

@@ -68,7 +68,7 @@ class RemotingTlsTest {
     }
 
     private static BrokerCertificates certificates(Authority authority, int id, Authority trusted) throws IOException {
-        Path folder = authority.broker(id, List.of("127.0.0.1"), NAME);
+        Path folder = authority.issueForBroker(id, List.of("127.0.0.1"), NAME);
         CertificateFiles files = new CertificateFiles(
                 folder.resolve("certificate.pem"), folder.resolve("key.pem"), "", trusted.certificate(), "");
         return new BrokerCertificates(LiveCertificates.read(files), NAME);

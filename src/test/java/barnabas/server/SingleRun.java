@@ -24,7 +24,7 @@ final class SingleRun implements AutoCloseable {
     private final ActorSystem<NodeGuardian.Command> system;
 
     SingleRun(NodeConfig given) {
-        NodeConfig config = Ports.advertisable(given);
+        NodeConfig config = Ports.assignPorts(given);
         NodeStorage opened = NodeStorage.open(config);
         opened.stateLog().close();
         stateLog = new FlakyStateLog(opened.directory());

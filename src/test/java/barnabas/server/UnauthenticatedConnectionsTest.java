@@ -40,7 +40,7 @@ class UnauthenticatedConnectionsTest {
     private Node node;
 
     private void start(String authenticationTimeout) {
-        config = Ports.advertisable(NodeConfig.of(ConfigFactory.parseString(
+        config = Ports.assignPorts(NodeConfig.of(ConfigFactory.parseString(
                 """
                 barnabas {
                   data-dir = "%s", kafka.port = 0, management.port = 0, cluster.port = 0, replication.port = 0, threads = 2

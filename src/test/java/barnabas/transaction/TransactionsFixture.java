@@ -180,7 +180,7 @@ final class TransactionsFixture {
     }
 
     void respond(End end, Errors result) {
-        take(transactions.ended(end, result, nowMs));
+        take(transactions.onMarkerResult(end, result, nowMs));
     }
 
     End lastEnd() {

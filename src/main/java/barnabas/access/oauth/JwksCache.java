@@ -30,9 +30,9 @@ final class JwksCache {
     static final Duration PAUSE_WITHOUT_KEYS = Duration.ofSeconds(1);
 
     /** If the provider does not respond, its last keys remain in use for this time. */
-    static final Duration KEPT = Duration.ofHours(24);
+    static final Duration KEY_AGE_MAX = Duration.ofHours(24);
     /** A client with an unknown key waits no longer than this. */
-    private static final Duration AWAITED = JwksSource.TIME_MAX.plusSeconds(1);
+    private static final Duration WAIT_MAX = JwksSource.TIME_MAX.plusSeconds(1);
 
     private final Source source;
     private final Executor threads;
@@ -53,7 +53,7 @@ final class JwksCache {
 
     /** Empty if there are none, or only keys that are too old. */
     synchronized Jwks current() {
-        return nanoTime.getAsLong() - keysNanos < KEPT.toNanos() ? keys : Jwks.NONE;
+        return nanoTime.getAsLong() - keysNanos < KEY_AGE_MAX.toNanos() ? keys : Jwks.NONE;
     }
 
     /** Begins to read the keys if it is time to. Call this regularly. */
@@ -66,7 +66,7 @@ final class JwksCache {
      * finds out by trying again.
      */
     CompletionStage<Void> awaitNewerKeys() {
-        return readUnlessSince(PAUSE).copy().completeOnTimeout(null, AWAITED.toMillis(), TimeUnit.MILLISECONDS);
+        return readUnlessSince(PAUSE).copy().completeOnTimeout(null, WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private synchronized CompletableFuture<Void> readUnlessSince(Duration usual) {

@@ -28,7 +28,7 @@ final class JwtVerifier {
     /** A token that is valid for longer counts as if it ended then. */
     private static final Duration VALID_MAX = Duration.ofDays(3650);
 
-    private static final AlgorithmConstraints NOTHING = new AlgorithmConstraints(ConstraintType.PERMIT);
+    private static final AlgorithmConstraints NO_ALGORITHMS = new AlgorithmConstraints(ConstraintType.PERMIT);
 
     /** The first reason that applies is reported. */
     private static final Map<Integer, String> REASONS = new LinkedHashMap<>();
@@ -78,8 +78,8 @@ final class JwtVerifier {
                     .setVerificationKey(key)
                     .setJwsAlgorithmConstraints(
                             ConstraintType.PERMIT, rules.algorithms().toArray(String[]::new))
-                    .setJweAlgorithmConstraints(NOTHING)
-                    .setJweContentEncryptionAlgorithmConstraints(NOTHING)
+                    .setJweAlgorithmConstraints(NO_ALGORITHMS)
+                    .setJweContentEncryptionAlgorithmConstraints(NO_ALGORITHMS)
                     .setExpectedIssuer(rules.issuer())
                     .setExpectedAudience(rules.audience())
                     .setRequireExpirationTime()

@@ -88,15 +88,15 @@ public final class ClusterTransfers implements Transfers {
 
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
         if (left.isNegative() || left.isZero()) {
-            return CompletableFuture.completedFuture(all(moves, Errors.REQUEST_TIMED_OUT));
+            return CompletableFuture.completedFuture(sameErrorFor(moves, Errors.REQUEST_TIMED_OUT));
         }
         return new BrokerService<TransferResponder.Command>(cluster, TransferResponder.NAME, FeatureLevel.FIRST, left)
                 .<TransferResponder.Transferred>ask(leader, replyTo -> new TransferResponder.Transfer(moves, replyTo))
                 .thenApply(TransferResponder.Transferred::outcomes)
-                .exceptionally(late -> all(moves, Errors.REQUEST_TIMED_OUT));
+                .exceptionally(late -> sameErrorFor(moves, Errors.REQUEST_TIMED_OUT));
     }
 
-    private static List<Errors> all(List<Move> moves, Errors error) {
+    private static List<Errors> sameErrorFor(List<Move> moves, Errors error) {
         return moves.stream().map(move -> error).toList();
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompletedMoves {
     /** The most partitions that are checked at once, so that the request to the controller stays small. */
-    static final int AT_ONCE = 1000;
+    static final int PARTITIONS_MAX = 1000;
 
     /** A partition that is being reassigned, as one image describes it. */
     record Move(PartitionId partition, PartitionImage assignment) {
@@ -50,7 +50,7 @@ final class CompletedMoves {
     }
 
     /**
-     * The partitions that are being reassigned and that {@code leads} accepts, at most {@link #AT_ONCE}. Those behind
+     * The partitions that are being reassigned and that {@code leads} accepts, at most {@link #PARTITIONS_MAX}. Those behind
      * {@code last} come first, so that moves that never end do not hold up the others.
      *
      * @param last the partition that was checked last, null before the first check
@@ -74,6 +74,6 @@ final class CompletedMoves {
                     .count();
             Collections.rotate(moves, (int) -seen);
         }
-        return moves.subList(0, Math.min(AT_ONCE, moves.size()));
+        return moves.subList(0, Math.min(PARTITIONS_MAX, moves.size()));
     }
 }

@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandOver {
     /** A partition has active producers if it got a batch within this time. */
-    private static final long WRITTEN_TO_MS = 1000;
+    private static final long ACTIVE_WINDOW_MS = 1000;
     /** The least number of partitions with active producers that are handed over in one wave. */
-    private static final int TOGETHER_MIN = 16;
+    private static final int WAVE_SIZE_MIN = 16;
     /** The most waves. With more partitions the waves get larger. */
     private static final int WAVES_MAX = 10;
     /** The longest duration of one wave. {@link #WAVES_MAX} waves may use up the time that a stopping broker has. */
     private static final Duration WAVE_MAX = Duration.ofMillis(100);
     /** The pause in which producers connect to the new leaders. */
-    private static final Duration REST_LATER = Duration.ofMillis(100);
+    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
     /** The least number of other partitions that are handed over at the same time. */
     private static final int AT_ONCE_MIN = 2;
     /** The most turns for the other partitions. With more partitions, more are handed over at the same time. */
@@ -82,24 +82,24 @@ public final class HandOver {
         Queue<Replica> rest = new ConcurrentLinkedQueue<>();
         for (Replica replica : replicas) {
             if (replica.snapshot().leading()) {
-                (nowMs - replica.producedMs() < WRITTEN_TO_MS ? writtenTo : rest).add(replica);
+                (nowMs - replica.producedMs() < ACTIVE_WINDOW_MS ? writtenTo : rest).add(replica);
             }
         }
-        return inWaves(writtenTo)
-                .thenCompose(done -> inTurns(rest))
+        return handOverInWaves(writtenTo)
+                .thenCompose(done -> handOverInTurns(rest))
                 .completeOnTimeout(null, most.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(done -> handedOver.get());
     }
 
-    private CompletableFuture<Void> inWaves(Queue<Replica> left) {
+    private CompletableFuture<Void> handOverInWaves(Queue<Replica> left) {
         if (left.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        int together = Math.max(TOGETHER_MIN, (left.size() + WAVES_MAX - 1) / WAVES_MAX);
-        return wave(left, together).thenCompose(done -> pause());
+        int together = Math.max(WAVE_SIZE_MIN, (left.size() + WAVES_MAX - 1) / WAVES_MAX);
+        return runWaves(left, together).thenCompose(done -> pause());
     }
 
-    private CompletableFuture<Void> wave(Queue<Replica> left, int together) {
+    private CompletableFuture<Void> runWaves(Queue<Replica> left, int together) {
         gate.close();
         return CompletableFuture.allOf(Stream.generate(left::poll)
                         .limit(Math.min(together, left.size()))
@@ -108,15 +108,15 @@ public final class HandOver {
                 .completeOnTimeout(null, waveMax.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(done -> {
                     gate.open();
-                    return left.isEmpty() ? CompletableFuture.completedFuture(null) : wave(left, together);
+                    return left.isEmpty() ? CompletableFuture.completedFuture(null) : runWaves(left, together);
                 });
     }
 
     private static CompletableFuture<Void> pause() {
-        return new CompletableFuture<Void>().completeOnTimeout(null, REST_LATER.toMillis(), TimeUnit.MILLISECONDS);
+        return new CompletableFuture<Void>().completeOnTimeout(null, RECONNECT_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Void> inTurns(Queue<Replica> left) {
+    private CompletableFuture<Void> handOverInTurns(Queue<Replica> left) {
         int atOnce = Math.max(AT_ONCE_MIN, (left.size() + TURNS_MAX - 1) / TURNS_MAX);
         return CompletableFuture.allOf(
                 IntStream.range(0, atOnce).mapToObj(i -> handOverNext(left)).toArray(CompletableFuture[]::new));

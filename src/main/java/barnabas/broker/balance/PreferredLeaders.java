@@ -39,10 +39,10 @@ final class PreferredLeaders {
      * @param missed whether the replica lost the first election, or was out of sync for {@link #AWAY_MIN_MS}
      * @param sinceMs when the replica got in sync, or out of sync
      */
-    private record Seen(int epoch, boolean missed, boolean inSync, long sinceMs) {
-        Seen next(boolean inStepNow, long nowMs) {
-            boolean missedNow = missed || (!inStepNow && !inSync && nowMs - sinceMs >= AWAY_MIN_MS);
-            return new Seen(epoch, missedNow, inStepNow, inStepNow == inSync ? sinceMs : nowMs);
+    private record SyncState(int epoch, boolean missed, boolean inSync, long sinceMs) {
+        SyncState next(boolean inSyncNow, long nowMs) {
+            boolean missedNow = missed || (!inSyncNow && !inSync && nowMs - sinceMs >= AWAY_MIN_MS);
+            return new SyncState(epoch, missedNow, inSyncNow, inSyncNow == inSync ? sinceMs : nowMs);
         }
 
         boolean due(long nowMs) {
@@ -52,7 +52,7 @@ final class PreferredLeaders {
 
     private final BrokerId self;
     private final ToIntFunction<PartitionId> firstLeaderEpochs;
-    private Map<PartitionId, Seen> seen = new HashMap<>();
+    private Map<PartitionId, SyncState> syncStates = new HashMap<>();
 
     /** @param firstLeaderEpochs see {@link barnabas.partition.Replica#firstLeaderEpoch} */
     PreferredLeaders(BrokerId self, ToIntFunction<PartitionId> firstLeaderEpochs) {
@@ -69,7 +69,7 @@ final class PreferredLeaders {
             return List.of(); // no other broker could be a preferred leader, so the partitions need no check
         }
         PartitionStatuses statuses = new PartitionStatuses(leaders, image);
-        Map<PartitionId, Seen> now = new HashMap<>();
+        Map<PartitionId, SyncState> now = new HashMap<>();
         List<Move> moves = new ArrayList<>();
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {
@@ -83,22 +83,22 @@ final class PreferredLeaders {
                     continue;
                 }
                 PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-                Seen next = next(id, leader.epoch(), status.inSync().contains(preferred), nowMs);
+                SyncState next = next(id, leader.epoch(), status.inSync().contains(preferred), nowMs);
                 if (next.due(nowMs) && moves.size() < MOVES_MAX) {
                     moves.add(new Move(id, preferred));
-                    next = new Seen(next.epoch(), true, true, nowMs);
+                    next = new SyncState(next.epoch(), true, true, nowMs);
                 }
                 now.put(id, next);
             }
         }
-        seen = now;
+        syncStates = now;
         return moves;
     }
 
-    private Seen next(PartitionId id, int epoch, boolean inSync, long nowMs) {
-        Seen before = seen.get(id);
+    private SyncState next(PartitionId id, int epoch, boolean inSync, long nowMs) {
+        SyncState before = syncStates.get(id);
         return before == null || before.epoch() != epoch
-                ? new Seen(epoch, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs)
+                ? new SyncState(epoch, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs)
                 : before.next(inSync, nowMs);
     }
 }

@@ -33,7 +33,7 @@ public final class SuccessorChoice {
     private final MetadataImage image;
     private final Leaders leaders;
     private final long nowMs;
-    private final Map<Uuid, SortedSet<BrokerId>> lead = new HashMap<>();
+    private final Map<Uuid, SortedSet<BrokerId>> leadersByTopic = new HashMap<>();
 
     /** @param nowMs the current time by the clock from which brokers take their incarnations */
     public SuccessorChoice(BrokerId self, MetadataImage image, Leaders leaders, long nowMs) {
@@ -53,10 +53,10 @@ public final class SuccessorChoice {
         if (topic == null || own == null) {
             return null;
         }
-        List<BrokerId> fit = lead.computeIfAbsent(topic.id(), id -> othersThatLead(topic)).stream()
+        List<BrokerId> candidates = leadersByTopic.computeIfAbsent(topic.id(), id -> othersThatLead(topic)).stream()
                 .filter(own.inSync()::contains)
                 .toList();
-        return fit.isEmpty() ? chooseNonLeader(topic, own) : fit.get(partition % fit.size());
+        return candidates.isEmpty() ? chooseNonLeader(topic, own) : candidates.get(partition % candidates.size());
     }
 
     /** Chooses the same broker for all partitions of the topic that have the same in-sync brokers. */
@@ -66,9 +66,11 @@ public final class SuccessorChoice {
                 .sorted()
                 .toList();
         long longest = inSync.stream().mapToLong(this::uptimeMs).max().orElse(0);
-        List<BrokerId> fit =
+        List<BrokerId> candidates =
                 inSync.stream().filter(broker -> uptimeMs(broker) == longest).toList();
-        return fit.isEmpty() ? null : fit.get(Math.floorMod(topic.id().hashCode(), fit.size()));
+        return candidates.isEmpty()
+                ? null
+                : candidates.get(Math.floorMod(topic.id().hashCode(), candidates.size()));
     }
 
     private long uptimeMs(BrokerId broker) {

@@ -33,8 +33,8 @@ final class BlockedPartitions {
                     .toList();
         }
 
-        /** Aborts a transaction, unless it has ended or changed meanwhile. */
-        EndRequest abort(Active hanging) {
+        /** The request that aborts a transaction, unless it has ended or changed meanwhile. */
+        EndRequest abortRequest(Active hanging) {
             return new EndRequest(
                     hanging.producerId(),
                     hanging.epoch(),
@@ -78,8 +78,8 @@ final class BlockedPartitions {
                 .toList();
     }
 
-    /** Whether a hanging transaction is reported for the first time. */
-    boolean isNew(PartitionId partition, Active hanging) {
+    /** Marks a hanging transaction as reported. Returns false if it was already. */
+    boolean markReported(PartitionId partition, Active hanging) {
         return reported.computeIfAbsent(partition, first -> new HashSet<>()).add(hanging.transactionStart());
     }
 }

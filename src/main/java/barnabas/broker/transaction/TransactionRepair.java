@@ -162,7 +162,7 @@ public final class TransactionRepair {
     private Behavior<Command> onChecked(Checked checked) {
         Blocked blocked = checked.blocked();
         for (Active hanging : checked.hanging()) {
-            if (partitions.isNew(blocked.partition(), hanging)) {
+            if (partitions.markReported(blocked.partition(), hanging)) {
                 report(EventKind.TRANSACTION_HANGING, "no coordinator knows it", blocked, hanging);
             }
             if (settings.aborts()) {
@@ -174,7 +174,7 @@ public final class TransactionRepair {
 
     private void abort(Blocked blocked, Active hanging) {
         parts.markers()
-                .apply(blocked.partition().topicPartition(), blocked.abort(hanging))
+                .apply(blocked.partition().topicPartition(), blocked.abortRequest(hanging))
                 .thenAccept(error -> {
                     if (error == Errors.NONE) {
                         report(EventKind.TRANSACTION_REPAIRED, "it was hanging, and is aborted now", blocked, hanging);
@@ -186,7 +186,7 @@ public final class TransactionRepair {
     private void report(EventKind kind, String cause, Blocked blocked, Active hanging) {
         PartitionId partition = blocked.partition();
         parts.events()
-                .tell(Event.of(kind, parts.clock().millis(), cause)
+                .emit(Event.of(kind, parts.clock().millis(), cause)
                         .at(partition.topic(), partition.partition())
                         .took(nowMs() - blocked.sinceMs())
                         .with("producerId", hanging.producerId())

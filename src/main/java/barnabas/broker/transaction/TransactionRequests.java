@@ -65,7 +65,7 @@ public final class TransactionRequests implements TransactionCoordination {
     static final byte FIND = 3;
 
     /** Longer than a coordinator lets requests wait (rule X4). A broker that dies fails its requests at once. */
-    private static final Duration WITHIN = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRequests.class);
 
@@ -74,13 +74,13 @@ public final class TransactionRequests implements TransactionCoordination {
     private final Leaders leaders;
     private final ReplicationLinks links;
     private final Local local;
-    private final Duration within;
+    private final Duration timeout;
     /** Partitions whose leader did not get or accept the last request, until a leader announces itself. */
     private final ConcurrentMap<TopicIdPartition, TopicPartition> unreached = new ConcurrentHashMap<>();
 
     public TransactionRequests(
             BrokerId self, MetadataCache metadata, Leaders leaders, ReplicationLinks links, Local local) {
-        this(self, metadata, leaders, links, local, WITHIN);
+        this(self, metadata, leaders, links, local, TIMEOUT);
     }
 
     TransactionRequests(
@@ -89,13 +89,13 @@ public final class TransactionRequests implements TransactionCoordination {
             Leaders leaders,
             ReplicationLinks links,
             Local local,
-            Duration within) {
+            Duration timeout) {
         this.self = self;
         this.metadata = metadata;
         this.leaders = leaders;
         this.links = links;
         this.local = local;
-        this.within = within;
+        this.timeout = timeout;
         links.registerHandler(JOIN, body -> local.joins()
                 .apply(TransactionRequestCodec.joinRequest(body))
                 .thenApply(TransactionRequestCodec::encode));
@@ -193,7 +193,7 @@ public final class TransactionRequests implements TransactionCoordination {
             awaitLeader(partition, id, EndRequest.UNKNOWN);
             return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
         }
-        EndRequest addressed = request.to(leader.epoch());
+        EndRequest addressed = request.withLeaderEpoch(leader.epoch());
         CompletableFuture<Errors> result = new CompletableFuture<>();
         send(
                         leader,
@@ -228,8 +228,8 @@ public final class TransactionRequests implements TransactionCoordination {
                     ? here.get()
                             .thenApply(Function.identity())
                             .toCompletableFuture()
-                            .orTimeout(within.toMillis(), TimeUnit.MILLISECONDS)
-                    : links.ask(to.broker(), kind, body.get(), within).thenApply(decode);
+                            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    : links.ask(to.broker(), kind, body.get(), timeout).thenApply(decode);
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }

@@ -97,7 +97,7 @@ final class AclOptions {
      * @throws CommandFailure (usage) if a denial would leave out a resource
      */
     List<String> warnings() {
-        List<String> warnings = new ArrayList<>(unusedResources());
+        List<String> warnings = new ArrayList<>(unusedWarnings());
         if (deny && !warnings.isEmpty()) {
             throw CommandFailure.usage(String.join(" ", warnings));
         }
@@ -109,12 +109,12 @@ final class AclOptions {
     }
 
     /** {@code --producer} and {@code --consumer} have operations for some types of resources only. */
-    private List<String> unusedResources() {
+    private List<String> unusedWarnings() {
         List<String> unused = new ArrayList<>();
-        if (!groups.isEmpty() && ofGroups().isEmpty()) {
+        if (!groups.isEmpty() && groupOperations().isEmpty()) {
             unused.add(unused("--producer", "--group", "read"));
         }
-        if (!transactionalIds.isEmpty() && ofTransactionalIds().isEmpty()) {
+        if (!transactionalIds.isEmpty() && transactionOperations().isEmpty()) {
             unused.add(unused("--consumer", "--transactional-id", "write"));
         }
         if (cluster && operations.isEmpty()) {
@@ -134,15 +134,15 @@ final class AclOptions {
             throw CommandFailure.usage("Say what is allowed: --producer, --consumer or --operation.");
         }
         List<AclBinding> all = new ArrayList<>();
-        names.topics().forEach(topic -> all.addAll(of(names, resource(ResourceType.TOPIC, topic), ofTopics())));
-        groups.forEach(group -> all.addAll(of(names, resource(ResourceType.GROUP, group), ofGroups())));
+        names.topics().forEach(topic -> all.addAll(of(names, resource(ResourceType.TOPIC, topic), topicOperations())));
+        groups.forEach(group -> all.addAll(of(names, resource(ResourceType.GROUP, group), groupOperations())));
         transactionalIds.forEach(
-                id -> all.addAll(of(names, resource(ResourceType.TRANSACTIONAL_ID, id), ofTransactionalIds())));
+                id -> all.addAll(of(names, resource(ResourceType.TRANSACTIONAL_ID, id), transactionOperations())));
         if (cluster) {
             all.addAll(of(names, resource(ResourceType.CLUSTER, Resource.CLUSTER_NAME), operations));
         }
         if (all.isEmpty()) {
-            List<String> unused = unusedResources();
+            List<String> unused = unusedWarnings();
             throw CommandFailure.usage(
                     unused.isEmpty()
                             ? "Name what it is about: --topic, --group, --transactional-id or --cluster."
@@ -151,21 +151,22 @@ final class AclOptions {
         return all.stream().distinct().toList();
     }
 
-    private List<AclOperation> ofGroups() {
-        return with(consumer, AclOperation.READ);
+    private List<AclOperation> groupOperations() {
+        return operationsPlusIf(consumer, AclOperation.READ);
     }
 
-    private List<AclOperation> ofTransactionalIds() {
-        return with(producer, AclOperation.WRITE, AclOperation.DESCRIBE);
+    private List<AclOperation> transactionOperations() {
+        return operationsPlusIf(producer, AclOperation.WRITE, AclOperation.DESCRIBE);
     }
 
-    private List<AclOperation> ofTopics() {
-        List<AclOperation> wanted = with(producer, AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE);
-        wanted.addAll(with(consumer, AclOperation.READ, AclOperation.DESCRIBE));
+    private List<AclOperation> topicOperations() {
+        List<AclOperation> wanted =
+                operationsPlusIf(producer, AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE);
+        wanted.addAll(operationsPlusIf(consumer, AclOperation.READ, AclOperation.DESCRIBE));
         return wanted;
     }
 
-    private List<AclOperation> with(boolean also, AclOperation... implied) {
+    private List<AclOperation> operationsPlusIf(boolean also, AclOperation... implied) {
         List<AclOperation> wanted = new ArrayList<>(operations);
         if (also) {
             wanted.addAll(List.of(implied));

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 final class BenchLoad {
     private static final long RATE_MAX = 10_000_000;
     private static final int SENT_AHEAD_MAX = 16;
-    private static final int VARIETY = 64;
+    private static final int DISTINCT_VALUES_MAX = 64;
 
     @Option(
             names = "--size",
@@ -39,7 +39,7 @@ final class BenchLoad {
 
     /** A few random values, to be used in turn. No codec can compress them. */
     byte[][] values() {
-        int count = (int) Math.max(1, Math.min(VARIETY, (1L << 20) / Math.max(1, size)));
+        int count = (int) Math.max(1, Math.min(DISTINCT_VALUES_MAX, (1L << 20) / Math.max(1, size)));
         byte[][] values = new byte[count][size];
         var random = new Random(1);
         for (byte[] value : values) {

@@ -16,7 +16,7 @@ public final class AllOrNothing {
 
     private AllOrNothing() {}
 
-    public static <T> T in(Path folder, Creation<T> creation) throws IOException {
+    public static <T> T runIn(Path folder, Creation<T> creation) throws IOException {
         List<Path> before = content(folder);
         try {
             return creation.run();

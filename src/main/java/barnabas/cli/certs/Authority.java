@@ -54,20 +54,20 @@ public record Authority(Path folder) {
     }
 
     static Identity createCa(String name) throws IOException {
-        return inStore((tool, store) -> {
+        return withTempStore((tool, store) -> {
             tool.generate(
                     CA, "CN=" + name, CA_DAYS, "-ext", "bc:c=ca:true,pathlen:0", "-ext", "ku:c=keyCertSign,cRLSign");
-            return stored(tool, CA);
+            return readEntry(tool, CA);
         });
     }
 
     /** What the certificate of a broker contains. */
-    static String[] ofBroker(List<String> names) {
+    static String[] brokerExtensions(List<String> names) {
         return new String[] {"-ext", "EKU=serverAuth,clientAuth", "-ext", "SAN=" + String.join(",", names)};
     }
 
     /** What the certificate of a user contains. */
-    static String[] ofUser() {
+    static String[] userExtensions() {
         return new String[] {"-ext", "EKU=clientAuth"};
     }
 
@@ -78,28 +78,28 @@ public record Authority(Path folder) {
      * @param brokerName see {@link BrokerCertificates}
      * @return the folder with the certificate and its key
      */
-    public Path broker(int id, List<String> hosts, String brokerName) throws IOException {
+    public Path issueForBroker(int id, List<String> hosts, String brokerName) throws IOException {
         List<String> names = new ArrayList<>();
         for (String host : hosts) {
-            names.add((ADDRESS.matcher(valid(host)).matches() ? "ip:" : "dns:") + host);
+            names.add((ADDRESS.matcher(requireValid(host)).matches() ? "ip:" : "dns:") + host);
         }
-        names.add("dns:" + valid(brokerName));
+        names.add("dns:" + requireValid(brokerName));
         names.add("dns:broker-" + id + "." + brokerName);
         String name = "broker-" + id;
-        sign(name, ofBroker(names));
+        sign(name, brokerExtensions(names));
         return folder.resolve(name);
     }
 
     /** Signs the certificate of a client. Returns the folder with the certificate, its key, and the client's settings. */
-    public Path user(String name) throws IOException {
-        Identity user = sign(valid(name), ofUser());
+    public Path issueForUser(String name) throws IOException {
+        Identity user = sign(requireValid(name), userExtensions());
         Path made = folder.resolve(name);
         Identity.write(made.resolve("client.properties"), ClientProperties.create(user, UserFiles.text(certificate())));
         return made;
     }
 
     /** Throws an {@link IllegalArgumentException} if a certificate cannot have this name or address. */
-    public static String valid(String name) {
+    public static String requireValid(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "'" + name + "' cannot be in a certificate: use letters, digits and . _ @ : -");
@@ -121,21 +121,21 @@ public record Authority(Path folder) {
 
     /** Creates a key, and signs a certificate for it. */
     Identity issue(String subject, String[] options) throws IOException {
-        return inStore((tool, store) -> {
-            keepCa(tool, store);
+        return withTempStore((tool, store) -> {
+            addCaToStore(tool, store);
             List<String> all = new ArrayList<>(List.of("-signer", CA));
             all.addAll(List.of(options));
             tool.generate(SIGNED, subject, DAYS, all.toArray(String[]::new));
-            return stored(tool, SIGNED);
+            return readEntry(tool, SIGNED);
         });
     }
 
     /** Signs a certificate for the same key and name. */
     Identity renew(Identity before, String[] options) throws IOException {
-        return inStore((tool, store) -> {
+        return withTempStore((tool, store) -> {
             char[] password = tool.password().toCharArray();
             store.setKeyEntry(SIGNED, before.key(), password, new Certificate[] {before.certificate()});
-            keepCa(tool, store);
+            addCaToStore(tool, store);
             Path request = tool.store().resolveSibling("request.pem");
             Path certificate = tool.store().resolveSibling("certificate.pem");
             tool.request(SIGNED, request);
@@ -144,7 +144,7 @@ public record Authority(Path folder) {
         });
     }
 
-    private void keepCa(KeyTool tool, KeyStore store) throws IOException, GeneralSecurityException {
+    private void addCaToStore(KeyTool tool, KeyStore store) throws IOException, GeneralSecurityException {
         Identity ca = Identity.read(certificate(), key());
         char[] password = tool.password().toCharArray();
         store.setKeyEntry(CA, ca.key(), password, new Certificate[] {ca.certificate()});
@@ -153,7 +153,7 @@ public record Authority(Path folder) {
         }
     }
 
-    private static Identity stored(KeyTool tool, String alias) throws IOException, GeneralSecurityException {
+    private static Identity readEntry(KeyTool tool, String alias) throws IOException, GeneralSecurityException {
         char[] password = tool.password().toCharArray();
         KeyStore store = KeyStore.getInstance(tool.store().toFile(), password);
         return new Identity(
@@ -163,10 +163,10 @@ public record Authority(Path folder) {
 
     /** Works with a key store in a folder of its own. */
     private interface Work {
-        Identity in(KeyTool tool, KeyStore store) throws IOException, GeneralSecurityException;
+        Identity run(KeyTool tool, KeyStore store) throws IOException, GeneralSecurityException;
     }
 
-    private static Identity inStore(Work work) throws IOException {
+    private static Identity withTempStore(Work work) throws IOException {
         Path scratch = Files.createTempDirectory("barnabas-certs");
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
@@ -174,7 +174,7 @@ public record Authority(Path folder) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, tool.password().toCharArray());
-            return work.in(tool, store);
+            return work.run(tool, store);
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificate could not be created: " + e.getMessage(), e);
         } finally {

@@ -42,7 +42,7 @@ public final class CertsCommand extends Subcommand {
             return new Authority(folder);
         }
 
-        Authority existing() {
+        Authority requireAuthority() {
             if (!authority().exists()) {
                 throw CommandFailure.failed("There is no CA in '" + folder + "'. Create one with `barnabas certs`.");
             }
@@ -82,8 +82,8 @@ public final class CertsCommand extends Subcommand {
                     + "' has a CA already. For more certificates, use `barnabas certs broker` or `user`.");
         }
         List<String> hosts = brokers.stream().map(String::strip).toList();
-        hosts.forEach(Authority::valid);
-        terminal.print(AllOrNothing.in(authority.folder(), () -> create(authority, hosts)));
+        hosts.forEach(Authority::requireValid);
+        terminal.print(AllOrNothing.runIn(authority.folder(), () -> create(authority, hosts)));
         return 0;
     }
 
@@ -93,17 +93,17 @@ public final class CertsCommand extends Subcommand {
         StringBuilder text = new StringBuilder("Created a CA in '" + authority.folder()
                 + "'. Keep ca-key.pem secret: whoever has it can join the cluster.\n");
         for (int i = 0; i < brokers.size(); i++) {
-            text.append('\n').append(lines(authority, i + 1, List.of(brokers.get(i))));
+            text.append('\n').append(createBrokerCertificate(authority, i + 1, List.of(brokers.get(i))));
         }
         text.append("\nThe administrator's commands need --client-config ")
-                .append(authority.user(ADMINISTRATOR).resolve("client.properties"))
+                .append(authority.issueForUser(ADMINISTRATOR).resolve("client.properties"))
                 .append('\n');
         return text.toString();
     }
 
     /** Creates the certificate of a broker, and returns the lines for its configuration. */
-    private static String lines(Authority authority, int id, List<String> hosts) throws IOException {
-        Path made = authority.broker(id, hosts, TlsRows.BROKER_NAME.byDefault());
+    private static String createBrokerCertificate(Authority authority, int id, List<String> hosts) throws IOException {
+        Path made = authority.issueForBroker(id, hosts, TlsRows.BROKER_NAME.byDefault());
         return """
                 For broker %d:
                   barnabas.tls { certificate = "%s", key = "%s", ca = "%s" }
@@ -139,7 +139,7 @@ public final class CertsCommand extends Subcommand {
 
         @Override
         public Integer call() throws IOException {
-            terminal.print(lines(folder.existing(), id, hosts));
+            terminal.print(createBrokerCertificate(folder.requireAuthority(), id, hosts));
             return 0;
         }
     }
@@ -162,7 +162,8 @@ public final class CertsCommand extends Subcommand {
 
         @Override
         public Integer call() throws IOException {
-            terminal.print("Created " + folder.existing().user(name).resolve("client.properties") + "\n");
+            terminal.print(
+                    "Created " + folder.requireAuthority().issueForUser(name).resolve("client.properties") + "\n");
             return 0;
         }
     }

@@ -58,7 +58,7 @@ final class CertsRenewCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        Renewal renewal = new Renewal(folder.existing());
+        Renewal renewal = new Renewal(folder.requireAuthority());
         if ((ofCa.add || ofCa.removeOld) && !names.isEmpty()) {
             throw CommandFailure.usage("A change of the CA concerns all certificates: name none.");
         }

@@ -84,7 +84,7 @@ public record Renewal(Authority authority) {
         } catch (GeneralSecurityException damaged) {
             throw new IOException(damaged);
         }
-        return names.isEmpty() ? Authority.ofUser() : Authority.ofBroker(names);
+        return names.isEmpty() ? Authority.userExtensions() : Authority.brokerExtensions(names);
     }
 
     /** The CAs in {@code ca.pem}, the newest first. */

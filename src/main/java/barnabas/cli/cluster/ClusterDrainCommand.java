@@ -70,7 +70,7 @@ final class ClusterDrainCommand extends KafkaCommand {
                 throw CommandFailure.failed("There is no broker " + broker + " in this cluster.");
             }
             DrainPlan plan = new DrainPlan(
-                    broker, all.stream().filter(node -> !node.isFenced()).toList(), Topics.all(admin, true));
+                    broker, all.stream().filter(node -> !node.isFenced()).toList(), Topics.describeAll(admin, true));
             String refusal = leadersOnly ? null : plan.refusal();
             if (refusal != null) {
                 throw CommandFailure.failed(refusal);
@@ -95,12 +95,12 @@ final class ClusterDrainCommand extends KafkaCommand {
     private long moveLeaders(Admin admin, DrainPlan plan) throws InterruptedException, ExecutionException {
         Map<TopicPartition, List<Integer>> last = plan.withBrokerLast();
         alter(admin, last);
-        Set<TopicPartition> led = ledBy(broker, Topics.all(admin, true));
+        Set<TopicPartition> led = ledBy(broker, Topics.describeAll(admin, true));
         if (!led.isEmpty()) {
             // A leadership that cannot be handed over now moves later, together with its replica.
             admin.electLeaders(ElectionType.PREFERRED, led).partitions().get();
         }
-        return ledBy(broker, Topics.all(admin, true)).size();
+        return ledBy(broker, Topics.describeAll(admin, true)).size();
     }
 
     static Set<TopicPartition> ledBy(int broker, Collection<TopicDescription> topics) {

@@ -90,11 +90,11 @@ final class ClusterRecoverCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         Set<BrokerId> gone = lost.stream().map(BrokerId::new).collect(Collectors.toSet());
-        try (Recovery recovery = Recovery.open(ofThisUser(NodeConfig.load(config)), gone)) {
+        try (Recovery recovery = Recovery.open(requireOwnDataDir(NodeConfig.load(config)), gone)) {
             List<PartitionPlan> plans = recovery.plans();
             terminal.print(
                     format.of(plans.stream().map(ClusterRecoverCommand::shown).toList(), () -> text(plans)));
-            long wanted = plans.stream().filter(PartitionPlan::isWanted).count();
+            long wanted = plans.stream().filter(PartitionPlan::needsChange).count();
             if (wanted == 0) {
                 terminal.err().println("Nothing to recover.");
                 return 0;
@@ -104,7 +104,7 @@ final class ClusterRecoverCommand extends Subcommand {
                 return 0;
             }
             warn(plans);
-            if (!yes && !confirmed()) {
+            if (!yes && !askToConfirm()) {
                 throw CommandFailure.failed("Nothing was changed.");
             }
             recovery.apply();
@@ -117,7 +117,7 @@ final class ClusterRecoverCommand extends Subcommand {
         }
     }
 
-    private NodeConfig ofThisUser(NodeConfig node) {
+    private NodeConfig requireOwnDataDir(NodeConfig node) {
         Recovery.otherOwner(node).ifPresent(owner -> {
             String line = command.root().commandLine().getParseResult().originalArgs().stream()
                     .map(word -> word.matches("[\\w./=,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
@@ -132,7 +132,7 @@ final class ClusterRecoverCommand extends Subcommand {
     private void warn(List<PartitionPlan> plans) {
         long replaced =
                 plans.stream().filter(plan -> plan.verdict() == Verdict.REPLACE).count();
-        long recovered = plans.stream().filter(PartitionPlan::isWanted).count() - replaced;
+        long recovered = plans.stream().filter(PartitionPlan::needsChange).count() - replaced;
         if (replaced > 0) {
             terminal.err()
                     .println(replaced
@@ -149,7 +149,7 @@ final class ClusterRecoverCommand extends Subcommand {
                         + " must never return with their old data.");
     }
 
-    private boolean confirmed() throws IOException {
+    private boolean askToConfirm() throws IOException {
         terminal.err().print("Type 'recover' to continue: ");
         terminal.err().flush();
         String line = new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8)).readLine();

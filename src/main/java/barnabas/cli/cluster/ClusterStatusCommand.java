@@ -77,21 +77,21 @@ final class ClusterStatusCommand extends KafkaCommand {
     public Integer call() throws Exception {
         try (Admin admin = connection.admin()) {
             var cluster = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
-            var topics = Topics.all(admin, true);
+            var topics = Topics.describeAll(admin, true);
             Node controller = cluster.controller().get();
             Status status = status(
                     cluster.clusterId().get(),
                     controller == null || controller.isEmpty() ? null : (Integer) controller.id(),
                     cluster.nodes().get(),
                     topics,
-                    open(admin, cluster.nodes().get()));
+                    fetchOpenReplicas(admin, cluster.nodes().get()));
             terminal.print(format.of(status, () -> text(status)));
             return 0;
         }
     }
 
     /** The replicas that each online broker has open. A broker that does not respond is left out. */
-    private static Map<Integer, Set<TopicPartition>> open(Admin admin, Collection<Node> nodes)
+    private static Map<Integer, Set<TopicPartition>> fetchOpenReplicas(Admin admin, Collection<Node> nodes)
             throws InterruptedException {
         List<Integer> alive =
                 nodes.stream().filter(node -> !node.isFenced()).map(Node::id).toList();
@@ -121,7 +121,7 @@ final class ClusterStatusCommand extends KafkaCommand {
                 topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
         List<Broker> brokers = nodes.stream()
                 .sorted(Comparator.comparingInt(Node::id))
-                .map(node -> broker(node, partitions, offline(node, topics, open.get(node.id()))))
+                .map(node -> broker(node, partitions, countOffline(node, topics, open.get(node.id()))))
                 .toList();
         return new Status(
                 clusterId,
@@ -138,7 +138,8 @@ final class ClusterStatusCommand extends KafkaCommand {
                 brokers.stream().mapToLong(Broker::offline).sum());
     }
 
-    private static long offline(Node node, Collection<TopicDescription> topics, @Nullable Set<TopicPartition> open) {
+    private static long countOffline(
+            Node node, Collection<TopicDescription> topics, @Nullable Set<TopicPartition> open) {
         return open == null ? 0 : Topics.offline(node.id(), topics, open).size();
     }
 

@@ -24,7 +24,7 @@ final class DrainPlan {
     private final int drained;
     private final List<Node> others;
     private final Map<Integer, Integer> load = new HashMap<>();
-    private final Map<TopicPartition, List<Integer>> present =
+    private final Map<TopicPartition, List<Integer>> currentReplicas =
             new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
 
     /**
@@ -40,7 +40,7 @@ final class DrainPlan {
                         partition.replicas().stream().map(Node::id).toList();
                 replicas.forEach(replica -> load.merge(replica, 1, Integer::sum));
                 if (replicas.contains(drained)) {
-                    present.put(new TopicPartition(topic.name(), partition.partition()), replicas);
+                    currentReplicas.put(new TopicPartition(topic.name(), partition.partition()), replicas);
                 }
             }
         }
@@ -48,12 +48,12 @@ final class DrainPlan {
 
     /** Number of partitions with a replica on the broker. */
     int size() {
-        return present.size();
+        return currentReplicas.size();
     }
 
     /** Why the broker cannot be drained, or null if it can. */
     @Nullable String refusal() {
-        for (Map.Entry<TopicPartition, List<Integer>> one : present.entrySet()) {
+        for (Map.Entry<TopicPartition, List<Integer>> one : currentReplicas.entrySet()) {
             if (one.getValue().size() > others.size()) {
                 return "Broker " + drained + " cannot be drained: " + one.getKey() + " has "
                         + one.getValue().size() + " replicas, and without broker " + drained + " only " + others.size()
@@ -68,7 +68,7 @@ final class DrainPlan {
     Map<TopicPartition, List<Integer>> withBrokerLast() {
         Map<TopicPartition, List<Integer>> last =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
-        present.forEach((partition, replicas) -> {
+        currentReplicas.forEach((partition, replicas) -> {
             if (replicas.size() > 1 && replicas.get(0) == drained) {
                 List<Integer> order = new ArrayList<>(replicas);
                 order.remove((Integer) drained);
@@ -86,7 +86,7 @@ final class DrainPlan {
     Map<TopicPartition, List<Integer>> withBrokerReplaced() {
         Map<TopicPartition, List<Integer>> replaced =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
-        present.forEach((partition, replicas) -> {
+        currentReplicas.forEach((partition, replicas) -> {
             List<Integer> order = new ArrayList<>(replicas);
             order.remove((Integer) drained);
             Node replacement = chooseReplacement(order);

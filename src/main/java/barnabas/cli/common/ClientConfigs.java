@@ -29,7 +29,7 @@ public final class ClientConfigs {
         var config = common(bootstrap, overrides);
         config.putIfAbsent(
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                timeoutMs(TIMEOUT_MS, config, AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG));
+                atLeastSumOf(TIMEOUT_MS, config, AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG));
         // A command ends too soon for its metrics to be useful to the broker (KIP-714).
         config.putIfAbsent(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         return config;
@@ -41,14 +41,14 @@ public final class ClientConfigs {
         config.putIfAbsent(ProducerConfig.MAX_BLOCK_MS_CONFIG, TIMEOUT_MS);
         config.putIfAbsent(
                 ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-                timeoutMs(
+                atLeastSumOf(
                         DELIVERY_TIMEOUT_MS,
                         config,
                         ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
                         ProducerConfig.LINGER_MS_CONFIG));
         // The broker decides whether a record is too large, because its limit can be raised for each topic.
         config.putIfAbsent(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LARGEST_REQUEST_BYTES);
-        return texts(config);
+        return withStringValues(config);
     }
 
     /** Reading does not create topics, and commits no offsets unless a group is given. */
@@ -56,14 +56,14 @@ public final class ClientConfigs {
         var config = common(bootstrap, overrides);
         config.putIfAbsent(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         config.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        return texts(config);
+        return withStringValues(config);
     }
 
     /**
      * The default of a timeout. It yields to the user's settings, because clients refuse a timeout that is shorter than
      * the sum of its {@code parts}.
      */
-    private static int timeoutMs(int usual, Map<String, Object> config, String... parts) {
+    private static int atLeastSumOf(int usual, Map<String, Object> config, String... parts) {
         long sum = 0;
         for (String part : parts) {
             sum += (Integer) ConfigDef.parseType(part, config.getOrDefault(part, 0), ConfigDef.Type.INT);
@@ -71,7 +71,7 @@ public final class ClientConfigs {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(usual, sum));
     }
 
-    private static Map<String, String> texts(Map<String, Object> config) {
+    private static Map<String, String> withStringValues(Map<String, Object> config) {
         return config.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> String.valueOf(each.getValue())));
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the user's settings for clients, in the same way for all commands. The result has kafka-clients' names. */
 final class ClientSettings {
     /** An application's file has these for its own code, and they would break a command. */
-    private static final Set<String> OF_APPLICATIONS = Set.of(
+    private static final Set<String> IGNORED_KEYS = Set.of(
             "enable.auto.commit",
             "transactional.id",
             "key.serializer",
@@ -51,7 +51,7 @@ final class ClientSettings {
         }
         try {
             Map<String, String> read = new HashMap<>(SavedText.properties(UserFiles.bytes(file)));
-            read.keySet().removeAll(OF_APPLICATIONS);
+            read.keySet().removeAll(IGNORED_KEYS);
             return read;
         } catch (IOException unreadable) {
             throw CommandFailure.usage("Cannot read --client-config: " + unreadable.getMessage() + ".");
@@ -71,8 +71,8 @@ final class ClientSettings {
         for (String name : List.of(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, SaslConfigs.SASL_MECHANISM)) {
             settings.computeIfPresent(name, (any, word) -> word.strip().toUpperCase(Locale.ROOT));
         }
-        PEM_FILES.forEach((location, text) -> pem(settings, location, text));
-        login(settings);
+        PEM_FILES.forEach((location, text) -> inlinePemFile(settings, location, text));
+        addJaasConfig(settings);
         return settings;
     }
 
@@ -83,7 +83,7 @@ final class ClientSettings {
         return settings;
     }
 
-    private static void pem(Map<String, String> settings, String location, String text) {
+    private static void inlinePemFile(Map<String, String> settings, String location, String text) {
         String file = settings.remove(location);
         String store = text.substring(0, text.indexOf("store.") + "store.".length());
         if (file != null && !settings.containsKey(text) && !settings.containsKey(store + "location")) {
@@ -96,7 +96,7 @@ final class ClientSettings {
         }
     }
 
-    private static void login(Map<String, String> settings) {
+    private static void addJaasConfig(Map<String, String> settings) {
         String user = settings.remove("sasl.username");
         String password = settings.remove("sasl.password");
         if (user != null && password != null) {

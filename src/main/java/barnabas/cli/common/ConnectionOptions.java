@@ -54,7 +54,7 @@ public final class ConnectionOptions {
     private @Nullable Map<String, String> settings;
 
     /** The settings with which a broker was reached. */
-    private @Nullable Map<String, String> checked;
+    private @Nullable Map<String, String> checkedSettings;
 
     /** The bootstrap addresses, separated by commas. */
     public String bootstrap() {
@@ -70,7 +70,7 @@ public final class ConnectionOptions {
      * @throws CommandFailure if no broker can be reached
      */
     public Admin admin() {
-        return Admin.create(ClientConfigs.admin(bootstrap(), checked()));
+        return Admin.create(ClientConfigs.admin(bootstrap(), checkedSettings()));
     }
 
     /**
@@ -89,7 +89,7 @@ public final class ConnectionOptions {
      * @throws CommandFailure if no broker can be reached
      */
     public Streams streams(Map<String, String> ofOptions) {
-        Map<String, String> all = new HashMap<>(checked());
+        Map<String, String> all = new HashMap<>(checkedSettings());
         all.putAll(ofOptions);
         return Streams.open(bootstrap(), all);
     }
@@ -100,7 +100,7 @@ public final class ConnectionOptions {
      * @throws CommandFailure if no broker can be reached
      */
     public KafkaConsumer<byte[], byte[]> consumer(Map<String, String> ofCommand) {
-        Map<String, Object> all = new HashMap<>(ClientConfigs.consumer(bootstrap(), checked()));
+        Map<String, Object> all = new HashMap<>(ClientConfigs.consumer(bootstrap(), checkedSettings()));
         all.remove(ConsumerConfig.GROUP_ID_CONFIG);
         all.putAll(ofCommand);
         return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -114,12 +114,12 @@ public final class ConnectionOptions {
     }
 
     /** Finds the mistakes that clients would report late, or without their cause. */
-    private Map<String, String> checked() {
-        if (checked == null) {
+    private Map<String, String> checkedSettings() {
+        if (checkedSettings == null) {
             new ProtocolCheck(BootstrapAddress.requireReachable(BootstrapAddress.parse(bootstrap())), settings())
                     .require();
-            checked = TokenCheck.require(settings());
+            checkedSettings = TokenCheck.require(settings());
         }
-        return checked;
+        return checkedSettings;
     }
 }

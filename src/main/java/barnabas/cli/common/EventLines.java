@@ -1,8 +1,8 @@
 package barnabas.cli.common;
 
 import barnabas.events.Event;
-import barnabas.events.KeptEvent;
 import barnabas.events.Printable;
+import barnabas.events.StoredEvent;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -25,19 +25,19 @@ public final class EventLines {
     /**
      * {@code 2026-11-23 20:08:04.123  broker 1  orders-3: leads in epoch 5, after 12 ms: broker 2 does not answer}.
      */
-    public String line(KeptEvent kept) {
-        Event event = kept.event();
+    public String line(StoredEvent stored) {
+        Event event = stored.event();
         String about = subject(event);
-        return head(kept) + (about.isEmpty() ? "" : about + ": ") + description(event) + "\n";
+        return head(stored) + (about.isEmpty() ? "" : about + ": ") + description(event) + "\n";
     }
 
     /** The same without the name of the partition or group. */
-    public String lineWithoutSubject(KeptEvent kept) {
-        return head(kept) + description(kept.event()) + "\n";
+    public String lineWithoutSubject(StoredEvent stored) {
+        return head(stored) + description(stored.event()) + "\n";
     }
 
-    private String head(KeptEvent kept) {
-        return TIME.format(Instant.ofEpochMilli(kept.event().timeMs()).atZone(zone)) + "  broker " + kept.broker()
+    private String head(StoredEvent stored) {
+        return TIME.format(Instant.ofEpochMilli(stored.event().timeMs()).atZone(zone)) + "  broker " + stored.broker()
                 + "  ";
     }
 

@@ -40,7 +40,7 @@ public final class Lines implements Closeable {
         if (end < limit) {
             return take(end);
         }
-        return spanning();
+        return readLongLine();
     }
 
     /** Number of lines that {@link #next} has returned. */
@@ -54,7 +54,7 @@ public final class Lines implements Closeable {
     }
 
     /** Reads a line that does not end within the buffer. */
-    private byte[] spanning() throws IOException {
+    private byte[] readLongLine() throws IOException {
         var line = new ByteArrayOutputStream(2 * BUFFER_BYTES);
         do {
             int end = newline();

@@ -40,34 +40,34 @@ record ProtocolCheck(BootstrapAddress address, Map<String, String> settings) {
     void require() {
         boolean tls = ClientSettings.usesTls(settings);
         boolean sasl = ClientSettings.usesSasl(settings);
-        if (send(tls, sasl ? versions() : brokers()) != Result.CLOSED) {
+        if (send(tls, sasl ? versionsRequest() : metadataRequest()) != Result.CLOSED) {
             return;
         }
         // A port at its limit of connections closes some of them, so the first request has to fail again.
-        if (!sasl && send(tls, versions()) == Result.ANSWERED && send(tls, brokers()) == Result.CLOSED) {
-            throw differs(
+        if (!sasl && send(tls, versionsRequest()) == Result.ANSWERED && send(tls, metadataRequest()) == Result.CLOSED) {
+            throw mismatch(
                     "requires a password or token",
                     (tls ? "SASL_SSL" : "SASL_PLAINTEXT") + ", sasl.mechanism, sasl.username and sasl.password");
         }
-        if (tls && send(false, versions()) == Result.ANSWERED) {
-            throw differs("does not use TLS", sasl ? "SASL_PLAINTEXT" : "PLAINTEXT or SASL_PLAINTEXT");
+        if (tls && send(false, versionsRequest()) == Result.ANSWERED) {
+            throw mismatch("does not use TLS", sasl ? "SASL_PLAINTEXT" : "PLAINTEXT or SASL_PLAINTEXT");
         }
         if (!tls && answersHandshake()) {
-            throw differs("requires TLS", (sasl ? "SASL_SSL" : "SSL or SASL_SSL") + ", and the CA,");
+            throw mismatch("requires TLS", (sasl ? "SASL_SSL" : "SSL or SASL_SSL") + ", and the CA,");
         }
     }
 
-    private CommandFailure differs(String how, String toSet) {
+    private CommandFailure mismatch(String how, String toSet) {
         return CommandFailure.failed(
                 address + " " + how + ": set security.protocol=" + toSet + " in the file of --client-config.");
     }
 
     /** A broker answers this before a client has authenticated. */
-    private static AbstractRequest versions() {
+    private static AbstractRequest versionsRequest() {
         return new ApiVersionsRequest.Builder().build((short) 0);
     }
 
-    private static AbstractRequest brokers() {
+    private static AbstractRequest metadataRequest() {
         return new MetadataRequest.Builder(List.of(), false).build((short) 4);
     }
 
@@ -91,7 +91,7 @@ record ProtocolCheck(BootstrapAddress address, Map<String, String> settings) {
         } catch (SocketTimeoutException | CommandFailure silentOrUnusable) {
             return Result.UNCLEAR;
         } catch (IOException failure) {
-            return failure instanceof SSLException ssl && isOfTls(ssl) ? Result.UNCLEAR : Result.CLOSED;
+            return failure instanceof SSLException ssl && peerSpeaksTls(ssl) ? Result.UNCLEAR : Result.CLOSED;
         }
     }
 
@@ -102,12 +102,12 @@ record ProtocolCheck(BootstrapAddress address, Map<String, String> settings) {
             socket.startHandshake();
             return true;
         } catch (IOException | NoSuchAlgorithmException failure) {
-            return failure instanceof SSLException ssl && isOfTls(ssl);
+            return failure instanceof SSLException ssl && peerSpeaksTls(ssl);
         }
     }
 
     /** Whether the other side has sent a certificate or an alert. */
-    private static boolean isOfTls(SSLException failure) {
+    private static boolean peerSpeaksTls(SSLException failure) {
         return RefusedCertificate.reason(failure) != null
                 || String.valueOf(failure.getMessage()).contains("Received fatal alert");
     }

@@ -37,12 +37,12 @@ public final class SendWindow {
         return isEmpty() || (openLines < LINES_MAX && openBytes + bytes <= limit);
     }
 
-    public void sent(int bytes) {
+    public void onSent(int bytes) {
         openLines++;
         openBytes += bytes;
     }
 
-    public void answered(int bytes, long nowNanos) {
+    public void onAnswered(int bytes, long nowNanos) {
         openLines--;
         openBytes -= bytes;
         long periods = (nowNanos - periodStartNanos) / PERIOD_NANOS;

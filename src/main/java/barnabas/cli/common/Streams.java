@@ -28,7 +28,7 @@ public final class Streams implements AutoCloseable {
      * Turns off what Akka offers for long-running services, because it would slow down the start. A quota slows a
      * command down, and does not make it fail. A missing topic does.
      */
-    private static final Config SYSTEM = ConfigFactory.parseString(
+    private static final Config SYSTEM_CONFIG = ConfigFactory.parseString(
             """
             akka {
               actor.provider = local
@@ -62,7 +62,7 @@ public final class Streams implements AutoCloseable {
 
     /** @param overrides settings from the user, under kafka-clients' names */
     static Streams open(String bootstrap, Map<String, String> overrides) {
-        Config config = SYSTEM.withFallback(ConfigFactory.defaultReference());
+        Config config = SYSTEM_CONFIG.withFallback(ConfigFactory.defaultReference());
         return new Streams(bootstrap, overrides, ActorSystem.create("barnabas-cli", config));
     }
 

@@ -19,7 +19,7 @@ public final class TopicMetadata {
     }
 
     /** The number of partitions; 0 if the topic does not exist. */
-    public int count(String topic) throws InterruptedException {
+    public int partitionCount(String topic) throws InterruptedException {
         return Streams.await(client.getPartitionsFor(topic)).size();
     }
 

@@ -16,7 +16,7 @@ public final class Topics {
     private Topics() {}
 
     /** Describes all topics. Blocks. */
-    public static Collection<TopicDescription> all(Admin admin, boolean internal)
+    public static Collection<TopicDescription> describeAll(Admin admin, boolean internal)
             throws InterruptedException, ExecutionException {
         var names = admin.listTopics(new ListTopicsOptions().listInternal(internal))
                 .names()

@@ -42,9 +42,9 @@ final class GroupDeleteCommand extends KafkaCommand {
         int exitCode = 0;
         for (String group : groups) {
             if (!states.exists(group)) {
-                exitCode = refused(group, "would not be deleted", new GroupIdNotFoundException(""));
+                exitCode = printFailure(group, "would not be deleted", new GroupIdNotFoundException(""));
             } else if (states.hasMembers(group)) {
-                exitCode = refused(group, "would not be deleted", new GroupNotEmptyException(""));
+                exitCode = printFailure(group, "would not be deleted", new GroupNotEmptyException(""));
             } else {
                 int offsets = GroupOffsets.committed(admin, group).size();
                 terminal.print(
@@ -62,7 +62,7 @@ final class GroupDeleteCommand extends KafkaCommand {
                 Objects.requireNonNull(results.get(group), group).get();
                 terminal.print("Group '" + group + "' was deleted.\n");
             } catch (ExecutionException e) {
-                refused(group, ErrorMessages.notDone("deleted", e), e);
+                printFailure(group, ErrorMessages.notDone("deleted", e), e);
                 failure = e;
             }
         }
@@ -72,7 +72,7 @@ final class GroupDeleteCommand extends KafkaCommand {
         return 0;
     }
 
-    private int refused(String group, String outcome, Exception reason) {
+    private int printFailure(String group, String outcome, Exception reason) {
         terminal.err().println("barnabas: Group '" + group + "' " + outcome + ": " + ErrorMessages.of(reason) + ".");
         return CommandFailure.FAILED;
     }

@@ -81,8 +81,9 @@ final class GroupSeekCommand extends KafkaCommand {
         StartPosition position = to == null ? null : position(to);
         try (Admin admin = connection.admin()) {
             Map<TopicPartition, Long> before = GroupOffsets.committed(admin, group);
-            Map<TopicPartition, Long> after =
-                    position == null ? ofOtherGroup(admin, String.valueOf(toGroup)) : found(admin, before, position);
+            Map<TopicPartition, Long> after = position == null
+                    ? ofOtherGroup(admin, String.valueOf(toGroup))
+                    : resolveOffsets(admin, before, position);
             if (!dryRun) {
                 Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
                 after.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
@@ -112,8 +113,8 @@ final class GroupSeekCommand extends KafkaCommand {
         return offsets;
     }
 
-    private Map<TopicPartition, Long> found(Admin admin, Map<TopicPartition, Long> before, StartPosition position)
-            throws Exception {
+    private Map<TopicPartition, Long> resolveOffsets(
+            Admin admin, Map<TopicPartition, Long> before, StartPosition position) throws Exception {
         Set<TopicPartition> partitions = partitions(admin, before);
         Map<TopicPartition, Long> starts = offsets(admin, partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = offsets(admin, partitions, OffsetSpec.latest());

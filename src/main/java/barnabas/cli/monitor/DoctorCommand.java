@@ -69,9 +69,10 @@ public final class DoctorCommand extends KafkaCommand {
             try (Admin admin = connection.admin()) {
                 checkCluster(admin, findings);
             } catch (CommandFailure explained) {
-                findings.bad("metadata", ErrorMessages.sentence(explained), "correct the settings of the client");
+                findings.addProblem(
+                        "metadata", ErrorMessages.sentence(explained), "correct the settings of the client");
             } catch (ExecutionException broken) {
-                findings.bad(
+                findings.addProblem(
                         "metadata",
                         ErrorMessages.sentence(broken),
                         "the address belongs to another program, or to a broker that does not serve yet: see its log");
@@ -81,7 +82,7 @@ public final class DoctorCommand extends KafkaCommand {
             checkClocks(findings);
             checkSecurity(findings);
         } else {
-            start(findings);
+            checkStartup(findings);
         }
         terminal.print(format.of(findings.all(), findings::text));
         return findings.isHealthy() ? 0 : CommandFailure.FAILED;
@@ -91,11 +92,11 @@ public final class DoctorCommand extends KafkaCommand {
      * Finds out why a broker has not started. While it waits for others, its Kafka port is closed, but its management
      * port responds.
      */
-    private void start(DoctorReport findings) throws InterruptedException {
+    private void checkStartup(DoctorReport findings) throws InterruptedException {
         try {
-            findings.start(management.get("/api/cluster").body());
+            findings.checkStartup(management.get("/api/cluster").body());
         } catch (CommandFailure unreachable) {
-            findings.unchecked("start", ErrorMessages.sentence(unreachable));
+            findings.addUnchecked("start", ErrorMessages.sentence(unreachable));
         }
     }
 
@@ -108,7 +109,7 @@ public final class DoctorCommand extends KafkaCommand {
             }
             findings.checkClocks(best);
         } catch (CommandFailure unreachable) {
-            findings.unchecked("clocks", ErrorMessages.sentence(unreachable));
+            findings.addUnchecked("clocks", ErrorMessages.sentence(unreachable));
         }
     }
 
@@ -118,10 +119,10 @@ public final class DoctorCommand extends KafkaCommand {
             if (answer.error() == null) {
                 findings.checkSecurity(answer.body());
             } else {
-                findings.unchecked("security", answer.error());
+                findings.addUnchecked("security", answer.error());
             }
         } catch (CommandFailure unreachable) {
-            findings.unchecked("security", ErrorMessages.sentence(unreachable));
+            findings.addUnchecked("security", ErrorMessages.sentence(unreachable));
         }
     }
 
@@ -141,14 +142,14 @@ public final class DoctorCommand extends KafkaCommand {
                 admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) ANSWER_MAX.toMillis()));
         Collection<Node> brokers = cluster.nodes().get();
         Node controller = cluster.controller().get();
-        findings.ok("metadata", "cluster " + cluster.clusterId().get() + ", " + brokers.size() + " brokers");
+        findings.addOk("metadata", "cluster " + cluster.clusterId().get() + ", " + brokers.size() + " brokers");
         if (controller == null || controller.isEmpty()) {
-            findings.bad(
+            findings.addProblem(
                     "controller",
                     "there is none",
                     "start a majority of the metadata's voters: see barnabas cluster status");
         } else {
-            findings.ok("controller", "broker " + controller.id());
+            findings.addOk("controller", "broker " + controller.id());
         }
         List<Integer> reachable = new ArrayList<>();
         for (Node broker : brokers) {
@@ -162,7 +163,7 @@ public final class DoctorCommand extends KafkaCommand {
             }
         }
         Map<Integer, Set<TopicPartition>> open = checkDisks(admin, reachable, findings);
-        Collection<TopicDescription> topics = Topics.all(admin, true);
+        Collection<TopicDescription> topics = Topics.describeAll(admin, true);
         findings.checkPartitions(topics);
         open.forEach((broker, replicas) -> findings.checkOfflineReplicas(broker, topics, replicas));
     }
@@ -186,7 +187,7 @@ public final class DoctorCommand extends KafkaCommand {
                 });
                 open.put(broker.getKey(), replicas);
             } catch (ExecutionException unknown) {
-                findings.bad(name, ErrorMessages.sentence(unknown), "see the broker's log");
+                findings.addProblem(name, ErrorMessages.sentence(unknown), "see the broker's log");
             }
         }
         return open;

@@ -36,15 +36,15 @@ final class DoctorReport {
 
     private final List<Finding> findings = new ArrayList<>();
 
-    void ok(String what, String found) {
+    void addOk(String what, String found) {
         findings.add(new Finding(what, true, true, found, null));
     }
 
-    void bad(String what, String found, String advice) {
+    void addProblem(String what, String found, String advice) {
         findings.add(new Finding(what, false, true, found, advice));
     }
 
-    void unchecked(String what, String why) {
+    void addUnchecked(String what, String why) {
         findings.add(new Finding(what, false, false, "not checked: " + why, null));
     }
 
@@ -86,12 +86,12 @@ final class DoctorReport {
         try {
             address.connect();
             long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-            ok(what, address + " answers in " + ms + " ms");
+            addOk(what, address + " answers in " + ms + " ms");
             return true;
         } catch (UnknownHostException e) {
-            bad(what, address + " is an unknown host name", advice);
+            addProblem(what, address + " is an unknown host name", advice);
         } catch (IOException e) {
-            bad(what, address + " cannot be reached: " + e.getMessage(), advice);
+            addProblem(what, address + " cannot be reached: " + e.getMessage(), advice);
         }
         return false;
     }
@@ -99,13 +99,13 @@ final class DoctorReport {
     /** @param security the {@code /api/security} response */
     void checkSecurity(JsonNode security) {
         if (security.path("warnings").isEmpty()) {
-            ok("security", "no warnings");
+            addOk("security", "no warnings");
         }
         for (JsonNode warning : security.path("warnings")) {
             // The advice follows the last colon. The place in a file, which comes earlier, has one too.
             String text = warning.asText();
             int colon = text.lastIndexOf(": ");
-            bad(
+            addProblem(
                     text.startsWith("barnabas.") ? "configuration" : "security",
                     colon < 0 ? text : text.substring(0, colon),
                     colon < 0 ? text : text.substring(colon + 2));
@@ -113,10 +113,10 @@ final class DoctorReport {
     }
 
     /** @param cluster the {@code /api/cluster} response of a broker that does not serve clients yet */
-    void start(JsonNode cluster) {
+    void checkStartup(JsonNode cluster) {
         String waitsFor = cluster.path("waitsFor").asText("");
         if (!waitsFor.isEmpty()) {
-            bad(
+            addProblem(
                     "start",
                     "broker " + cluster.path("self").asInt() + " does not serve yet: it " + waitsFor,
                     "start the brokers that it waits for, or correct barnabas.cluster.seeds");
@@ -126,14 +126,14 @@ final class DoctorReport {
     /** @param total bytes of the disk; -1 if unknown, as for {@code usable} */
     void checkDisk(String what, String path, long total, long usable) {
         if (total <= 0 || usable < 0) {
-            unchecked(what, "the free space of " + path + " is unknown");
+            addUnchecked(what, "the free space of " + path + " is unknown");
             return;
         }
         String space = String.format(Locale.ROOT, "%s has %.1f of %.1f GiB free", path, usable / GIB, total / GIB);
         if (usable < total * FREE_MIN) {
-            bad(what, space, "free up disk space, or lower the retention: a full disk stops writes");
+            addProblem(what, space, "free up disk space, or lower the retention: a full disk stops writes");
         } else {
-            ok(what, space);
+            addOk(what, space);
         }
     }
 
@@ -148,17 +148,17 @@ final class DoctorReport {
                     seconds < 0 ? "behind" : "ahead of",
                     skew.withinMs() / MS_PER_SECOND);
             if (Math.abs(skew.aheadMs()) - skew.withinMs() > SKEW_MAX_MS) {
-                bad(
+                addProblem(
                         name,
                         found,
                         "synchronize both clocks with NTP: timestamps, time-based retention and lag in seconds depend"
                                 + " on them");
             } else {
-                ok(name, found);
+                addOk(name, found);
             }
         });
         clocks.doubts()
-                .forEach((broker, doubt) -> bad(
+                .forEach((broker, doubt) -> addProblem(
                         "deletion by age on broker " + broker,
                         "paused, and so are retention.ms and compaction: " + doubt,
                         "correct the clocks: until then, only retention.bytes limits how large topics grow"));
@@ -180,19 +180,19 @@ final class DoctorReport {
             }
         }
         if (!leaderless.isEmpty()) {
-            bad(
+            addProblem(
                     "leaders",
                     leaderless.size() + " partitions have none: " + abbreviate(leaderless),
                     "most of their replicas are offline: start their brokers; `barnabas why` shows details");
         }
         if (!missing.isEmpty()) {
-            bad(
+            addProblem(
                     "replicas",
                     missing.size() + " partitions have a replica that is not in sync: " + abbreviate(missing),
                     "a broker is offline or slow: `barnabas cluster status`, `barnabas why`");
         }
         if (leaderless.isEmpty() && missing.isEmpty()) {
-            ok("partitions", "all " + count + " have a leader and all their replicas in sync");
+            addOk("partitions", "all " + count + " have a leader and all their replicas in sync");
         }
     }
 
@@ -201,7 +201,7 @@ final class DoctorReport {
         TreeSet<String> offline = new TreeSet<>();
         Topics.offline(broker, topics, open).forEach(replica -> offline.add(replica.toString()));
         if (!offline.isEmpty()) {
-            bad(
+            addProblem(
                     "replicas of broker " + broker,
                     offline.size() + " are offline although the broker runs: " + abbreviate(offline),
                     "`barnabas why " + offline.first() + "` shows the reason: a full or damaged disk, or a leader"

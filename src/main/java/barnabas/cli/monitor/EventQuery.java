@@ -4,7 +4,7 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
 import barnabas.events.EventJson;
-import barnabas.events.KeptEvent;
+import barnabas.events.StoredEvent;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ final class EventQuery {
      *
      * @param silent brokers that did not respond
      */
-    record Answer(List<KeptEvent> events, List<Integer> silent) {}
+    record Answer(List<StoredEvent> events, List<Integer> silent) {}
 
     private final Map<String, String> parameters = new LinkedHashMap<>();
 
@@ -47,7 +47,7 @@ final class EventQuery {
         if (answer.error() != null) {
             throw CommandFailure.failed(answer.error());
         }
-        List<KeptEvent> events = new ArrayList<>();
+        List<StoredEvent> events = new ArrayList<>();
         for (JsonNode event : answer.body().path("events")) {
             EventJson.decode(event.toString()).ifPresent(events::add);
         }
@@ -57,7 +57,7 @@ final class EventQuery {
     }
 
     /** A message about brokers that did not respond; empty if all did. */
-    static String missing(List<Integer> silent) {
+    static String silentWarning(List<Integer> silent) {
         return silent.isEmpty()
                 ? ""
                 : "barnabas: no response from: "

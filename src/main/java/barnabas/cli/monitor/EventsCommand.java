@@ -8,7 +8,7 @@ import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.events.EventJson;
-import barnabas.events.KeptEvent;
+import barnabas.events.StoredEvent;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -86,10 +86,10 @@ public final class EventsCommand extends Subcommand {
             return 0;
         }
         EventQuery.Answer answer = query.with("limit", limit).ask(management);
-        for (KeptEvent kept : answer.events()) {
-            print(kept);
+        for (StoredEvent stored : answer.events()) {
+            print(stored);
         }
-        String missing = EventQuery.missing(answer.silent());
+        String missing = EventQuery.silentWarning(answer.silent());
         if (!missing.isEmpty()) {
             terminal.err().println(missing);
         }
@@ -97,15 +97,17 @@ public final class EventsCommand extends Subcommand {
     }
 
     private void print(String line) throws IOException {
-        KeptEvent kept = EventJson.decode(line).orElse(null);
-        if (kept != null) {
-            print(kept);
+        StoredEvent stored = EventJson.decode(line).orElse(null);
+        if (stored != null) {
+            print(stored);
         }
     }
 
-    private void print(KeptEvent kept) throws IOException {
+    private void print(StoredEvent stored) throws IOException {
         terminal.print(
-                format.isJson() ? EventJson.encode(kept) + "\n" : new EventLines(ZoneId.systemDefault()).line(kept));
+                format.isJson()
+                        ? EventJson.encode(stored) + "\n"
+                        : new EventLines(ZoneId.systemDefault()).line(stored));
     }
 
     /** @throws CommandFailure if the text is neither a time nor a duration */

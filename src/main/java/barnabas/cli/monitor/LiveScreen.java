@@ -26,7 +26,7 @@ final class LiveScreen implements AutoCloseable {
     private final Terminal terminal;
     private final CountDownLatch quit = new CountDownLatch(1);
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final Thread atEnd = new Thread(this::restore);
+    private final Thread shutdownHook = new Thread(this::restore);
     private int width = WIDTH;
     private int height = HEIGHT;
 
@@ -36,7 +36,7 @@ final class LiveScreen implements AutoCloseable {
 
     static LiveScreen open(Terminal terminal) throws IOException {
         LiveScreen screen = new LiveScreen(terminal);
-        Runtime.getRuntime().addShutdownHook(screen.atEnd);
+        Runtime.getRuntime().addShutdownHook(screen.shutdownHook);
         terminal.print(OPEN);
         if (terminal.inIsTerminal()) {
             stty("-icanon", "-echo");
@@ -48,7 +48,7 @@ final class LiveScreen implements AutoCloseable {
     }
 
     /** Waits for up to {@code ms}. Returns whether the user has pressed q. */
-    boolean quitWithin(long ms) throws InterruptedException {
+    boolean awaitQuit(long ms) throws InterruptedException {
         return quit.await(ms, TimeUnit.MILLISECONDS);
     }
 
@@ -63,10 +63,10 @@ final class LiveScreen implements AutoCloseable {
 
     void draw(List<String> lines) throws IOException {
         terminal.print(HOME + String.join(END_OF_LINE, lines) + END_OF_LINE + REST_OF_SCREEN);
-        measure();
+        updateSize();
     }
 
-    private void measure() {
+    private void updateSize() {
         String[] size = stty("size").strip().split(" ", -1);
         if (size.length == 2 && size[0].matches("[1-9]\\d{0,3}") && size[1].matches("[1-9]\\d{0,3}")) {
             height = Integer.parseInt(size[0]);
@@ -92,7 +92,7 @@ final class LiveScreen implements AutoCloseable {
     public void close() {
         restore();
         try {
-            Runtime.getRuntime().removeShutdownHook(atEnd);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException goingDown) {
             // The JVM is already shutting down and runs the hook.
         }

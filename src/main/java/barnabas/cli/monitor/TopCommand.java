@@ -54,7 +54,7 @@ public final class TopCommand extends Subcommand {
 
     private void watch(LoadSample first, LiveScreen screen) throws InterruptedException, IOException {
         LoadSample before = first;
-        while (!screen.quitWithin(EVERY_MS)) {
+        while (!screen.awaitQuit(EVERY_MS)) {
             LoadSample now = sample();
             List<String> lines = new TopScreen(screen.width(), screen.height()).lines(TopFigures.between(before, now));
             screen.draw(lines);

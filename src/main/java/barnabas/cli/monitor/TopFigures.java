@@ -73,14 +73,14 @@ record TopFigures(List<Broker> brokers, List<Topic> topics, List<Group> groups, 
                 after.brokers().stream()
                         .flatMap(broker -> broker.groups().stream())
                         .map(group -> new Group(group.name(), group.state(), group.members(), group.lag()))
-                        .sorted(Comparator.comparingLong(TopFigures::behind)
+                        .sorted(Comparator.comparingLong(TopFigures::lagSortKey)
                                 .reversed()
                                 .thenComparing(Group::name))
                         .toList(),
                 after.silent());
     }
 
-    private static long behind(Group group) {
+    private static long lagSortKey(Group group) {
         return group.lag() == null ? -1 : group.lag();
     }
 

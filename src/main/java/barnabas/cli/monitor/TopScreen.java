@@ -28,7 +28,7 @@ final class TopScreen {
     List<String> lines(TopFigures figures) {
         List<String> lines = new ArrayList<>(brokers(figures));
         int room = Math.max(0, height - lines.size());
-        List<String> topics = topics(figures);
+        List<String> topics = topicLines(figures);
         List<String> groups = groups(figures);
         int half = room / 2;
         int forTopics = Math.min(topics.size(), Math.max(half, room - groups.size()));
@@ -57,12 +57,12 @@ final class TopScreen {
         return lines;
     }
 
-    private List<String> topics(TopFigures figures) {
+    private List<String> topicLines(TopFigures figures) {
         List<String> lines = new ArrayList<>(List.of(""));
         lines.addAll(table(new Table("TOPIC", "RECORDS/S", "IN/S", "OUT/S"), table -> figures.topics().stream()
                 .limit(height)
                 .forEach(topic -> table.row(
-                        name(topic.name()),
+                        displayName(topic.name()),
                         String.format(Locale.ROOT, "%,.0f", topic.recordsIn()),
                         bytes(topic.bytesIn()),
                         bytes(topic.bytesOut())))));
@@ -74,7 +74,7 @@ final class TopScreen {
         lines.addAll(table(new Table("GROUP", "STATE", "MEMBERS", "LAG"), table -> figures.groups().stream()
                 .limit(height)
                 .forEach(group -> table.row(
-                        name(group.name()),
+                        displayName(group.name()),
                         group.state(),
                         group.members(),
                         group.lag() == null ? "-" : String.format(Locale.ROOT, "%,d", group.lag())))));
@@ -86,7 +86,7 @@ final class TopScreen {
         return new ArrayList<>(table.toString().lines().toList());
     }
 
-    private String name(String name) {
+    private String displayName(String name) {
         int most = Math.min(NAME_MAX, Math.max(NAME_MIN, width - OTHER_COLUMNS));
         return name.length() <= most ? name : name.substring(0, most - 1) + "~";
     }

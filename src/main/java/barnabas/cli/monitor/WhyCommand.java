@@ -7,7 +7,7 @@ import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.PartitionName;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
-import barnabas.events.KeptEvent;
+import barnabas.events.StoredEvent;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  barnabas why orders-3", "  barnabas why --group billing"})
 public final class WhyCommand extends Subcommand {
-    private static final String OF_BROKERS =
+    private static final String BROKER_EVENT_KINDS =
             "broker-started,broker-stopping,broker-joined,broker-doubted,broker-back,broker-left";
 
     @Mixin
@@ -60,17 +60,17 @@ public final class WhyCommand extends Subcommand {
         if (partition.isEmpty() == group.isEmpty()) {
             throw CommandFailure.usage("Give a partition, such as orders-3, or a group with --group.");
         }
-        return group.isEmpty() ? ofPartition() : ofGroup();
+        return group.isEmpty() ? explainPartition() : explainGroup();
     }
 
-    private int ofGroup() throws IOException, InterruptedException {
+    private int explainGroup() throws IOException, InterruptedException {
         EventQuery.Answer history =
                 new EventQuery().with("group", group).with("limit", limit).ask(management);
         printHistory("group " + group, history.events(), history.silent());
         return 0;
     }
 
-    private int ofPartition() throws IOException, InterruptedException {
+    private int explainPartition() throws IOException, InterruptedException {
         PartitionName target = PartitionName.parse(partition);
         terminal.print(currentState(target));
         EventQuery.Answer history = new EventQuery()
@@ -78,16 +78,16 @@ public final class WhyCommand extends Subcommand {
                 .with("partition", target.partition())
                 .with("limit", limit)
                 .ask(management);
-        List<KeptEvent> all = new ArrayList<>(history.events());
+        List<StoredEvent> all = new ArrayList<>(history.events());
         if (!all.isEmpty()) {
             Instant first = Instant.ofEpochMilli(all.get(0).event().timeMs());
             all.addAll(new EventQuery()
-                    .with("kind", OF_BROKERS)
+                    .with("kind", BROKER_EVENT_KINDS)
                     .with("since", first)
                     .with("limit", limit)
                     .ask(management)
                     .events());
-            all.sort(Comparator.comparingLong(kept -> kept.event().timeMs()));
+            all.sort(Comparator.comparingLong(stored -> stored.event().timeMs()));
         }
         printHistory(partition, all, history.silent());
         return 0;
@@ -123,15 +123,15 @@ public final class WhyCommand extends Subcommand {
                 : "Its open transactions are unknown: " + open.error() + "\n";
     }
 
-    private void printHistory(String of, List<KeptEvent> events, List<Integer> silent) throws IOException {
+    private void printHistory(String of, List<StoredEvent> events, List<Integer> silent) throws IOException {
         EventLines lines = new EventLines(ZoneId.systemDefault());
-        for (KeptEvent kept : events) {
-            terminal.print(lines.lineWithoutSubject(kept));
+        for (StoredEvent stored : events) {
+            terminal.print(lines.lineWithoutSubject(stored));
         }
         if (events.isEmpty()) {
             terminal.print("There are no events of " + of + ".\n");
         }
-        String missing = EventQuery.missing(silent);
+        String missing = EventQuery.silentWarning(silent);
         if (!missing.isEmpty()) {
             terminal.err().println(missing);
         }

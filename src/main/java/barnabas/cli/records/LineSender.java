@@ -104,7 +104,7 @@ final class LineSender {
         if (firstFailed != null) {
             return -1;
         }
-        window.sent(bytes);
+        window.onSent(bytes);
         return sent++;
     }
 
@@ -121,7 +121,7 @@ final class LineSender {
     }
 
     private synchronized void recordResult(long line, int bytes, @Nullable Throwable cause) {
-        window.answered(bytes, System.nanoTime());
+        window.onAnswered(bytes, System.nanoTime());
         if (cause == null) {
             written++;
         } else {

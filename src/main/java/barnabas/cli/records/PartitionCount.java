@@ -12,10 +12,11 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
  */
 final class PartitionCount {
     /** With these settings, a metadata request creates the topic if the brokers allow it. */
-    static final Map<String, String> CREATING = Map.of(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "true");
+    static final Map<String, String> AUTO_CREATE_CONFIG =
+            Map.of(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "true");
 
     /** The refresh interval of kafka-clients' producer ({@code metadata.max.age.ms}). */
-    private static final Duration FRESH = Duration.ofMinutes(5);
+    private static final Duration AGE_MAX = Duration.ofMinutes(5);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -34,16 +35,16 @@ final class PartitionCount {
      *
      * @throws CommandFailure if the topic does not exist
      */
-    int now(long nanos) throws InterruptedException {
-        if (count > 0 && nanos - askedNanos < FRESH.toNanos()) {
+    int getOrRefresh(long nanos) throws InterruptedException {
+        if (count > 0 && nanos - askedNanos < AGE_MAX.toNanos()) {
             return count;
         }
         askedNanos = nanos;
-        int found = metadata.count(topic);
+        int found = metadata.partitionCount(topic);
         long triesLeft = ClientConfigs.TIMEOUT_MS / PAUSE.toMillis();
         while (found == 0 && triesLeft-- > 0) {
             Thread.sleep(PAUSE.toMillis());
-            found = metadata.count(topic);
+            found = metadata.partitionCount(topic);
         }
         if (found == 0) {
             throw CommandFailure.failed("Nothing was written: " + LineSender.describeMissingTopic(topic) + ".");

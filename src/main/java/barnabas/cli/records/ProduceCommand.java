@@ -85,10 +85,10 @@ public final class ProduceCommand extends KafkaCommand {
         try (Streams streams = connection.streams();
                 var progress = new Progress(terminal, "Sending", -1, !terminal.inIsTerminal() && !verbose)) {
             var sender = new LineSender(
-                    streams.sender(), topic, acknowledgements, verbose ? inOrder() : (written, line) -> {});
+                    streams.sender(), topic, acknowledgements, verbose ? orderedPrinter() : (written, line) -> {});
             var chosen = new ChosenPartition(streams);
             var lines = new Lines(terminal.in());
-            var saved = new SavedLines(terminal.err());
+            var saved = new EncodingWarnings(terminal.err());
             try {
                 for (byte[] line = lines.next(); line != null; line = lines.next()) {
                     saved.check(line);
@@ -152,10 +152,10 @@ public final class ProduceCommand extends KafkaCommand {
         private int count() throws InterruptedException {
             PartitionCount known = count;
             if (known == null) {
-                known = new PartitionCount(streams.metadata(PartitionCount.CREATING), topic);
+                known = new PartitionCount(streams.metadata(PartitionCount.AUTO_CREATE_CONFIG), topic);
                 count = known;
             }
-            return known.now(System.nanoTime());
+            return known.getOrRefresh(System.nanoTime());
         }
     }
 
@@ -170,7 +170,7 @@ public final class ProduceCommand extends KafkaCommand {
         }
     }
 
-    private ObjLongConsumer<RecordMetadata> inOrder() {
+    private ObjLongConsumer<RecordMetadata> orderedPrinter() {
         var places = new InOrder(place -> {
             try {
                 terminal.print(place + "\n");

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Reads partitions of one topic without a group, either to their ends or until the sink has enough. */
 final class TopicReader {
     /** How long {@link #readTo} waits without progress. */
-    private static final Duration STALLED = Duration.ofMillis(ClientConfigs.TIMEOUT_MS);
+    private static final Duration STALL_TIMEOUT = Duration.ofMillis(ClientConfigs.TIMEOUT_MS);
 
     private static final long POLL_MS = 500;
 
@@ -44,7 +44,7 @@ final class TopicReader {
     /**
      * Reads up to the given ends, or until the sink has enough records.
      *
-     * @throws CommandFailure if nothing arrives for {@link #STALLED} although there are more records
+     * @throws CommandFailure if nothing arrives for {@link #STALL_TIMEOUT} although there are more records
      */
     void readTo(Map<TopicPartition, Long> ends, RecordSink sink) throws InterruptedException {
         var watched = new Watched(sink);
@@ -55,9 +55,10 @@ final class TopicReader {
                 done.get(POLL_MS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException notYet) {
                 if (watched.isStalled(System.nanoTime())) {
-                    throw CommandFailure.failed("Nothing arrived from topic '" + topic + "' for " + STALLED.toSeconds()
-                            + " s although it has more records: check with `barnabas topic describe " + topic
-                            + "` whether each partition has a leader.");
+                    throw CommandFailure.failed(
+                            "Nothing arrived from topic '" + topic + "' for " + STALL_TIMEOUT.toSeconds()
+                                    + " s although it has more records: check with `barnabas topic describe " + topic
+                                    + "` whether each partition has a leader.");
                 }
             } catch (ExecutionException failed) {
                 // Thrown below.
@@ -83,7 +84,7 @@ final class TopicReader {
         }
 
         boolean isStalled(long now) {
-            return !busy && now - lastStep > STALLED.toNanos();
+            return !busy && now - lastStep > STALL_TIMEOUT.toNanos();
         }
 
         @Override

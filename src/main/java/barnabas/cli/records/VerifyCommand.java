@@ -139,7 +139,7 @@ public final class VerifyCommand extends KafkaCommand {
             Streams streams, InputFile input, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends)
             throws IOException, InterruptedException {
         long started = System.nanoTime();
-        try (var expected = new DealtLines(input, starts.size());
+        try (var expected = new ExpectedLines(input, starts.size());
                 var progress = new Progress(terminal, "Reading", input.lines(), true)) {
             new TopicReader(streams, topic, starts).readTo(ends, new RecordSink() {
                 @Override

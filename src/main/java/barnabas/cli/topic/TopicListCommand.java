@@ -43,7 +43,7 @@ final class TopicListCommand extends KafkaCommand {
     @Override
     public Integer call() throws Exception {
         try (Admin admin = connection.admin()) {
-            List<Entry> topics = Topics.all(admin, internal).stream()
+            List<Entry> topics = Topics.describeAll(admin, internal).stream()
                     .map(Entry::of)
                     .sorted(Comparator.comparing(Entry::name))
                     .toList();

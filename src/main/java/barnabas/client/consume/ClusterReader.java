@@ -60,7 +60,7 @@ public final class ClusterReader {
                         Coordinator.Kind.GROUP,
                         group.groupId(),
                         connection.requestTimeout().toMillis(),
-                        connection::retries),
+                        connection::newRetryBackoff),
                 () -> GroupOffsets.Identity.NONE,
                 options.readCommitted());
         brokers.refresh();

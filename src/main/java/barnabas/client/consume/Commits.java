@@ -65,20 +65,20 @@ final class Commits {
         offsets.commit(asked, timeout, new Reply<>() {
             @Override
             public void done(Map<TopicPartition, OffsetAndMetadata> some) {
-                next();
+                onCommitEnded();
                 committed.accept(some);
                 replies.forEach(reply -> reply.done(some));
             }
 
             @Override
             public void failed(Failure failure) {
-                next();
+                onCommitEnded();
                 replies.forEach(reply -> reply.failed(failure));
             }
         });
     }
 
-    private void next() {
+    private void onCommitEnded() {
         requestPending = false;
         if (!waiting.isEmpty()) {
             sendCommit();

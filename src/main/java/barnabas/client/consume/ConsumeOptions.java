@@ -37,7 +37,7 @@ public record ConsumeOptions(
     }
 
     /** How many bytes each of this many partitions may fetch ahead of demand. */
-    int partitionBuffer(int partitions) {
+    int partitionBufferBytes(int partitions) {
         long share = bufferBytes / Math.max(1, partitions);
         return (int) Math.min(2L * partitionBytesMax, Math.max(PARTITION_BYTES_MIN, share));
     }

@@ -132,9 +132,9 @@ public final class Consumption {
                     Coordinator.Kind.GROUP,
                     group.groupId(),
                     connection.requestTimeout().toMillis(),
-                    connection::retries);
-            this.session = subscribed.isShared()
-                    ? new GroupSession(loop, brokers, coordinator, memberConfig(options), new Shared())
+                    connection::newRetryBackoff);
+            this.session = subscribed.isGroupManaged()
+                    ? new GroupSession(loop, brokers, coordinator, memberConfig(options), new GroupListener())
                     : null;
             GroupSession member = session;
             Supplier<GroupOffsets.Identity> identity =
@@ -148,7 +148,8 @@ public final class Consumption {
             this.commits = null;
             this.transactionOffsets = null;
         }
-        this.starting = new StartingOffsets(chosen, offsets, group.commitTimeout(), this::read, listener::onFailed);
+        this.starting =
+                new StartingOffsets(chosen, offsets, group.commitTimeout(), this::startFetching, listener::onFailed);
     }
 
     private GroupMember.MemberConfig memberConfig(ConsumeOptions options) {
@@ -205,7 +206,7 @@ public final class Consumption {
         find.run();
     }
 
-    private void read(Map<TopicPartition, Start> from) {
+    private void startFetching(Map<TopicPartition, Start> from) {
         if (!closed && !from.isEmpty()) {
             fetcher.assign(from);
         }
@@ -239,7 +240,7 @@ public final class Consumption {
             starting.choose(partition, offset);
         } else {
             fetcher.unassign(Set.of(partition));
-            read(Map.of(partition, new Start.AtOffset(offset, -1)));
+            startFetching(Map.of(partition, new Start.AtOffset(offset, -1)));
         }
     }
 
@@ -263,7 +264,7 @@ public final class Consumption {
 
     /** How often a broker has responded with metadata. */
     public long metadataResponses() {
-        return brokers.metadata().updates();
+        return brokers.metadata().updateCount();
     }
 
     /** Commits the last offsets of the owned partitions again at this interval, so that they do not expire. */
@@ -355,7 +356,7 @@ public final class Consumption {
         }
     }
 
-    private final class Shared implements GroupSession.Owner {
+    private final class GroupListener implements GroupSession.Owner {
         @Override
         public void onAssigned(Set<TopicPartition> partitions) {
             assign(partitions);

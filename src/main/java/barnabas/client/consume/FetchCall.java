@@ -74,7 +74,7 @@ final class FetchCall {
     }
 
     /** Calls the visitor with the result of each partition, or with null if the response does not contain it. */
-    void answered(FetchResponseData response, BiConsumer<Part, @Nullable PartitionData> visitor) {
+    void forEachResult(FetchResponseData response, BiConsumer<Part, @Nullable PartitionData> visitor) {
         Map<TopicPartition, PartitionData> results = new HashMap<>();
         for (FetchableTopicResponse topic : response.responses()) {
             String name = topic.topic().isEmpty() ? names.getOrDefault(topic.topicId(), "") : topic.topic();

@@ -68,7 +68,7 @@ public final class Fetcher {
     private final Positions positions;
     private final Map<TopicPartition, PartitionFetch> fetches = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> unknownSinceMs = new HashMap<>();
-    private final Map<ChannelKey, Long> fetching = new HashMap<>();
+    private final Map<ChannelKey, Long> dueMsByChannel = new HashMap<>();
     private boolean planDue;
     private boolean closed;
     private @Nullable Cancellable timer;
@@ -94,7 +94,7 @@ public final class Fetcher {
         this.waitsForTopics = waitsForTopics;
         this.listener = listener;
         Locator locator = new Locator(brokers, options.readCommitted(), options.requestTimeoutMs());
-        this.positions = new Positions(loop, locator, options.reset(), new Found());
+        this.positions = new Positions(loop, locator, options.reset(), new PositionListener());
         timer = loop.after(tick, this::onTick);
     }
 
@@ -180,14 +180,14 @@ public final class Fetcher {
             return;
         }
         positions.sendRequests(List.copyOf(fetches.values()));
-        int buffer = options.partitionBuffer(fetches.size());
+        int buffer = options.partitionBufferBytes(fetches.size());
         long now = loop.nowMs();
         Map<Integer, List<PartitionFetch>> ready = new HashMap<>();
         long wakeMs = Long.MAX_VALUE;
         for (PartitionFetch fetch : fetches.values()) {
             int leader = brokers.metadata().leader(fetch.partition()).nodeId();
             if (leader >= 0 && fetch.bytesToRequest(buffer, now) > 0) {
-                ready.computeIfAbsent(fetch.fetchFrom(leader), any -> new ArrayList<>())
+                ready.computeIfAbsent(fetch.brokerToFetchFrom(leader), any -> new ArrayList<>())
                         .add(fetch);
             } else if (fetch.notBeforeMs() > now) {
                 wakeMs = Math.min(wakeMs, fetch.notBeforeMs());
@@ -202,14 +202,14 @@ public final class Fetcher {
     private void fetch(int node, List<PartitionFetch> ready, int buffer, long now) {
         ChannelKey longPoll = new ChannelKey(node, Lane.DATA);
         ChannelKey immediate = new ChannelKey(node, Lane.QUICK);
-        boolean bothFree = !fetching.containsKey(longPoll) && !fetching.containsKey(immediate);
+        boolean bothFree = !dueMsByChannel.containsKey(longPoll) && !dueMsByChannel.containsKey(immediate);
         if (bothFree && ready.size() > 1 && ready.stream().allMatch(PartitionFetch::isBehind)) {
             // The broker reads for one half while the other half's response is on its way.
             send(longPoll, options.maxWaitMs(), ready.subList(0, ready.size() / 2), buffer, now);
             send(immediate, 0, ready.subList(ready.size() / 2, ready.size()), buffer, now);
-        } else if (!fetching.containsKey(longPoll)) {
+        } else if (!dueMsByChannel.containsKey(longPoll)) {
             send(longPoll, options.maxWaitMs(), ready, buffer, now);
-        } else if (!fetching.containsKey(immediate)) {
+        } else if (!dueMsByChannel.containsKey(immediate)) {
             send(immediate, 0, ready, buffer, now);
         }
     }
@@ -220,7 +220,7 @@ public final class Fetcher {
             int bytes = Math.min(options.partitionBytesMax(), fetch.bytesToRequest(buffer, now));
             call.add(fetch, brokers.metadata(), bytes);
         }
-        fetching.put(key, now + maxWaitMs);
+        dueMsByChannel.put(key, now + maxWaitMs);
         brokers.send(
                 key.nodeId(),
                 key.lane(),
@@ -232,14 +232,14 @@ public final class Fetcher {
                         new Call.Reply() {
                             @Override
                             public void on(ApiMessage response, short version) {
-                                fetching.remove(key);
+                                dueMsByChannel.remove(key);
                                 onAnswer(key, call, (FetchResponseData) response);
                                 planSoon();
                             }
 
                             @Override
                             public void onFailure(RequestFailure failure) {
-                                fetching.remove(key);
+                                dueMsByChannel.remove(key);
                                 call.parts().values().forEach(part -> Fetcher.this.onFailure(part, failure));
                                 planSoon();
                             }
@@ -256,7 +256,7 @@ public final class Fetcher {
     }
 
     private void onAnswer(ChannelKey key, FetchCall call, FetchResponseData response) {
-        call.answered(response, (part, result) -> {
+        call.forEachResult(response, (part, result) -> {
             if (!part.fetch().acceptResponse(part.ticket())) {
                 return; // the leader or the offset has changed since
             }
@@ -316,13 +316,13 @@ public final class Fetcher {
             if (fetch.readsFromReplica()) {
                 fetch.preferReplica(-1);
             } else {
-                outOfRange(fetch);
+                onOutOfRange(fetch);
             }
             return;
         }
         boolean hasNewLeader = result != null
                 && brokers.metadata()
-                        .newLeader(
+                        .updateLeader(
                                 fetch.partition(),
                                 new Metadata.Leader(
                                         result.currentLeader().leaderId(),
@@ -336,7 +336,7 @@ public final class Fetcher {
         }
     }
 
-    private void outOfRange(PartitionFetch fetch) {
+    private void onOutOfRange(PartitionFetch fetch) {
         long offset = fetch.offset();
         if (options.reset() == ConsumeOptions.Reset.NONE) {
             String message = "offset=" + offset + " partition=" + fetch.partition() + " is out of range";
@@ -377,7 +377,7 @@ public final class Fetcher {
     }
 
     /** Receives the starting offsets. */
-    private final class Found implements Positions.Owner {
+    private final class PositionListener implements Positions.Owner {
         @Override
         public @Nullable PartitionFetch fetch(TopicPartition partition) {
             return fetches.get(partition);
@@ -414,7 +414,7 @@ public final class Fetcher {
         if (error != Errors.NONE) {
             return error;
         }
-        int partitions = brokers.metadata().partitions(partition.topic());
+        int partitions = brokers.metadata().partitionCount(partition.topic());
         return partitions > 0 && partitions <= partition.partition()
                 ? Errors.UNKNOWN_TOPIC_OR_PARTITION
                 : Errors.LEADER_NOT_AVAILABLE;
@@ -423,7 +423,7 @@ public final class Fetcher {
     /** If a leader does not respond for long, there may be a new one. */
     private void onTick() {
         long now = loop.nowMs();
-        boolean silent = fetching.values().stream().anyMatch(untilMs -> now - untilMs > tick.toMillis());
+        boolean silent = dueMsByChannel.values().stream().anyMatch(untilMs -> now - untilMs > tick.toMillis());
         if (silent) {
             brokers.refreshSoon();
         }

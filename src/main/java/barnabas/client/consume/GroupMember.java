@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupMember {
     /** A partition, identified by the id of its topic. */
-    record Part(Uuid topicId, int partition) {}
+    record PartitionKey(Uuid topicId, int partition) {}
 
     /**
      * What follows from a response, in this order.
@@ -34,7 +34,12 @@ final class GroupMember {
      * @param heartbeatMs delay before the next heartbeat; 0 for none
      * @param refusal why the group rejects this member; null if it does not
      */
-    record Step(Set<Part> lost, Set<Part> revoke, Set<Part> assign, int heartbeatMs, @Nullable Errors refusal) {
+    record Step(
+            Set<PartitionKey> lost,
+            Set<PartitionKey> revoke,
+            Set<PartitionKey> assign,
+            int heartbeatMs,
+            @Nullable Errors refusal) {
         static Step waiting(int heartbeatMs) {
             return new Step(Set.of(), Set.of(), Set.of(), heartbeatMs, null);
         }
@@ -57,11 +62,11 @@ final class GroupMember {
     private final MemberConfig config;
     private final String memberId;
     private int epoch = JOIN_EPOCH;
-    private Set<Part> owned = new HashSet<>();
-    private final Set<Part> revoking = new HashSet<>();
-    private Set<Part> target = Set.of();
+    private Set<PartitionKey> owned = new HashSet<>();
+    private final Set<PartitionKey> revoking = new HashSet<>();
+    private Set<PartitionKey> target = Set.of();
     /** The partitions that the last heartbeat reported as owned. Null if the next one must contain everything. */
-    private @Nullable Set<Part> reportedOwned;
+    private @Nullable Set<PartitionKey> reportedOwned;
 
     private int heartbeatMs = 1000;
     private boolean announced;
@@ -107,7 +112,7 @@ final class GroupMember {
             request.setSubscribedTopicNames(topics == null ? null : new ArrayList<>(topics));
             request.setSubscribedTopicRegex(config.regex());
         }
-        Set<Part> holds = epoch == JOIN_EPOCH ? Set.of() : owned;
+        Set<PartitionKey> holds = epoch == JOIN_EPOCH ? Set.of() : owned;
         if (all || !holds.equals(reportedOwned)) {
             request.setTopicPartitions(topicPartitions(holds));
         }
@@ -115,7 +120,7 @@ final class GroupMember {
         return request;
     }
 
-    private static List<ConsumerGroupHeartbeatRequestData.TopicPartitions> topicPartitions(Set<Part> parts) {
+    private static List<ConsumerGroupHeartbeatRequestData.TopicPartitions> topicPartitions(Set<PartitionKey> parts) {
         Map<Uuid, List<Integer>> byTopic = new HashMap<>();
         parts.forEach(part -> byTopic.computeIfAbsent(part.topicId(), any -> new ArrayList<>())
                 .add(part.partition()));
@@ -163,27 +168,27 @@ final class GroupMember {
         }
         target = new HashSet<>();
         for (TopicPartitions topic : response.assignment().topicPartitions()) {
-            topic.partitions().forEach(partition -> target.add(new Part(topic.topicId(), partition)));
+            topic.partitions().forEach(partition -> target.add(new PartitionKey(topic.topicId(), partition)));
         }
-        Set<Part> revoke = new HashSet<>(owned);
+        Set<PartitionKey> revoke = new HashSet<>(owned);
         revoke.removeAll(target);
         revoke.removeAll(revoking);
         revoking.addAll(revoke);
-        Set<Part> assign = assignable();
+        Set<PartitionKey> assign = assignable();
         owned.addAll(assign);
         // The next heartbeat reports the new partitions at once, because the coordinator and other members may wait for
         // that.
         return new Step(Set.of(), revoke, assign, assign.isEmpty() ? heartbeatMs : 0, null);
     }
 
-    private Set<Part> assignable() {
-        Set<Part> assign = new HashSet<>(target);
+    private Set<PartitionKey> assignable() {
+        Set<PartitionKey> assign = new HashSet<>(target);
         assign.removeAll(owned);
         return assign;
     }
 
     private Step onFenced() {
-        Set<Part> lost = Set.copyOf(owned);
+        Set<PartitionKey> lost = Set.copyOf(owned);
         epoch = JOIN_EPOCH;
         owned = new HashSet<>();
         revoking.clear();
@@ -196,11 +201,11 @@ final class GroupMember {
      * The member has released revoked partitions. The next heartbeat is due at once, because other members wait for
      * them.
      */
-    Step onRevoked(Set<Part> parts) {
+    Step onRevoked(Set<PartitionKey> parts) {
         owned.removeAll(parts);
         revoking.removeAll(parts);
         // The coordinator may have assigned them to this member again.
-        Set<Part> again = assignable();
+        Set<PartitionKey> again = assignable();
         owned.addAll(again);
         return new Step(Set.of(), Set.of(), again, 0, null);
     }

@@ -50,9 +50,9 @@ final class GroupSession {
     private final Coordinator coordinator;
     private final GroupMember member;
     private final Owner owner;
-    private final Map<TopicPartition, GroupMember.Part> parts = new HashMap<>();
+    private final Map<TopicPartition, GroupMember.PartitionKey> parts = new HashMap<>();
     /** Assigned partitions whose topic name is not known yet. */
-    private final Set<GroupMember.Part> unresolved = new HashSet<>();
+    private final Set<GroupMember.PartitionKey> unresolved = new HashSet<>();
 
     private final Backoff retries;
     private @Nullable Cancellable timer;
@@ -60,7 +60,7 @@ final class GroupSession {
     private boolean heartbeatDue;
     private boolean closed;
     private int leaveAttempts;
-    private Runnable left = () -> {};
+    private Runnable onLeft = () -> {};
 
     GroupSession(Loop loop, Brokers brokers, Coordinator coordinator, GroupMember.MemberConfig config, Owner owner) {
         this.loop = loop;
@@ -68,7 +68,7 @@ final class GroupSession {
         this.coordinator = coordinator;
         this.member = new GroupMember(config, Uuid.randomUuid().toString());
         this.owner = owner;
-        this.retries = coordinator.retries();
+        this.retries = coordinator.newRetryBackoff();
     }
 
     void join() {
@@ -81,9 +81,9 @@ final class GroupSession {
 
     /** The owner has released revoked partitions. */
     void releaseRevoked(Set<TopicPartition> partitions) {
-        Set<GroupMember.Part> given = new HashSet<>();
+        Set<GroupMember.PartitionKey> given = new HashSet<>();
         partitions.forEach(partition -> {
-            GroupMember.Part part = parts.remove(partition);
+            GroupMember.PartitionKey part = parts.remove(partition);
             if (part != null) {
                 given.add(part);
             }
@@ -99,7 +99,7 @@ final class GroupSession {
             return;
         }
         member.leave();
-        left = then;
+        onLeft = then;
         heartbeatNow();
     }
 
@@ -156,15 +156,15 @@ final class GroupSession {
     private void onAnswer(ConsumerGroupHeartbeatResponseData response, boolean leaving) {
         Errors error = Errors.forCode(response.errorCode());
         if (leaving) {
-            endOrLeaveAgain(coordinator.isTransient(error));
+            endOrLeaveAgain(coordinator.checkTransient(error));
             return;
         }
-        if (coordinator.isTransient(error)) {
+        if (coordinator.checkTransient(error)) {
             member.onHeartbeatLost();
             schedule(retries.next());
             return;
         }
-        retries.succeeded();
+        retries.reset();
         GroupMember.Step step = member.on(response);
         if (step.refusal() != null) {
             refuse(step.refusal(), response.errorMessage());
@@ -187,7 +187,7 @@ final class GroupSession {
         }
         if (failure.isFatal()) {
             refuse(Errors.UNSUPPORTED_VERSION, failure.getMessage());
-        } else if (coordinator.isFinal(error)) {
+        } else if (coordinator.checkFatal(error)) {
             refuse(error, failure.getMessage());
         } else {
             member.onHeartbeatLost();
@@ -202,8 +202,8 @@ final class GroupSession {
             return;
         }
         close();
-        Runnable then = left;
-        left = () -> {};
+        Runnable then = onLeft;
+        onLeft = () -> {};
         then.run();
     }
 
@@ -227,8 +227,8 @@ final class GroupSession {
         }
     }
 
-    private void revoke(Set<GroupMember.Part> revoked) {
-        Set<GroupMember.Part> unassigned = new HashSet<>(revoked);
+    private void revoke(Set<GroupMember.PartitionKey> revoked) {
+        Set<GroupMember.PartitionKey> unassigned = new HashSet<>(revoked);
         unassigned.retainAll(unresolved);
         unresolved.removeAll(revoked);
         Set<TopicPartition> named = names(revoked);
@@ -240,7 +240,7 @@ final class GroupSession {
         }
     }
 
-    private Set<TopicPartition> names(Set<GroupMember.Part> some) {
+    private Set<TopicPartition> names(Set<GroupMember.PartitionKey> some) {
         Set<TopicPartition> names = new HashSet<>();
         parts.forEach((name, part) -> {
             if (some.contains(part)) {
@@ -250,9 +250,9 @@ final class GroupSession {
         return names;
     }
 
-    private void assign(Set<GroupMember.Part> assigned) {
+    private void assign(Set<GroupMember.PartitionKey> assigned) {
         Set<TopicPartition> named = new HashSet<>();
-        for (GroupMember.Part part : assigned) {
+        for (GroupMember.PartitionKey part : assigned) {
             String topic = brokers.metadata().name(part.topicId());
             if (topic == null) {
                 unresolved.add(part);

@@ -39,11 +39,11 @@ final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implem
             Locator locator,
             Map<TopicPartition, Long> timestamps,
             Reply<Map<TopicPartition, Locator.Found>> reply) {
-        super(loop, brokers, timeout, connection.retries(), reply);
+        super(loop, brokers, timeout, connection.newRetryBackoff(), reply);
         this.loop = loop;
         this.brokers = brokers;
         this.locator = locator;
-        this.updatesBefore = brokers.metadata().updates();
+        this.updatesBefore = brokers.metadata().updateCount();
         this.missingUntilMs = loop.nowMs() + Math.min(UNKNOWN_TOPIC_MS, timeout.toMillis() / 2);
         this.missing = new HashSet<>(timestamps.keySet());
         this.timestamps = timestamps;
@@ -72,12 +72,12 @@ final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implem
         } else if (error.exception() instanceof RetriableException) {
             reason = "partition=" + partition + " error=" + error;
         } else {
-            refused(partition, error);
+            failPartition(partition, error);
         }
         onAnswered();
     }
 
-    private void refused(TopicPartition partition, Errors error) {
+    private void failPartition(TopicPartition partition, Errors error) {
         String message = "the offset of partition=" + partition + " cannot be determined: error=" + error;
         fail(message, error.exception(message));
     }
@@ -107,14 +107,14 @@ final class OffsetQuery extends Query<Map<TopicPartition, Locator.Found>> implem
     private void failIfAbsent(TopicPartition partition) {
         String topic = partition.topic();
         Errors error = brokers.metadata().error(topic);
-        int partitions = brokers.metadata().partitions(topic);
+        int partitions = brokers.metadata().partitionCount(topic);
         if (error == Errors.NONE && partitions > 0 && partition.partition() >= partitions) {
             error = Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
         boolean absent = error == Errors.UNKNOWN_TOPIC_OR_PARTITION && loop.nowMs() >= missingUntilMs;
         boolean refused = error != Errors.NONE && !(error.exception() instanceof RetriableException);
-        if (brokers.metadata().updates() > updatesBefore && (absent || refused)) {
-            refused(partition, error);
+        if (brokers.metadata().updateCount() > updatesBefore && (absent || refused)) {
+            failPartition(partition, error);
             if (partitions == 0) {
                 brokers.removeTopic(topic);
             }

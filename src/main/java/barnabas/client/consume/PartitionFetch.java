@@ -178,7 +178,7 @@ final class PartitionFetch {
     }
 
     /** The broker to fetch from: the leader, unless it has named a replica nearby. */
-    int fetchFrom(int leader) {
+    int brokerToFetchFrom(int leader) {
         return replica >= 0 ? replica : leader;
     }
 

@@ -65,10 +65,10 @@ final class Positions {
             }
         }
         if (!locate.isEmpty()) {
-            locator.offsets(locate, new Locating(tickets(locate.keySet())));
+            locator.offsets(locate, new Locating(beginRequests(locate.keySet())));
         }
         if (!validate.isEmpty()) {
-            locator.epochEnds(validate, new Validating(tickets(validate.keySet())));
+            locator.epochEnds(validate, new Validating(beginRequests(validate.keySet())));
         }
     }
 
@@ -85,7 +85,7 @@ final class Positions {
         }
     }
 
-    private Map<TopicPartition, Integer> tickets(Set<TopicPartition> asked) {
+    private Map<TopicPartition, Integer> beginRequests(Set<TopicPartition> asked) {
         Map<TopicPartition, Integer> tickets = new HashMap<>();
         for (TopicPartition partition : List.copyOf(asked)) {
             PartitionFetch fetch = owner.fetch(partition);
@@ -97,10 +97,10 @@ final class Positions {
     }
 
     /** Receives responses, and ignores those that are not expected any more. */
-    private abstract class Asking implements Locator.Listener {
+    private abstract class ResponseListener implements Locator.Listener {
         private final Map<TopicPartition, Integer> tickets;
 
-        Asking(Map<TopicPartition, Integer> tickets) {
+        ResponseListener(Map<TopicPartition, Integer> tickets) {
             this.tickets = tickets;
         }
 
@@ -134,7 +134,7 @@ final class Positions {
         }
     }
 
-    private final class Locating extends Asking {
+    private final class Locating extends ResponseListener {
         Locating(Map<TopicPartition, Integer> tickets) {
             super(tickets);
         }
@@ -150,7 +150,7 @@ final class Positions {
         }
     }
 
-    private final class Validating extends Asking {
+    private final class Validating extends ResponseListener {
         Validating(Map<TopicPartition, Integer> tickets) {
             super(tickets);
         }

@@ -23,7 +23,7 @@ abstract class Query<T> {
     private final Backoff backoff;
     private final Reply<T> reply;
     private final Cancellable timeoutTimer;
-    private String last = "no broker has responded";
+    private String lastFailure = "no broker has responded";
     private boolean over;
 
     Query(Loop loop, Brokers brokers, Duration timeout, Backoff backoff, Reply<T> reply) {
@@ -56,7 +56,7 @@ abstract class Query<T> {
     }
 
     void retry(String reason) {
-        last = reason;
+        lastFailure = reason;
         if (!over) {
             brokers.refreshSoon();
             loop.after(backoff.next(), () -> {
@@ -68,7 +68,7 @@ abstract class Query<T> {
     }
 
     private void onTimeout() {
-        String message = "no response within ms=" + timeout.toMillis() + ": " + last;
+        String message = "no response within ms=" + timeout.toMillis() + ": " + lastFailure;
         end(() -> reply.failed(Failure.of(Remedy.RETRY, message, new TimeoutException(message))));
     }
 

@@ -84,7 +84,7 @@ final class StartingOffsets {
             this.partitions = Set.copyOf(partitions);
         }
 
-        private Set<TopicPartition> open() {
+        private Set<TopicPartition> pending() {
             Set<TopicPartition> open = new HashSet<>(partitions);
             open.removeIf(partition -> searches.get(partition) != this);
             return open;
@@ -92,7 +92,7 @@ final class StartingOffsets {
 
         void onApplication(Map<TopicPartition, Start> stored) {
             chosen.putAll(stored);
-            Set<TopicPartition> rest = open();
+            Set<TopicPartition> rest = pending();
             rest.removeAll(chosen.keySet());
             if (group == null || rest.isEmpty()) {
                 done(Map.of());
@@ -104,7 +104,7 @@ final class StartingOffsets {
         @Override
         public void done(Map<TopicPartition, OffsetAndMetadata> committed) {
             Map<TopicPartition, Start> starts = new HashMap<>();
-            for (TopicPartition partition : open()) {
+            for (TopicPartition partition : pending()) {
                 searches.remove(partition);
                 Start fallback = fallback(committed.get(partition), lostAt.remove(partition));
                 starts.put(partition, chosen.getOrDefault(partition, fallback));
@@ -114,7 +114,7 @@ final class StartingOffsets {
 
         @Override
         public void failed(Failure failure) {
-            if (!open().isEmpty()) {
+            if (!pending().isEmpty()) {
                 failed.accept(failure);
             }
         }

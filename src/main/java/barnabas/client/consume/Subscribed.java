@@ -20,7 +20,7 @@ public record Subscribed(
         return new Subscribed(topics, regex, assigned, Map.copyOf(ends));
     }
 
-    public boolean isShared() {
+    public boolean isGroupManaged() {
         return topics != null || regex != null;
     }
 }

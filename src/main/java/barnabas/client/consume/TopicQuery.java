@@ -44,7 +44,7 @@ final class TopicQuery extends Query<Map<String, List<PartitionInfo>>> implement
             List<String> names,
             boolean create,
             Reply<Map<String, List<PartitionInfo>>> reply) {
-        super(loop, brokers, timeout, connection.retries(), reply);
+        super(loop, brokers, timeout, connection.newRetryBackoff(), reply);
         this.brokers = brokers;
         this.requestTimeoutMs = connection.requestTimeout().toMillis();
         this.names = names;

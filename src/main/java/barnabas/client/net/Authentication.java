@@ -88,7 +88,7 @@ final class Authentication {
     }
 
     private void ask(ApiKeys api, int versionMax, ApiMessage request, Answer then) {
-        OptionalInt version = versions.common(api, versionMax);
+        OptionalInt version = versions.highestCommon(api, versionMax);
         if (version.isEmpty()) {
             owner.refused("the broker does not support " + api.name + ": its listener does not use SASL");
             return;

@@ -28,7 +28,7 @@ public final class Backoff {
         return Duration.ofMillis(Math.max(1, Math.round(ms * factor)));
     }
 
-    public void succeeded() {
+    public void reset() {
         failures = 0;
     }
 }

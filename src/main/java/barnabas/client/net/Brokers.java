@@ -69,7 +69,7 @@ public final class Brokers {
     private final Metadata metadata = new Metadata();
     private final Map<ChannelKey, Channel> channels = new HashMap<>();
     private final Map<ChannelKey, Backoff> reconnects = new HashMap<>();
-    private final Map<ChannelKey, Long> notBeforeMs = new HashMap<>();
+    private final Map<ChannelKey, Long> reconnectAtMs = new HashMap<>();
     private final Set<String> topics = new HashSet<>();
     private final Backoff metadataRetries;
     private final List<Channel> bootstraps = new ArrayList<>();
@@ -97,7 +97,7 @@ public final class Brokers {
         this.links = links;
         this.options = options;
         this.listener = listener;
-        this.metadataRetries = options.retries();
+        this.metadataRetries = options.newRetryBackoff();
         this.openedMs = loop.nowMs();
     }
 
@@ -158,7 +158,7 @@ public final class Brokers {
             return;
         }
         Node node = metadata.node(nodeId);
-        long pauseMs = notBeforeMs.getOrDefault(key, 0L) - loop.nowMs();
+        long pauseMs = reconnectAtMs.getOrDefault(key, 0L) - loop.nowMs();
         if (closed) {
             fail(call, "to broker=" + nodeId + ": the client is closed", options.retryBackoff());
         } else if (node == null) {
@@ -221,7 +221,7 @@ public final class Brokers {
             @Override
             public void onReady(Channel ready) {
                 reconnects.remove(key);
-                notBeforeMs.remove(key);
+                reconnectAtMs.remove(key);
             }
 
             @Override
@@ -243,8 +243,8 @@ public final class Brokers {
         lastFailure = "broker=" + gone + ": " + reason;
         channels.remove(key, gone);
         if (!closed) {
-            Backoff backoff = reconnects.computeIfAbsent(key, any -> options.reconnects());
-            notBeforeMs.put(key, loop.nowMs() + backoff.next().toMillis());
+            Backoff backoff = reconnects.computeIfAbsent(key, any -> options.newReconnectBackoff());
+            reconnectAtMs.put(key, loop.nowMs() + backoff.next().toMillis());
             refreshSoon(); // there may be new leaders
         }
     }
@@ -264,13 +264,13 @@ public final class Brokers {
         Collections.rotate(rotated, rotation);
         // Silent and unreachable brokers come last. Among the others, connected ones come first.
         return rotated.stream()
-                .min(Comparator.comparingInt(node -> rank(node.id(), now)))
+                .min(Comparator.comparingInt(node -> connectionCost(node.id(), now)))
                 .orElse(null);
     }
 
-    private int rank(int nodeId, long now) {
+    private int connectionCost(int nodeId, long now) {
         Channel channel = channels.get(new ChannelKey(nodeId, Lane.CONTROL));
-        if (isSilent(nodeId, now) || notBeforeMs.getOrDefault(new ChannelKey(nodeId, Lane.CONTROL), 0L) > now) {
+        if (isSilent(nodeId, now) || reconnectAtMs.getOrDefault(new ChannelKey(nodeId, Lane.CONTROL), 0L) > now) {
             return UNREACHABLE;
         }
         return channel != null && channel.isReady() ? 0 : 1;
@@ -371,7 +371,7 @@ public final class Brokers {
         }
         hasMetadata = true;
         failures = 0;
-        metadataRetries.succeeded();
+        metadataRetries.reset();
         metadata.update(response);
         if (refreshDue) {
             requestMetadata();

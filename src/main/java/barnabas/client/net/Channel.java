@@ -92,7 +92,7 @@ public final class Channel implements Link.Listener {
         } else if (versions == null || !ready) {
             waiting.add(call);
         } else {
-            OptionalInt version = versions.common(call.api(), call.versionMax());
+            OptionalInt version = versions.highestCommon(call.api(), call.versionMax());
             if (version.isEmpty()) {
                 fail(call, RequestFailure.Kind.FATAL, "the broker does not support " + call.api().name);
             } else {
@@ -210,7 +210,7 @@ public final class Channel implements Link.Listener {
                     if (proof != null) {
                         authenticate(login, proof, supported);
                     } else if (cause instanceof SaslAuthenticationException hopeless) {
-                        refused(String.valueOf(hopeless.getMessage()), hopeless);
+                        closeRefused(String.valueOf(hopeless.getMessage()), hopeless);
                     } else {
                         close(String.valueOf(cause == null || cause.getMessage() == null ? cause : cause.getMessage()));
                     }
@@ -240,7 +240,7 @@ public final class Channel implements Link.Listener {
 
                         @Override
                         public void refused(String reason) {
-                            Channel.this.refused(reason, new SaslAuthenticationException(reason));
+                            Channel.this.closeRefused(reason, new SaslAuthenticationException(reason));
                         }
 
                         @Override
@@ -251,7 +251,7 @@ public final class Channel implements Link.Listener {
                     .begin();
         } catch (SaslException unknown) {
             String reason = String.valueOf(unknown.getMessage());
-            refused(reason, new SaslAuthenticationException(reason, unknown));
+            closeRefused(reason, new SaslAuthenticationException(reason, unknown));
         }
     }
 
@@ -262,7 +262,7 @@ public final class Channel implements Link.Listener {
         }
     }
 
-    private void refused(String reason, RuntimeException cause) {
+    private void closeRefused(String reason, RuntimeException cause) {
         if (!closed) {
             owner.onRefused(this, reason, cause);
             close(reason);
@@ -393,7 +393,7 @@ public final class Channel implements Link.Listener {
 
     @Override
     public void onRefused(String reason, Throwable cause) {
-        refused(reason, new SslAuthenticationException(reason, cause));
+        closeRefused(reason, new SslAuthenticationException(reason, cause));
     }
 
     @Override

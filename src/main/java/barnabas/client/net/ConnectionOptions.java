@@ -58,11 +58,11 @@ public record ConnectionOptions(
         return other == null ? new Address(broker.host(), broker.port()) : other;
     }
 
-    public Backoff reconnects() {
+    public Backoff newReconnectBackoff() {
         return new Backoff(reconnectBackoff.toMillis(), reconnectBackoffMax.toMillis());
     }
 
-    public Backoff retries() {
+    public Backoff newRetryBackoff() {
         return new Backoff(retryBackoff.toMillis(), retryBackoffMax.toMillis());
     }
 }

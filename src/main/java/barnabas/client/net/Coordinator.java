@@ -74,7 +74,7 @@ public final class Coordinator {
         return key;
     }
 
-    public Backoff retries() {
+    public Backoff newRetryBackoff() {
         return backoffs.get();
     }
 
@@ -82,7 +82,7 @@ public final class Coordinator {
      * The known broker is no longer the coordinator, or does not respond. The next request looks for the coordinator
      * again.
      */
-    public void forget() {
+    public void markUnknown() {
         node = -1;
     }
 
@@ -90,17 +90,17 @@ public final class Coordinator {
      * Whether the error is temporary. If it means that the broker is not the coordinator, the next request looks for
      * another one.
      */
-    public boolean isTransient(Errors error) {
+    public boolean checkTransient(Errors error) {
         boolean moved = error == Errors.NOT_COORDINATOR || error == Errors.COORDINATOR_NOT_AVAILABLE;
         if (moved) {
-            forget();
+            markUnknown();
         }
         return moved || error == Errors.COORDINATOR_LOAD_IN_PROGRESS || error == Errors.REQUEST_TIMED_OUT;
     }
 
     /** Whether a retry is of no use. */
-    public boolean isFinal(Errors error) {
-        return error != Errors.NONE && !isTransient(error) && !(error.exception() instanceof RetriableException);
+    public boolean checkFatal(Errors error) {
+        return error != Errors.NONE && !checkTransient(error) && !(error.exception() instanceof RetriableException);
     }
 
     /** Sends a request to the coordinator, and finds it first if necessary. */
@@ -117,7 +117,7 @@ public final class Coordinator {
 
             @Override
             public void onFailure(RequestFailure failure) {
-                forget();
+                markUnknown();
                 reply.failed(failure, Errors.NONE);
             }
         }));

@@ -23,22 +23,22 @@ public abstract class CoordinatorQuery<T> {
     private final Duration attemptTimeout;
     private final long untilMs;
     private final String what;
-    private final Remedy late;
+    private final Remedy timeoutRemedy;
     private final Reply<T> reply;
     private final Backoff backoff;
-    private String last = "no request was sent";
+    private String lastFailure = "no request was sent";
     private @Nullable Attempt awaited;
 
-    /** @param late what the caller can do if the timeout is over */
+    /** @param timeoutRemedy what the caller can do if the timeout is over */
     protected CoordinatorQuery(
-            Loop loop, Coordinator coordinator, Duration timeout, String what, Remedy late, Reply<T> reply) {
+            Loop loop, Coordinator coordinator, Duration timeout, String what, Remedy timeoutRemedy, Reply<T> reply) {
         this.loop = loop;
         this.coordinator = coordinator;
-        this.backoff = coordinator.retries();
+        this.backoff = coordinator.newRetryBackoff();
         Duration share = timeout.dividedBy(ATTEMPTS_MIN);
         this.attemptTimeout = share.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? share : ATTEMPT_TIMEOUT_MAX;
         this.untilMs = loop.nowMs() + timeout.toMillis();
-        this.late = late;
+        this.timeoutRemedy = timeoutRemedy;
         this.what = what + " of " + coordinator;
         this.reply = reply;
     }
@@ -60,7 +60,7 @@ public abstract class CoordinatorQuery<T> {
     }
 
     private void onAttemptTimeout() {
-        coordinator.forget();
+        coordinator.markUnknown();
         retry("the coordinator did not respond within ms=" + attemptTimeout.toMillis());
     }
 
@@ -85,7 +85,7 @@ public abstract class CoordinatorQuery<T> {
         boolean stale = error == Errors.STALE_MEMBER_EPOCH || error == Errors.UNSTABLE_OFFSET_COMMIT;
         if (error == Errors.NONE) {
             complete(result);
-        } else if (coordinator.isFinal(error) && !stale) {
+        } else if (coordinator.checkFatal(error) && !stale) {
             fail(Remedy.GIVE_UP, error);
         } else {
             retry("error=" + error);
@@ -93,12 +93,12 @@ public abstract class CoordinatorQuery<T> {
     }
 
     private void onFailure(RequestFailure failure, Errors error) {
-        last = String.valueOf(failure.getMessage());
-        boolean refused = coordinator.isFinal(error);
+        lastFailure = String.valueOf(failure.getMessage());
+        boolean refused = coordinator.checkFatal(error);
         if (failure.isFatal() || refused) {
-            fail(Remedy.GIVE_UP, last, refused ? error.exception() : null);
+            fail(Remedy.GIVE_UP, lastFailure, refused ? error.exception() : null);
         } else {
-            retry(last);
+            retry(lastFailure);
         }
     }
 
@@ -109,10 +109,10 @@ public abstract class CoordinatorQuery<T> {
 
     /** Repeats the request after a pause. */
     protected final void retry(String reason, Duration pause) {
-        last = reason;
+        lastFailure = reason;
         if (loop.nowMs() + pause.toMillis() >= untilMs) {
-            String message = what + " did not succeed in time: " + last;
-            reply.failed(Failure.of(late, message, new TimeoutException(message)));
+            String message = what + " did not succeed in time: " + lastFailure;
+            reply.failed(Failure.of(timeoutRemedy, message, new TimeoutException(message)));
         } else {
             loop.after(pause, this::attempt);
         }

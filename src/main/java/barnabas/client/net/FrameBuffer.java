@@ -37,7 +37,7 @@ final class FrameBuffer {
             if (frameBytes < 0) {
                 length[lengthBytes++] = chunk[at++];
                 if (lengthBytes == LENGTH_BYTES) {
-                    begin();
+                    parseLength();
                 }
             } else if (gatheredBytes == 0 && chunk.length - at >= frameBytes) {
                 ByteBuffer frame = ByteBuffer.wrap(chunk, at, frameBytes).slice();
@@ -57,7 +57,7 @@ final class FrameBuffer {
         }
     }
 
-    private void begin() {
+    private void parseLength() {
         frameBytes = ByteBuffer.wrap(length).getInt();
         lengthBytes = 0;
         if (frameBytes < LENGTH_BYTES || frameBytes > frameMax) {

@@ -21,7 +21,7 @@ import java.util.List;
  * materialized value is the {@link Link}.
  */
 final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, ByteString>, Link> {
-    private static final String CLOSING = "closing";
+    private static final String CLOSE_TIMER = "closing";
     private static final Duration CLOSING_MAX = Duration.ofMillis(200);
     /** Time limit for the last data to pass TLS and a slow socket. */
     private static final Duration LINGERING_MAX = Duration.ofSeconds(10);
@@ -83,23 +83,23 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
 
                 @Override
                 public void onUpstreamFinish() {
-                    closed("the broker closed the connection");
+                    closeWith("the broker closed the connection");
                 }
 
                 @Override
                 public void onUpstreamFailure(Throwable cause) {
                     Throwable refusal = TlsRefusal.findIn(cause);
                     if (refusal == null) {
-                        closed(String.valueOf(cause.getMessage()));
+                        closeWith(String.valueOf(cause.getMessage()));
                     } else {
-                        refused(refusal);
+                        closeRefused(refusal);
                     }
                 }
 
                 @Override
                 public void onDownstreamFinish(Throwable cause) {
                     // TLS cancels this side first. If there is a reason, it arrives on the other side a moment later.
-                    scheduleOnce(CLOSING, CLOSING_MAX);
+                    scheduleOnce(CLOSE_TIMER, CLOSING_MAX);
                 }
             });
         }
@@ -116,7 +116,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
 
         @Override
         public void onTimer(Object key) {
-            closed("the connection was closed");
+            closeWith("the connection was closed");
         }
 
         @Override
@@ -139,7 +139,7 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
             try {
                 frames.add(bytes.toArrayUnsafe(), complete::add);
             } catch (FrameBuffer.BadFrameException bad) {
-                closed(String.valueOf(bad.getMessage()));
+                closeWith(String.valueOf(bad.getMessage()));
                 return;
             }
             if (!complete.isEmpty() && !closeReported) {
@@ -195,16 +195,16 @@ final class LinkStage extends AbstractGraphStageWithMaterializedValue<FlowShape<
                 if (waiting.isEmpty()) {
                     complete(out);
                 }
-                scheduleOnce(CLOSING, LINGERING_MAX);
+                scheduleOnce(CLOSE_TIMER, LINGERING_MAX);
             }
         }
 
-        private void closed(String reason) {
+        private void closeWith(String reason) {
             reportClosed(reason);
             completeStage();
         }
 
-        private void refused(Throwable cause) {
+        private void closeRefused(Throwable cause) {
             if (!closeReported) {
                 closeReported = true;
                 loop.execute(() -> listener.onRefused("TLS: " + cause.getMessage(), cause));

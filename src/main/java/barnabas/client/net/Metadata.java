@@ -52,11 +52,11 @@ public final class Metadata {
     private final Map<String, Topic> topics = new HashMap<>();
     private final Map<String, Errors> errors = new HashMap<>();
     private final Map<Uuid, String> names = new HashMap<>();
-    private long updates;
+    private long updateCount;
 
     /** Applies a response. Topics that it does not contain stay as they are. */
     public void update(MetadataResponseData response) {
-        updates++;
+        updateCount++;
         nodes.clear();
         response.brokers()
                 .forEach(broker -> nodes.put(
@@ -107,7 +107,7 @@ public final class Metadata {
      * @param node the leader's address, or null if the response does not contain it
      * @return whether the metadata has changed
      */
-    public boolean newLeader(TopicPartition partition, Leader leader, @Nullable Node node) {
+    public boolean updateLeader(TopicPartition partition, Leader leader, @Nullable Node node) {
         Topic topic = topics.get(partition.topic());
         if (topic == null
                 || !leader.isKnown()
@@ -125,8 +125,8 @@ public final class Metadata {
     }
 
     /** The number of responses so far. */
-    public long updates() {
-        return updates;
+    public long updateCount() {
+        return updateCount;
     }
 
     public @Nullable Node node(int id) {
@@ -168,7 +168,7 @@ public final class Metadata {
     }
 
     /** The number of partitions, or 0 if the topic is unknown. */
-    public int partitions(String topic) {
+    public int partitionCount(String topic) {
         Topic known = topics.get(topic);
         return known == null ? 0 : known.leaders().size();
     }

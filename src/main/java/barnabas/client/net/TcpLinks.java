@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /** Connects to brokers with Akka's TCP, and with TLS if the settings require it. */
 public final class TcpLinks implements Link.Opener {
-    private static final List<Inet.SocketOption> SOCKET = List.of(TcpSO.tcpNoDelay(true), TcpSO.keepAlive(true));
+    private static final List<Inet.SocketOption> SOCKET_OPTIONS =
+            List.of(TcpSO.tcpNoDelay(true), TcpSO.keepAlive(true));
 
     private final Materializer materializer;
     private final Loop loop;
@@ -43,7 +44,7 @@ public final class TcpLinks implements Link.Opener {
     private Flow<ByteString, ByteString, ?> plain(InetSocketAddress address) {
         boolean pullMode = false;
         return Flow.fromGraph(
-                new SocketStage(TcpMessage.connect(address, null, SOCKET, options.connectTimeout(), pullMode)));
+                new SocketStage(TcpMessage.connect(address, null, SOCKET_OPTIONS, options.connectTimeout(), pullMode)));
     }
 
     private Flow<ByteString, ByteString, ?> encrypted(InetSocketAddress address, Security.Engines tls) {
@@ -52,7 +53,7 @@ public final class TcpLinks implements Link.Opener {
                         address,
                         () -> tls.engine(address.getHostString(), address.getPort()),
                         Optional.empty(),
-                        SOCKET,
+                        SOCKET_OPTIONS,
                         Optional.of(options.connectTimeout()),
                         Optional.empty(),
                         session -> Optional.empty(), // the engine has compared the host name with the certificate

@@ -24,13 +24,13 @@ public final class TokenLogin implements Security.Login {
     /** Part of a token's lifetime after which the client fetches the next one, as in kafka-clients. */
     private static final double RENEW_AFTER = 0.8;
     /** No connection waits longer for a token. */
-    private static final Duration AWAITED = Duration.ofSeconds(15);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(15);
 
     private final Source source;
     private final Executor threads;
     private final LongSupplier clockMs;
     private Security.@Nullable Token last;
-    private long renewMs;
+    private long renewAtMs;
     private @Nullable CompletableFuture<Security.Token> fetching;
 
     TokenLogin(Source source, Executor threads, LongSupplier clockMs) {
@@ -56,18 +56,18 @@ public final class TokenLogin implements Security.Login {
         CompletableFuture<Security.Token> next;
         synchronized (this) {
             known = last;
-            if (known != null && clockMs.getAsLong() < renewMs) {
+            if (known != null && clockMs.getAsLong() < renewAtMs) {
                 return CompletableFuture.completedFuture(known);
             }
             next = fetch();
         }
-        return next.copy().orTimeout(AWAITED.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> {
+        return next.copy().orTimeout(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> {
             if (known != null && clockMs.getAsLong() < known.token().lifetimeMs()) {
                 return known;
             }
             throw new CompletionException(
                     failure instanceof TimeoutException
-                            ? new KafkaException("no token arrived within " + AWAITED.toSeconds() + " s")
+                            ? new KafkaException("no token arrived within " + WAIT_MAX.toSeconds() + " s")
                             : failure.getCause());
         });
     }
@@ -84,7 +84,7 @@ public final class TokenLogin implements Security.Login {
     private synchronized Security.Token remember(Security.Token token) {
         long nowMs = clockMs.getAsLong();
         last = token;
-        renewMs = nowMs + (long) ((token.token().lifetimeMs() - nowMs) * RENEW_AFTER);
+        renewAtMs = nowMs + (long) ((token.token().lifetimeMs() - nowMs) * RENEW_AFTER);
         return token;
     }
 }

@@ -34,7 +34,7 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
     /** kafka-clients has no limits by default. */
     private static final int TIMEOUT_MS = 5000;
 
-    private static final String FAILED = "cannot get a token for OAUTHBEARER: ";
+    private static final String FAILURE_PREFIX = "cannot get a token for OAUTHBEARER: ";
 
     @Override
     public Security.Token fetch() {
@@ -45,14 +45,14 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
             OAuthBearerTokenCallback token = new OAuthBearerTokenCallback();
             handler.handle(new Callback[] {token});
             if (token.token() == null) {
-                throw new SaslAuthenticationException(FAILED + token.errorDescription());
+                throw new SaslAuthenticationException(FAILURE_PREFIX + token.errorDescription());
             }
             return new Security.Token(token.token(), extensions(handler));
         } catch (IOException | UnsupportedCallbackException | RuntimeException failure) {
             throw translate(failure);
         } catch (LinkageError missing) {
-            throw new SaslAuthenticationException(
-                    FAILED + "a library is missing, probably com.fasterxml.jackson.core:jackson-databind: " + missing);
+            throw new SaslAuthenticationException(FAILURE_PREFIX
+                    + "a library is missing, probably com.fasterxml.jackson.core:jackson-databind: " + missing);
         } finally {
             if (handler != null) {
                 handler.close();
@@ -101,12 +101,12 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof JwtRetrieverException) {
                 // Its message contains the response of the provider, in which there may be a token.
-                return new SaslAuthenticationException(FAILED + "the provider's response does not contain one");
+                return new SaslAuthenticationException(FAILURE_PREFIX + "the provider's response does not contain one");
             }
             fatal |= each instanceof UnretryableException || each instanceof ConfigException;
             root = each;
         }
-        String text = FAILED + (root.getMessage() == null ? root : root.getMessage());
+        String text = FAILURE_PREFIX + (root.getMessage() == null ? root : root.getMessage());
         return fatal ? new SaslAuthenticationException(text) : new KafkaException(text);
     }
 }

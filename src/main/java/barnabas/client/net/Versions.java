@@ -27,7 +27,7 @@ final class Versions {
     }
 
     /** The newest version that both sides support, or empty. */
-    OptionalInt common(ApiKeys api, int versionMax) {
+    OptionalInt highestCommon(ApiKeys api, int versionMax) {
         ApiVersion theirs = byKey.get(api.id);
         if (theirs == null) {
             return OptionalInt.empty();

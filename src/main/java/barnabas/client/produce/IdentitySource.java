@@ -77,7 +77,7 @@ final class IdentitySource {
         Errors error = Errors.forCode(response.errorCode());
         if (error == Errors.NONE) {
             requestPending = false;
-            retries.succeeded();
+            retries.reset();
             known.accept(new ProducerIdentity(response.producerId(), response.producerEpoch()));
         } else if (error.exception() instanceof RetriableException) {
             loop.after(retries.next(), this::send);

@@ -34,7 +34,7 @@ public final class OutgoingRecord {
     }
 
     /** The same record for this partition. */
-    public OutgoingRecord to(int chosen) {
+    public OutgoingRecord withPartition(int chosen) {
         return new OutgoingRecord(topic, chosen, timestamp, key, value, headers, delivery);
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * next epoch from there on (KIP-360). No clock, no I/O.
  */
 final class PartitionQueue {
-    private static final int FIRST_BYTES = 2 << 10;
+    private static final int BUFFER_BYTES_MIN = 2 << 10;
 
     private final TopicPartition partition;
     private final ProduceOptions options;
@@ -31,9 +31,9 @@ final class PartitionQueue {
 
     private int nextSequence;
     private long nextIndex;
-    private boolean gathering;
+    private boolean awaitingInFlight;
     private boolean renumber;
-    private int usualBytes = FIRST_BYTES;
+    private int usualBytes = BUFFER_BYTES_MIN;
 
     PartitionQueue(TopicPartition partition, ProduceOptions options) {
         this.partition = partition;
@@ -54,13 +54,13 @@ final class PartitionQueue {
         if (last != null) {
             close(last);
         }
-        int freeBytes = BatchBuilder.sizeAtMost(record.key(), record.value(), record.headers());
-        int expected = Math.min(options.batchBytes(), Math.max(usualBytes, freeBytes));
+        int recordBytes = BatchBuilder.sizeAtMost(record.key(), record.value(), record.headers());
+        int expected = Math.min(options.batchBytes(), Math.max(usualBytes, recordBytes));
         ProducerBatch next = new ProducerBatch(
                 partition,
                 nextIndex - 1,
                 nowMs,
-                BatchBuilder.create(options.codec(), Math.max(expected, freeBytes), options.batchBytes()));
+                BatchBuilder.create(options.codec(), Math.max(expected, recordBytes), options.batchBytes()));
         next.append(record);
         waiting.add(next);
         return last != null || next.isFull();
@@ -68,7 +68,7 @@ final class PartitionQueue {
 
     private void close(ProducerBatch batch) {
         batch.close();
-        usualBytes = Math.max(FIRST_BYTES, batch.sizeInBytes() + batch.sizeInBytes() / 8);
+        usualBytes = Math.max(BUFFER_BYTES_MIN, batch.sizeInBytes() + batch.sizeInBytes() / 8);
     }
 
     /** Whether the producer is idempotent and has no id yet. */
@@ -85,7 +85,7 @@ final class PartitionQueue {
     }
 
     /** The transaction ends, and everything in it was acknowledged. Batches wait for the identity of the next one. */
-    void awaitIdentity() {
+    void clearIdentity() {
         identity = null;
     }
 
@@ -95,7 +95,7 @@ final class PartitionQueue {
      */
     long sendableAtMs(boolean flushing) {
         ProducerBatch next = waiting.peekFirst();
-        if (next == null || lacksIdentity() || (gathering && !inFlight.isEmpty())) {
+        if (next == null || lacksIdentity() || (awaitingInFlight && !inFlight.isEmpty())) {
             return Long.MAX_VALUE;
         }
         boolean now = flushing || next.isFull() || next.attempts() > 0 || waiting.size() > 1;
@@ -110,14 +110,14 @@ final class PartitionQueue {
 
     /** Returns the next batch, which is in flight from now on. Allowed only when {@link #sendableAtMs} permits it. */
     ProducerBatch take() {
-        finishGathering();
+        resumeSending();
         ProducerBatch next = waiting.removeFirst();
         close(next);
         if (identity != null && !next.isStamped()) {
             assignSequence(next, identity);
         }
         inFlight.add(next);
-        next.attempt();
+        next.nextAttempt();
         return next;
     }
 
@@ -126,8 +126,8 @@ final class PartitionQueue {
         nextSequence = BatchHeader.incrementSequence(nextSequence, batch.recordCount());
     }
 
-    private void finishGathering() {
-        gathering = false;
+    private void resumeSending() {
+        awaitingInFlight = false;
         if (renumber && identity != null) {
             renumber = false;
             nextSequence = 0;
@@ -152,7 +152,7 @@ final class PartitionQueue {
     /** The batch is not written, or its outcome is unknown. It returns to its place in the queue. */
     void requeue(ProducerBatch batch) {
         inFlight.remove(batch);
-        gathering = true;
+        awaitingInFlight = true;
         insert(batch);
     }
 
@@ -179,7 +179,7 @@ final class PartitionQueue {
     /** The batch is too large for the broker. The queue will send it in two halves. */
     void split(ProducerBatch batch) {
         inFlight.remove(batch);
-        gathering = true;
+        awaitingInFlight = true;
         batch.split(options.codec()).forEach(this::insert);
     }
 
@@ -188,8 +188,8 @@ final class PartitionQueue {
      */
     void requeueInFlight() {
         for (ProducerBatch batch : List.copyOf(inFlight)) {
-            batch.mayBeWritten();
-            batch.attempt();
+            batch.markMaybeWritten();
+            batch.nextAttempt();
             requeue(batch);
         }
     }
@@ -207,8 +207,8 @@ final class PartitionQueue {
         List<ProducerBatch> expired = new ArrayList<>();
         for (ProducerBatch batch : List.copyOf(inFlight)) {
             if (batch.createdMs() < createdBeforeMs) {
-                batch.mayBeWritten();
-                batch.attempt();
+                batch.markMaybeWritten();
+                batch.nextAttempt();
                 inFlight.remove(batch);
                 expired.add(batch);
             }

@@ -19,7 +19,7 @@ final class PartitionState {
     }
 
     /** KIP-320: once there is a leader of a newer epoch, responses of the old one are useless. */
-    void follow(Metadata.Leader leader) {
+    void requeueOnNewLeader(Metadata.Leader leader) {
         if (queue.hasInFlight() && leader.isKnown() && leader.epoch() > sentEpoch) {
             queue.requeueInFlight();
             notBeforeMs = Long.MIN_VALUE;

@@ -38,7 +38,7 @@ final class ProduceCall {
     }
 
     /** Whether this many more bytes would exceed the limit. The first batch always fits. */
-    boolean isBeyond(int moreBytes, int bytesMax) {
+    boolean wouldExceed(int moreBytes, int bytesMax) {
         return !parts.isEmpty() && bytes + moreBytes > bytesMax;
     }
 

@@ -63,7 +63,7 @@ final class ProduceOutcomes {
                 return; // given up since, and sent again or failed
             }
             if (options.acks() == 0) {
-                acked(part, -1, -1);
+                onAcked(part, -1, -1);
             } else if (result == null) {
                 onError(
                         part,
@@ -72,8 +72,8 @@ final class ProduceOutcomes {
                         response,
                         null);
             } else if (result.errorCode() == Errors.NONE.code()) {
-                throttled(response.throttleTimeMs());
-                acked(part, result.baseOffset(), result.logAppendTimeMs());
+                recordThrottle(response.throttleTimeMs());
+                onAcked(part, result.baseOffset(), result.logAppendTimeMs());
             } else {
                 String detail = result.errorMessage() == null ? "" : result.errorMessage();
                 onError(part, Errors.forCode(result.errorCode()), detail, response, result);
@@ -82,7 +82,7 @@ final class ProduceOutcomes {
     }
 
     /** Failed attempts use up the quota too. Their pauses do not count, or they could be repeated for ever. */
-    private void throttled(int millis) {
+    private void recordThrottle(int millis) {
         if (millis > 0) {
             throttledUntilMs = Math.max(throttledUntilMs, loop.nowMs() + millis);
         }
@@ -93,8 +93,8 @@ final class ProduceOutcomes {
         return options.waitForQuota() && throttledUntilMs >= nowMs - options.deliveryTimeoutMs();
     }
 
-    private void acked(ProduceCall.Part part, long baseOffset, long logAppendTime) {
-        partitionStates.apply(part.queue().partition()).backoff.succeeded();
+    private void onAcked(ProduceCall.Part part, long baseOffset, long logAppendTime) {
+        partitionStates.apply(part.queue().partition()).backoff.reset();
         part.queue().complete(part.batch());
         settled.accept(part.batch().weight());
         part.batch().delivered(baseOffset, logAppendTime);
@@ -109,7 +109,7 @@ final class ProduceOutcomes {
         PartitionQueue queue = part.queue();
         ProducerBatch batch = part.batch();
         switch (error) {
-            case DUPLICATE_SEQUENCE_NUMBER -> acked(part, -1, -1); // an earlier attempt has written it
+            case DUPLICATE_SEQUENCE_NUMBER -> onAcked(part, -1, -1); // an earlier attempt has written it
             case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH -> {
                 if (gate != null && (error == Errors.INVALID_PRODUCER_EPOCH || queue.isOldest(batch))) {
                     refuse(part, error, detail); // only the coordinator can begin another epoch (rule X45)
@@ -140,14 +140,14 @@ final class ProduceOutcomes {
             ProduceResponseData response,
             @Nullable PartitionProduceResponse result) {
         if (error == Errors.REQUEST_TIMED_OUT || error == Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND) {
-            part.batch().mayBeWritten(); // the leader has appended it
+            part.batch().markMaybeWritten(); // the leader has appended it
         }
         part.queue().requeue(part.batch());
         TopicPartition partition = part.queue().partition();
         if (result != null) {
             LeaderIdAndEpoch named = result.currentLeader();
             brokers.metadata()
-                    .newLeader(
+                    .updateLeader(
                             partition,
                             new Metadata.Leader(named.leaderId(), named.leaderEpoch()),
                             ProduceCall.node(response, named.leaderId()));
@@ -195,7 +195,7 @@ final class ProduceOutcomes {
             refuse(part, Errors.UNSUPPORTED_VERSION, String.valueOf(failure.getMessage()));
         } else {
             if (failure.kind() == RequestFailure.Kind.UNKNOWN_OUTCOME) {
-                part.batch().mayBeWritten();
+                part.batch().markMaybeWritten();
             }
             part.queue().requeue(part.batch());
         }

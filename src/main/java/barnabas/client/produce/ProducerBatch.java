@@ -119,7 +119,7 @@ final class ProducerBatch {
     }
 
     /** Counts another attempt, and returns its number. Responses to earlier attempts are ignored. */
-    int attempt() {
+    int nextAttempt() {
         return ++attempts;
     }
 
@@ -128,7 +128,7 @@ final class ProducerBatch {
     }
 
     /** The batch was sent, and its outcome is unknown. */
-    void mayBeWritten() {
+    void markMaybeWritten() {
         maybeWritten = true;
     }
 

@@ -125,10 +125,10 @@ public final class RecordSender {
      * The transaction ends. Everything sent must be acknowledged. Further records wait for the next {@link #begin}, and
      * may linger again.
      */
-    public void awaitTransaction() {
+    public void pauseUntilBegin() {
         identity = null;
         flushing = false;
-        partitionStates.values().forEach(state -> state.queue.awaitIdentity());
+        partitionStates.values().forEach(state -> state.queue.clearIdentity());
     }
 
     /** The {@link WriteGate} admits more partitions. */
@@ -139,8 +139,8 @@ public final class RecordSender {
     /** Must be called whenever there is newer metadata. */
     public void onMetadata() {
         placeWaiting();
-        partitionStates.forEach(
-                (partition, state) -> state.follow(brokers.metadata().leader(partition)));
+        partitionStates.forEach((partition, state) ->
+                state.requeueOnNewLeader(brokers.metadata().leader(partition)));
         drainSoon();
     }
 
@@ -232,7 +232,7 @@ public final class RecordSender {
 
     private boolean ensureIdentity(PartitionState state) {
         if (gate != null) {
-            return identity != null && ensureIdentity(state, identity) && gate.admits(state.queue.partition());
+            return identity != null && ensureIdentity(state, identity) && gate.tryAdmit(state.queue.partition());
         }
         if (!state.queue.lacksIdentity()) {
             return true;
@@ -257,10 +257,10 @@ public final class RecordSender {
             ProduceCall call = new ProduceCall();
             more = false;
             for (PartitionState state : ready) {
-                boolean fits = state.queue.sendableAtMs(flushing) <= loop.nowMs();
-                if (fits && call.isBeyond(state.queue.nextBytes(), options.requestBytesMax())) {
+                boolean sendable = state.queue.sendableAtMs(flushing) <= loop.nowMs();
+                if (sendable && call.wouldExceed(state.queue.nextBytes(), options.requestBytesMax())) {
                     more = true;
-                } else if (fits) {
+                } else if (sendable) {
                     state.sentEpoch =
                             brokers.metadata().leader(state.queue.partition()).epoch();
                     call.add(state.queue, state.queue.take(), state.sentEpoch);
@@ -364,7 +364,7 @@ public final class RecordSender {
     }
 
     private boolean isGone(TopicPartition partition) {
-        return brokers.metadata().partitions(partition.topic()) <= partition.partition();
+        return brokers.metadata().partitionCount(partition.topic()) <= partition.partition();
     }
 
     private void failUnplaced(long now) {

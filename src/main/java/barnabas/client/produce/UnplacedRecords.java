@@ -83,7 +83,7 @@ public final class UnplacedRecords {
             while (!waiting.isEmpty() && nowMs - waiting.getFirst().sinceMs() >= metadataTimeoutMs(options, error)) {
                 Waiting first = waiting.removeFirst();
                 long waitedMs = nowMs - first.sinceMs();
-                int partitions = metadata.partitions(topic);
+                int partitions = metadata.partitionCount(topic);
                 refused.add(new Refused(
                         first.record(),
                         error == Errors.NONE && partitions > 0

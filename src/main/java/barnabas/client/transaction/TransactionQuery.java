@@ -32,7 +32,7 @@ public abstract class TransactionQuery<T> extends CoordinatorQuery<T> {
                 if (error == Errors.CONCURRENT_TRANSACTIONS) {
                     retry("error=" + error, MARKERS_PAUSE);
                 } else {
-                    coordinator.isTransient(error); // looks for another coordinator if necessary
+                    coordinator.checkTransient(error); // looks for another coordinator if necessary
                     retry("error=" + error);
                 }
             }

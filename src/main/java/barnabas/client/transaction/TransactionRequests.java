@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class TransactionRequests {
     private static final String VERSION_FEATURE = "transaction.version";
     /** The version of the feature from which on brokers add partitions implicitly (KIP-890). */
-    private static final int IMPLICIT = 2;
+    private static final int IMPLICIT_ADD_VERSION = 2;
 
     private static final int INIT_VERSION_MAX = 5;
     /** Newer versions are for brokers. */
@@ -58,7 +58,7 @@ final class TransactionRequests {
             @Override
             protected void on(ApiMessage message, short version) {
                 InitProducerIdResponseData response = (InitProducerIdResponseData) message;
-                boolean implicit = coordinator.finalizedVersion(VERSION_FEATURE) >= IMPLICIT;
+                boolean implicit = coordinator.finalizedVersion(VERSION_FEATURE) >= IMPLICIT_ADD_VERSION;
                 react(
                         ApiKeys.INIT_PRODUCER_ID,
                         Errors.forCode(response.errorCode()),

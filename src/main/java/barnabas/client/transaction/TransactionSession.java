@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionSession implements WriteGate {
     /** After this time, an abort is left to the broker's {@code transaction.timeout.ms}. */
-    private static final Duration ABORT_MAX = Duration.ofSeconds(5);
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(5);
 
     /** Uses the session. Called in the loop. */
     public interface Owner {
@@ -90,10 +90,10 @@ public final class TransactionSession implements WriteGate {
      * wait for the first record: the group's offsets cannot be fetched before (rule X45).
      */
     public void start() {
-        requests.initialize(options.transactionTimeout(), options.startTimeout(), reply(this::isReady));
+        requests.initialize(options.transactionTimeout(), options.startTimeout(), reply(this::becomeReady));
     }
 
-    private void isReady(TransactionalProducer known) {
+    private void becomeReady(TransactionalProducer known) {
         producer = known;
         begunMs = -1;
         added.clear();
@@ -140,7 +140,7 @@ public final class TransactionSession implements WriteGate {
     }
 
     @Override
-    public boolean admits(TopicPartition partition) {
+    public boolean tryAdmit(TopicPartition partition) {
         TransactionalProducer by = producer;
         if (by == null) {
             return false;
@@ -201,7 +201,7 @@ public final class TransactionSession implements WriteGate {
                     by,
                     group,
                     options.commitTimeout(),
-                    reply(done -> addGroups(by, left, then, reply), failure -> failed(by, failure, reply)));
+                    reply(done -> addGroups(by, left, then, reply), failure -> failCommit(by, failure, reply)));
         }
     }
 
@@ -221,7 +221,7 @@ public final class TransactionSession implements WriteGate {
                             failure -> {
                                 if (!failed[0]) {
                                     failed[0] = true;
-                                    failed(by, failure, reply);
+                                    failCommit(by, failure, reply);
                                 }
                             }));
         }
@@ -234,13 +234,13 @@ public final class TransactionSession implements WriteGate {
                 options.commitTimeout(),
                 reply(
                         next -> {
-                            isReady(next);
+                            becomeReady(next);
                             reply.done(Done.getInstance());
                         },
-                        failure -> failed(by, failure, reply)));
+                        failure -> failCommit(by, failure, reply)));
     }
 
-    private void failed(TransactionalProducer by, Failure failure, Reply<Done> reply) {
+    private void failCommit(TransactionalProducer by, Failure failure, Reply<Done> reply) {
         // After an unknown outcome, only the next producer with this id can find out what happened.
         producer = failure.remedy() == Remedy.UNKNOWN_OUTCOME ? null : by;
         reply.failed(failure);
@@ -257,7 +257,7 @@ public final class TransactionSession implements WriteGate {
         if (by == null || begunMs < 0) {
             then.accept(null);
         } else {
-            requests.end(by, false, ABORT_MAX, reply(next -> then.accept(null), then));
+            requests.end(by, false, ABORT_TIMEOUT, reply(next -> then.accept(null), then));
         }
     }
 }

@@ -156,7 +156,7 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
     void commit(
             GroupRequest.CommitTransactionalOffsets commit, Origin origin, CompletableFuture<@Nullable Message> reply) {
         if (origin.version() < JOINS_SINCE
-                && transactions.isOverOldConnection(commit.producer(), origin.connection())) {
+                && transactions.recordAndCheckStale(commit.producer(), origin.connection())) {
             reply.complete(null);
         } else {
             runtime.ask(commit, origin, reply);
@@ -191,8 +191,8 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
         } else if (transactions.isLate(request)) {
             reply.complete(Errors.NONE);
         } else {
-            transactions.ending(request);
-            AppendQueue.End end = new AppendQueue.End(request.to(lead.epoch()), reply);
+            transactions.onEnding(request);
+            AppendQueue.End end = new AppendQueue.End(request.withLeaderEpoch(lead.epoch()), reply);
             pendingEnds.add(end);
             queue.add(end);
         }
@@ -241,7 +241,7 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
                 .ofGroup(rebalanced.group())
                 .took(rebalance.tookMs())
                 .with("generation", rebalance.generation());
-        events.tell(rebalance.by().isEmpty() ? event : event.with("by", rebalance.by()));
+        events.emit(rebalance.by().isEmpty() ? event : event.with("by", rebalance.by()));
     }
 
     @Override

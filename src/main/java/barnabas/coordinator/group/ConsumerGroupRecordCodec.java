@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * layout.
  */
 final class ConsumerGroupRecordCodec {
-    private static final short VALUE = 0;
+    private static final short VALUE_VERSION = 0;
 
     /** Kafka's numbers for the states of a member. */
     private static final byte STABLE = 1;
@@ -121,7 +121,7 @@ final class ConsumerGroupRecordCodec {
 
     static @Nullable ByteBuffer value(ConsumerGroupRecord record) {
         ApiMessage value = valueOf(record);
-        return value == null ? null : MessageUtil.toVersionPrefixedByteBuffer(VALUE, value);
+        return value == null ? null : MessageUtil.toVersionPrefixedByteBuffer(VALUE_VERSION, value);
     }
 
     private static @Nullable ApiMessage valueOf(ConsumerGroupRecord record) {

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupRecordCodec {
     /** For a commit with a retention time of its own, which later versions do not have. */
-    private static final short OFFSET_WITH_EXPIRY = 1;
+    private static final short EXPIRY_VERSION = 1;
 
-    private static final short OFFSET = 3;
-    private static final short OFFSET_WITH_TOPIC_ID = 4;
-    private static final short GROUP_METADATA = 3;
+    private static final short OFFSET_VERSION = 3;
+    private static final short TOPIC_ID_VERSION = 4;
+    private static final short GROUP_VERSION = 3;
 
     private GroupRecordCodec() {}
 
@@ -70,7 +70,7 @@ final class GroupRecordCodec {
             return offsetValue(committed.offset());
         }
         if (record instanceof ClassicGroupStored stored) {
-            return MessageUtil.toVersionPrefixedByteBuffer(GROUP_METADATA, groupValue(stored));
+            return MessageUtil.toVersionPrefixedByteBuffer(GROUP_VERSION, groupValue(stored));
         }
         if (record instanceof ConsumerGroupRecord of) {
             return ConsumerGroupRecordCodec.value(of);
@@ -84,12 +84,11 @@ final class GroupRecordCodec {
                 .setMetadata(offset.metadata())
                 .setCommitTimestamp(offset.committedMs());
         if (offset.expireMs() >= 0) {
-            return MessageUtil.toVersionPrefixedByteBuffer(
-                    OFFSET_WITH_EXPIRY, value.setExpireTimestamp(offset.expireMs()));
+            return MessageUtil.toVersionPrefixedByteBuffer(EXPIRY_VERSION, value.setExpireTimestamp(offset.expireMs()));
         }
         boolean known = !offset.topicId().equals(Uuid.ZERO_UUID);
         return MessageUtil.toVersionPrefixedByteBuffer(
-                known ? OFFSET_WITH_TOPIC_ID : OFFSET,
+                known ? TOPIC_ID_VERSION : OFFSET_VERSION,
                 value.setLeaderEpoch(offset.leaderEpoch()).setTopicId(offset.topicId()));
     }
 

@@ -50,7 +50,7 @@ public final class GroupRefusals {
         String name = name(request);
         Errors error = name == null ? Errors.NONE : error(answer);
         if (name != null && !EXPECTED.contains(error)) {
-            events.tell(Event.of(EventKind.REQUEST_REFUSED, nowMs, error.name() + ": " + error.message())
+            events.emit(Event.of(EventKind.REQUEST_REFUSED, nowMs, error.name() + ": " + error.message())
                     .ofGroup(request.group())
                     .with("request", name)
                     .with("clientId", from.clientId())

@@ -40,7 +40,7 @@ final class ImageTopics implements Topics {
     }
 
     private final MetadataImage image;
-    private final Map<Uuid, Topic> seen = new HashMap<>();
+    private final Map<Uuid, Topic> cached = new HashMap<>();
 
     ImageTopics(MetadataImage image) {
         this.image = image;
@@ -48,12 +48,12 @@ final class ImageTopics implements Topics {
 
     @Override
     public @Nullable Topic named(String name) {
-        return seen(image.topic(name));
+        return cached(image.topic(name));
     }
 
     @Override
     public @Nullable Topic of(Uuid id) {
-        return seen(image.topic(id));
+        return cached(image.topic(id));
     }
 
     @Override
@@ -61,8 +61,8 @@ final class ImageTopics implements Topics {
         return image.topics().keySet();
     }
 
-    private @Nullable Topic seen(@Nullable TopicImage topic) {
-        return topic == null ? null : seen.computeIfAbsent(topic.id(), id -> withRacks(topic));
+    private @Nullable Topic cached(@Nullable TopicImage topic) {
+        return topic == null ? null : cached.computeIfAbsent(topic.id(), id -> withRacks(topic));
     }
 
     private Topic withRacks(TopicImage topic) {

@@ -58,7 +58,7 @@ final class OffsetTransactions {
      * they may belong to an earlier transaction (rule X16). A producer that another one has fenced has an older epoch. It
      * gets an error, and does not count here.
      */
-    boolean isOverOldConnection(TransactionalProducer producer, long connection) {
+    boolean recordAndCheckStale(TransactionalProducer producer, long connection) {
         long newest = connections.merge(producer, connection, Math::max);
         if (connections.size() > CONNECTIONS_MAX) {
             connections.remove(connections.keySet().iterator().next());
@@ -127,7 +127,7 @@ final class OffsetTransactions {
     }
 
     /** A producer's transaction is about to end. What it sends from now on belongs to the next one. */
-    void ending(EndRequest request) {
+    void onEnding(EndRequest request) {
         long number = request.transaction() == EndRequest.UNKNOWN ? Long.MAX_VALUE : request.transaction();
         open.remove(request.producerId());
         joining.forEach((producer, asked) -> {

@@ -119,22 +119,22 @@ public final class ActiveTransactions implements StateMachine<TransactionRequest
     }
 
     TransactionCoordinators.Views views() {
-        return new TransactionCoordinators.Views(Errors.NONE, lead.holds() ? transactions.views() : List.of());
+        return new TransactionCoordinators.Views(Errors.NONE, lead.isValid() ? transactions.views() : List.of());
     }
 
     List<TransactionView> open() {
-        return lead.holds() ? transactions.open() : List.of();
+        return lead.isValid() ? transactions.open() : List.of();
     }
 
     TransactionCoordinators.View view(String transactionalId) {
-        return lead.holds()
+        return lead.isValid()
                 ? new TransactionCoordinators.View(Errors.NONE, transactions.view(transactionalId))
                 : new TransactionCoordinators.View(Errors.NOT_COORDINATOR, null);
     }
 
     /** The producers that have the partition in a transaction. Null if another broker may coordinate these now. */
     @Nullable Set<Long> find(OpenTransactionsRequest request) {
-        return lead.holds() ? transactions.find(request) : null;
+        return lead.isValid() ? transactions.find(request) : null;
     }
 
     void topicDeleted(String topic) {
@@ -164,8 +164,8 @@ public final class ActiveTransactions implements StateMachine<TransactionRequest
     private void sendMarker(End end) {
         lead.work()
                 .whenDone(
-                        parts.markers().end(end.partition(), end.request(), lead::holds),
-                        (result, failure) -> carryOut(transactions.ended(
+                        parts.markers().end(end.partition(), end.request(), lead::isValid),
+                        (result, failure) -> carryOut(transactions.onMarkerResult(
                                 end, result == null ? Errors.UNKNOWN_SERVER_ERROR : result, runtime.nowMs())));
     }
 

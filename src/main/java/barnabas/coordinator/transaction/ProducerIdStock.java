@@ -11,30 +11,30 @@ import java.util.function.Supplier;
 /** Keeps some producer ids ready, because decisions cannot wait for them. Used by one actor. */
 final class ProducerIdStock implements ProducerIdSource {
     /** Enough for the clients that arrive while new ids are on their way, which usually takes no time. */
-    private static final int READY = 16;
+    private static final int PREFETCH_COUNT = 16;
 
     private final Deque<Long> ready = new ArrayDeque<>();
     private int requested;
     /** There was no id at the last attempt. The next one follows when a client needs an id. */
-    private boolean empty;
+    private boolean lastFetchFailed;
 
     /** Requests ids until there are enough. */
     void fill(Supplier<CompletionStage<OptionalLong>> source, Work work) {
-        while (!empty && ready.size() + requested < READY) {
+        while (!lastFetchFailed && ready.size() + requested < PREFETCH_COUNT) {
             requested++;
-            work.whenDone(source.get(), (id, failure) -> take(id == null ? OptionalLong.empty() : id));
+            work.whenDone(source.get(), (id, failure) -> onAllocated(id == null ? OptionalLong.empty() : id));
         }
     }
 
-    private void take(OptionalLong id) {
+    private void onAllocated(OptionalLong id) {
         requested--;
-        empty = id.isEmpty();
+        lastFetchFailed = id.isEmpty();
         id.ifPresent(ready::add);
     }
 
     @Override
     public OptionalLong next() {
-        empty = false;
+        lastFetchFailed = false;
         Long next = ready.poll();
         return next == null ? OptionalLong.empty() : OptionalLong.of(next);
     }

@@ -9,24 +9,24 @@ import barnabas.transaction.Notice;
 /** Reports what happens to transactions: as metrics, and as events if operators have to know. */
 record TransactionNotices(Events events, TransactionMeter meter) {
     void report(Notice notice, long nowMs) {
-        tellEvent(notice, nowMs);
-        count(notice);
+        reportEvent(notice, nowMs);
+        recordMetrics(notice);
     }
 
-    private void tellEvent(Notice notice, long nowMs) {
+    private void reportEvent(Notice notice, long nowMs) {
         if (notice instanceof Notice.Decided decided && decided.cause() == Notice.Cause.TIMED_OUT) {
-            events.tell(Event.of(EventKind.TRANSACTION_TIMED_OUT, nowMs, "its producer did not end it in time")
+            events.emit(Event.of(EventKind.TRANSACTION_TIMED_OUT, nowMs, "its producer did not end it in time")
                     .took(decided.ageMs())
                     .with("transactionalId", decided.transactionalId())
                     .with("clientId", decided.client())
                     .with("partitions", decided.partitions()));
         } else if (notice instanceof Notice.Fenced fenced) {
-            events.tell(Event.of(EventKind.PRODUCER_FENCED, nowMs, "another producer uses its transactional id")
+            events.emit(Event.of(EventKind.PRODUCER_FENCED, nowMs, "another producer uses its transactional id")
                     .with("transactionalId", fenced.transactionalId())
                     .with("clientId", fenced.client())
                     .with("by", fenced.byClient()));
         } else if (notice instanceof Notice.TimeoutRefused refused) {
-            events.tell(Event.of(
+            events.emit(Event.of(
                             EventKind.REQUEST_REFUSED,
                             nowMs,
                             "transaction.timeout.ms=" + refused.timeoutMs()
@@ -37,7 +37,7 @@ record TransactionNotices(Events events, TransactionMeter meter) {
         }
     }
 
-    private void count(Notice notice) {
+    private void recordMetrics(Notice notice) {
         if (notice instanceof Notice.Begun) {
             meter.begun();
         } else if (notice instanceof Notice.Decided decided) {

@@ -43,7 +43,7 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 final class AclHandlers {
     private static final short DISABLED = Errors.SECURITY_DISABLED.code();
-    private static final String WHY =
+    private static final String DISABLED_MESSAGE =
             "This broker uses no ACLs: its clients do not authenticate, or barnabas.security.authorization is off.";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Limit for the ACLs that one request deletes, as in Kafka. */
@@ -77,10 +77,10 @@ final class AclHandlers {
 
     private void describe(DescribeAclsRequestData asked, Reply<DescribeAclsResponseData> reply) {
         if (isDisabled()) {
-            reply.send(new DescribeAclsResponseData().setErrorCode(DISABLED).setErrorMessage(WHY));
+            reply.send(new DescribeAclsResponseData().setErrorCode(DISABLED).setErrorMessage(DISABLED_MESSAGE));
             return;
         }
-        AclBindingFilter filter = filter(
+        AclBindingFilter filter = toAclFilter(
                 new ResourcePatternFilter(
                         ResourceType.fromCode(asked.resourceTypeFilter()),
                         asked.resourceNameFilter(),
@@ -97,7 +97,7 @@ final class AclHandlers {
                 reply);
     }
 
-    private static AclBindingFilter filter(
+    private static AclBindingFilter toAclFilter(
             ResourcePatternFilter resource, String principal, String host, byte operation, byte permission) {
         return new AclBindingFilter(
                 resource,
@@ -115,7 +115,7 @@ final class AclHandlers {
         if (isDisabled()) {
             reply.send(new CreateAclsResponseData()
                     .setResults(asked.creations().stream()
-                            .map(creation -> result(Outcome.refused(Errors.SECURITY_DISABLED, WHY)))
+                            .map(creation -> result(Outcome.refused(Errors.SECURITY_DISABLED, DISABLED_MESSAGE)))
                             .toList()));
             return;
         }
@@ -151,7 +151,7 @@ final class AclHandlers {
                     .setFilterResults(asked.filters().stream()
                             .map(filter -> new DeleteAclsFilterResult()
                                     .setErrorCode(DISABLED)
-                                    .setErrorMessage(WHY))
+                                    .setErrorMessage(DISABLED_MESSAGE))
                             .toList()));
             return;
         }
@@ -160,22 +160,22 @@ final class AclHandlers {
                     List<List<Acl>> found = new ArrayList<>();
                     List<AccessChange> changes = new ArrayList<>();
                     for (DeleteAclsFilter filter : asked.filters()) {
-                        List<Acl> some = matching(filter(filter));
-                        found.add(some);
-                        some.forEach(acl -> changes.add(new AccessChange.DeleteAcl(acl)));
+                        List<Acl> matches = matching(toAclFilter(filter));
+                        found.add(matches);
+                        matches.forEach(acl -> changes.add(new AccessChange.DeleteAcl(acl)));
                     }
                     return changes.size() > DELETED_MAX
-                            ? CompletableFuture.completedFuture(tooMany(asked))
+                            ? CompletableFuture.completedFuture(tooManyResponse(asked))
                             : context.controller()
                                     .changeAccess(changes, TIMEOUT)
-                                    .thenApply(outcomes -> deleted(found, outcomes));
+                                    .thenApply(outcomes -> deletionResponse(found, outcomes));
                 }),
                 response -> response,
                 reply);
     }
 
-    private static AclBindingFilter filter(DeleteAclsFilter asked) {
-        return filter(
+    private static AclBindingFilter toAclFilter(DeleteAclsFilter asked) {
+        return toAclFilter(
                 new ResourcePatternFilter(
                         ResourceType.fromCode(asked.resourceTypeFilter()),
                         asked.resourceNameFilter(),
@@ -186,7 +186,7 @@ final class AclHandlers {
                 asked.permissionType());
     }
 
-    private static DeleteAclsResponseData tooMany(DeleteAclsRequestData asked) {
+    private static DeleteAclsResponseData tooManyResponse(DeleteAclsRequestData asked) {
         return new DeleteAclsResponseData()
                 .setFilterResults(asked.filters().stream()
                         .map(filter -> new DeleteAclsFilterResult()
@@ -195,12 +195,12 @@ final class AclHandlers {
                         .toList());
     }
 
-    private static DeleteAclsResponseData deleted(List<List<Acl>> found, List<Outcome> outcomes) {
+    private static DeleteAclsResponseData deletionResponse(List<List<Acl>> found, List<Outcome> outcomes) {
         DeleteAclsResponseData response = new DeleteAclsResponseData();
         int next = 0;
-        for (List<Acl> some : found) {
+        for (List<Acl> matches : found) {
             DeleteAclsFilterResult result = new DeleteAclsFilterResult().setErrorMessage(null);
-            for (Acl acl : some) {
+            for (Acl acl : matches) {
                 Outcome outcome = outcomes.get(next++);
                 result.matchingAcls()
                         .add(DeleteAclsResponse.matchingAcl(

@@ -54,11 +54,11 @@ final class AlterPartitionReassignmentsHandler
                 ReassignablePartitionResponse result =
                         new ReassignablePartitionResponse().setPartitionIndex(partition.partitionIndex());
                 answer.partitions().add(result);
-                Outcome form = seen.add(List.of(topic.name(), partition.partitionIndex()))
+                Outcome validation = seen.add(List.of(topic.name(), partition.partitionIndex()))
                         ? validateForm(partition)
                         : Outcome.refused(Errors.INVALID_REQUEST, "The request names this partition more than once.");
-                fill(result, form);
-                if (form.succeeded()) {
+                fill(result, validation);
+                if (validation.succeeded()) {
                     asked.add(reassignment(topic, partition));
                     waiting.add(result);
                 }

@@ -36,7 +36,7 @@ final class BrokerLoggers {
 
     /** All loggers with their effective levels. */
     List<DescribeConfigsResourceResult> describe() {
-        return levels.inForce().entrySet().stream()
+        return levels.effective().entrySet().stream()
                 .map(logger -> new DescribeConfigsResourceResult()
                         .setName(logger.getKey())
                         .setValue(logger.getValue())
@@ -47,7 +47,7 @@ final class BrokerLoggers {
     /** Changes all levels that {@code resource} names, or none if one of them is refused. */
     Outcome alter(AlterConfigsResource resource, boolean validateOnly) {
         Outcome outcome = validateBroker(resource.resourceName());
-        Set<String> existing = levels.inForce().keySet();
+        Set<String> existing = levels.effective().keySet();
         Set<String> seen = new TreeSet<>();
         for (AlterableConfig logger : resource.configs()) {
             if (outcome.succeeded()) {

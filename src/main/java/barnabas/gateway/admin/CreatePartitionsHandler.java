@@ -49,13 +49,13 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                 body.topics().stream().map(CreatePartitionsTopic::name).toList());
         Set<String> refused = new HashSet<>();
         for (CreatePartitionsTopic topic : body.topics()) {
-            Outcome form = repeated.contains(topic.name())
+            Outcome validation = repeated.contains(topic.name())
                     ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once.")
                     : validateForm(topic);
-            if (form.succeeded() && !body.validateOnly()) {
-                form = quota.tryAcquire(topic.name(), addedPartitions(topic));
+            if (validation.succeeded() && !body.validateOnly()) {
+                validation = quota.tryAcquire(topic.name(), addedPartitions(topic));
             }
-            if (form.succeeded()) {
+            if (validation.succeeded()) {
                 topics.add(new MorePartitions(
                         topic.name(),
                         topic.count(),
@@ -63,7 +63,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                                 .map(one -> BrokerIds.of(one.brokerIds()))
                                 .toList()));
             } else if (refused.add(topic.name())) {
-                response.results().add(result(topic.name(), form));
+                response.results().add(result(topic.name(), validation));
             }
         }
         if (topics.isEmpty()) {
@@ -92,9 +92,9 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
 
     private static Outcome validateForm(CreatePartitionsTopic topic) {
         for (CreatePartitionsAssignment assignment : assignments(topic)) {
-            Outcome quotaCheck = BrokerIds.validate(assignment.brokerIds());
-            if (!quotaCheck.succeeded()) {
-                return quotaCheck;
+            Outcome idCheck = BrokerIds.validate(assignment.brokerIds());
+            if (!idCheck.succeeded()) {
+                return idCheck;
             }
         }
         return Outcome.DONE;

@@ -60,16 +60,16 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                 Repeats.in(body.topics().stream().map(CreatableTopic::name).toList());
         Set<String> refused = new HashSet<>();
         for (CreatableTopic topic : body.topics()) {
-            Outcome form = repeated.contains(topic.name())
+            Outcome validation = repeated.contains(topic.name())
                     ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once.")
                     : validateForm(topic);
-            if (form.succeeded() && !body.validateOnly()) {
-                form = quota.tryAcquire(topic.name(), partitions(topic));
+            if (validation.succeeded() && !body.validateOnly()) {
+                validation = quota.tryAcquire(topic.name(), partitions(topic));
             }
-            if (form.succeeded()) {
+            if (validation.succeeded()) {
                 topics.add(newTopic(topic));
             } else if (refused.add(topic.name())) {
-                response.topics().add(result(CreatedTopic.refused(topic.name(), form)));
+                response.topics().add(result(CreatedTopic.refused(topic.name(), validation)));
             }
         }
         if (topics.isEmpty()) {
@@ -113,9 +113,9 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                         Errors.INVALID_REPLICA_ASSIGNMENT,
                         "The assignment has partition " + assignment.partitionIndex() + " more than once.");
             }
-            Outcome quotaCheck = BrokerIds.validate(assignment.brokerIds());
-            if (!quotaCheck.succeeded()) {
-                return quotaCheck;
+            Outcome idCheck = BrokerIds.validate(assignment.brokerIds());
+            if (!idCheck.succeeded()) {
+                return idCheck;
             }
         }
         return Outcome.DONE;

@@ -58,15 +58,15 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         Set<Object> refused = new HashSet<>();
         for (DeleteTopicState topic : asked) {
             Uuid id = idOf(image, topic);
-            Outcome form = validate(topic, id, repeated.contains(key(topic)), repeatedIds.contains(id));
+            Outcome validation = validate(topic, id, repeated.contains(key(topic)), repeatedIds.contains(id));
             TopicImage known = image.topic(id);
-            if (form.succeeded() && known != null) {
-                form = quota.tryAcquire(id, known.partitions().size());
+            if (validation.succeeded() && known != null) {
+                validation = quota.tryAcquire(id, known.partitions().size());
             }
-            if (form.succeeded()) {
+            if (validation.succeeded()) {
                 targets.add(new Target(nameOf(image, topic), id, topic.name() != null));
             } else if (refused.add(key(topic))) {
-                response.responses().add(result(topic.name(), topic.topicId(), form));
+                response.responses().add(result(topic.name(), topic.topicId(), validation));
             }
         }
         if (targets.isEmpty()) {
@@ -78,7 +78,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                         .deleteTopics(
                                 targets.stream().map(Target::id).toList(),
                                 RequestTimeouts.ofMetadata(request.body().timeoutMs())),
-                outcomes -> with(response, targets, outcomes, quota),
+                outcomes -> addResults(response, targets, outcomes, quota),
                 reply);
     }
 
@@ -135,7 +135,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         return new Outcome(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_OR_PARTITION.message());
     }
 
-    private static DeleteTopicsResponseData with(
+    private static DeleteTopicsResponseData addResults(
             DeleteTopicsResponseData response, List<Target> targets, List<Outcome> outcomes, ChangeQuota quota) {
         for (int i = 0; i < targets.size(); i++) {
             Target target = targets.get(i);

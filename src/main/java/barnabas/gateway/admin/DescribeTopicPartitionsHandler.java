@@ -73,7 +73,7 @@ final class DescribeTopicPartitionsHandler
             if (topic == null) {
                 response.topics().add(refused(name, unknown(name)));
             } else {
-                left -= add(response, statuses, topic, first(topic, cursor), left);
+                left -= add(response, statuses, topic, firstPartition(topic, cursor), left);
             }
             if (response.nextCursor() != null) {
                 break;
@@ -82,7 +82,7 @@ final class DescribeTopicPartitionsHandler
         reply.send(response);
     }
 
-    private static int first(TopicImage topic, DescribeTopicPartitionsRequestData.@Nullable Cursor cursor) {
+    private static int firstPartition(TopicImage topic, DescribeTopicPartitionsRequestData.@Nullable Cursor cursor) {
         if (cursor == null || !cursor.topicName().equals(topic.name())) {
             return 0;
         }

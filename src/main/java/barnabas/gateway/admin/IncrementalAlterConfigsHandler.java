@@ -54,15 +54,15 @@ final class IncrementalAlterConfigsHandler
                 .toList());
         for (AlterConfigsResource resource : request.body().resources()) {
             ConfigChanges.Target target = ConfigTargets.of(resource.resourceType());
-            Outcome form = validateForm(resource);
+            Outcome validation = validateForm(resource);
             if (repeated.contains(name(resource))) {
                 response.responses().add(result(resource, ConfigTargets.REPEATED));
             } else if (resource.resourceType() == ConfigResource.Type.BROKER_LOGGER.id()) {
                 response.responses()
                         .add(result(
                                 resource, loggers.alter(resource, request.body().validateOnly())));
-            } else if (target == null || !form.succeeded()) {
-                response.responses().add(result(resource, form));
+            } else if (target == null || !validation.succeeded()) {
+                response.responses().add(result(resource, validation));
             } else {
                 asked.add(resource);
                 changes.add(new ConfigChanges(target, resource.resourceName(), changes(resource), false));

@@ -84,11 +84,11 @@ final class QuotaHandlers {
             for (Entry entry : entries) {
                 boolean twice =
                         repeated.contains(QuotaNames.byType(entry.asked().entity()));
-                Outcome form = twice
+                Outcome validation = twice
                         ? Outcome.refused(Errors.INVALID_REQUEST, "The request names this entity more than once.")
                         : entry.form();
-                forms.add(form);
-                if (form.succeeded() && !request.body().validateOnly() && entry.change() != null) {
+                forms.add(validation);
+                if (validation.succeeded() && !request.body().validateOnly() && entry.change() != null) {
                     changes.add(entry.change());
                 }
             }

@@ -116,13 +116,14 @@ final class UserHandlers {
             for (ScramCredentialDeletion deletion : request.body().deletions()) {
                 if (!refused.containsKey(deletion.name())) {
                     users.add(deletion.name());
-                    changes.add(new AccessChange.DeleteCredential(deletion.name(), name(deletion.mechanism())));
+                    changes.add(
+                            new AccessChange.DeleteCredential(deletion.name(), mechanismName(deletion.mechanism())));
                 }
             }
             for (ScramCredentialUpsertion upsertion : request.body().upsertions()) {
                 if (!refused.containsKey(upsertion.name())) {
                     users.add(upsertion.name());
-                    changes.add(set(upsertion));
+                    changes.add(toChange(upsertion));
                 }
             }
             Answers.send(
@@ -175,7 +176,7 @@ final class UserHandlers {
                     .collect(Collectors.toSet());
         }
 
-        private static String name(byte mechanism) {
+        private static String mechanismName(byte mechanism) {
             return org.apache.kafka.clients.admin.ScramMechanism.fromType(mechanism)
                     .mechanismName();
         }
@@ -184,7 +185,7 @@ final class UserHandlers {
             if (upsertion.name().isEmpty()) {
                 return Outcome.refused(Errors.UNACCEPTABLE_CREDENTIAL, "The name of the user is empty.");
             }
-            if (ScramMechanism.forMechanismName(name(upsertion.mechanism())) == null) {
+            if (ScramMechanism.forMechanismName(mechanismName(upsertion.mechanism())) == null) {
                 return Outcome.refused(
                         Errors.UNSUPPORTED_SASL_MECHANISM, "The mechanism is neither SCRAM-SHA-256 nor SCRAM-SHA-512.");
             }
@@ -197,8 +198,8 @@ final class UserHandlers {
         }
 
         /** Only what nobody can authenticate with leaves this broker. */
-        private static AccessChange set(ScramCredentialUpsertion upsertion) {
-            ScramMechanism mechanism = ScramMechanism.forMechanismName(name(upsertion.mechanism()));
+        private static AccessChange toChange(ScramCredentialUpsertion upsertion) {
+            ScramMechanism mechanism = ScramMechanism.forMechanismName(mechanismName(upsertion.mechanism()));
             return new AccessChange.SetCredential(
                     upsertion.name(),
                     mechanism.mechanismName(),

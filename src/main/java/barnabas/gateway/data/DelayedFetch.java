@@ -172,7 +172,7 @@ final class DelayedFetch {
             respond(pass, found);
         } else if (!waits) {
             waits = true;
-            sessionUse.watch().await(waiter);
+            sessionUse.watch().addWaiter(waiter);
             // Read once more, because batches that arrived before this moment did not wake this fetch.
             read();
             if (!answered) {
@@ -187,7 +187,7 @@ final class DelayedFetch {
     }
 
     private void respond(FetchWatch.Pass pass, FetchReader.Found found) {
-        if (!timeIsOver && FetchReader.refersToItself(pass, found)) {
+        if (!timeIsOver && FetchReader.isRefusedForLease(pass, found)) {
             timer = delay.apply(
                     Duration.ofMillis(Math.min(request.maxWaitMs(), NO_LEASE_PAUSE_MS)),
                     () -> reply.execute(() -> reply.send(response(pass, found.results()))));
@@ -198,14 +198,14 @@ final class DelayedFetch {
 
     private void stopWaiting(boolean disconnected) {
         answered = true;
-        sessionUse.watch().leave(waiter, disconnected);
+        sessionUse.watch().removeWaiter(waiter, disconnected);
         if (timer != null) {
             timer.cancel();
         }
     }
 
     private FetchResponseData response(FetchWatch.Pass pass, List<PartitionResult> results) {
-        reader.count(results, clientId);
+        reader.report(results, clientId);
         List<PartitionResult> returned = sessionUse.sessionId() == FetchSessions.NO_SESSION
                 ? results
                 : sessionUse.watch().takeChanged(pass, results);

@@ -41,7 +41,7 @@ public final class DescribeProducersHandler
     public void handle(ApiRequest<DescribeProducersRequestData> request, Reply<DescribeProducersResponseData> reply) {
         MetadataImage image = partitions.image();
         DescribeProducersResponseData response = new DescribeProducersResponseData();
-        ResponseCollector gathering = new ResponseCollector(() -> reply.send(response));
+        ResponseCollector collector = new ResponseCollector(() -> reply.send(response));
         Set<TopicPartition> answered = new HashSet<>();
         for (TopicRequest topic : request.body().topics()) {
             TopicResponse topicResponse = new TopicResponse().setName(topic.name());
@@ -56,11 +56,11 @@ public final class DescribeProducersHandler
                 if (found.replica() == null) {
                     result.setErrorCode(found.error().code());
                 } else {
-                    gathering.await(found.replica().producers(), (producers, failure) -> fill(result, producers));
+                    collector.collect(found.replica().producers(), (producers, failure) -> fill(result, producers));
                 }
             }
         }
-        gathering.seal();
+        collector.seal();
     }
 
     private static void fill(PartitionResponse result, Replica.@Nullable Producers producers) {

@@ -78,7 +78,7 @@ final class FetchReader {
     }
 
     /** Whether a partition is refused by its own leader, so that the client would come back here at once. */
-    static boolean refersToItself(FetchWatch.Pass pass, Found found) {
+    static boolean isRefusedForLease(FetchWatch.Pass pass, Found found) {
         for (int i = 0; found.bytes() == 0 && i < found.results().size(); i++) {
             Replica replica = pass.due().get(i).found().replica();
             if (found.results().get(i).data().errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code()
@@ -144,7 +144,7 @@ final class FetchReader {
     /**
      * Counts the results that are about to be sent. Reads that found too little while a fetch waits are not counted.
      */
-    void count(List<PartitionResult> results, String clientId) {
+    void report(List<PartitionResult> results, String clientId) {
         MetadataImage image = partitions.image();
         for (PartitionResult result : results) {
             TopicImage topic = partitions.topic(image, result.key());

@@ -71,7 +71,7 @@ public final class FetchSessions {
         request.topics().forEach(topic -> topic.partitions()
                 .forEach(partition -> named.add(PartitionFetch.of(topic, partition))));
         if (!isFullFetch(request)) {
-            return next(request, byTopicId, named, nowNanos);
+            return continueSession(request, byTopicId, named, nowNanos);
         }
         if (request.sessionId() != NO_SESSION) {
             close(request.sessionId());
@@ -95,7 +95,8 @@ public final class FetchSessions {
         return slots.size();
     }
 
-    private SessionUse next(FetchRequestData request, boolean byTopicId, List<PartitionFetch> changed, long nowNanos) {
+    private SessionUse continueSession(
+            FetchRequestData request, boolean byTopicId, List<PartitionFetch> changed, long nowNanos) {
         FetchSession session = touch(request.sessionId(), nowNanos);
         if (session == null) {
             return withoutSession(Errors.FETCH_SESSION_ID_NOT_FOUND, List.of());

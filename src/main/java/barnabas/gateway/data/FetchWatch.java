@@ -183,7 +183,7 @@ final class FetchWatch {
     }
 
     /** Wakes a fetch at each change, until it leaves. Call {@link #beginPass} AFTER this, or a change may be missed. */
-    synchronized void await(Waiter waiter) {
+    synchronized void addWaiter(Waiter waiter) {
         waiters.add(waiter);
     }
 
@@ -192,7 +192,7 @@ final class FetchWatch {
      *
      * @param disconnected whether its client is gone. Such a client rarely continues its session
      */
-    synchronized void leave(Waiter waiter, boolean disconnected) {
+    synchronized void removeWaiter(Waiter waiter, boolean disconnected) {
         waiters.remove(waiter);
         if (closed || disconnected) {
             release();

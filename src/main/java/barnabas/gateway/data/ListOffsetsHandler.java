@@ -54,7 +54,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
                 : IsolationLevel.READ_UNCOMMITTED;
         List<ListOffsetsTopicResponse> topics =
                 new ArrayList<>(request.body().topics().size());
-        ResponseCollector gathering =
+        ResponseCollector collector =
                 new ResponseCollector(() -> reply.send(new ListOffsetsResponseData().setTopics(topics)));
         for (ListOffsetsTopic topic : request.body().topics()) {
             List<ListOffsetsPartitionResponse> results =
@@ -64,11 +64,11 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
                         new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
                 results.add(result);
                 PartitionLookup.Found found = partitions.find(image, topic.name(), partition.partitionIndex());
-                list(request.version(), partition, isolation, found, result, gathering);
+                list(request.version(), partition, isolation, found, result, collector);
             }
             topics.add(new ListOffsetsTopicResponse().setName(topic.name()).setPartitions(results));
         }
-        gathering.seal();
+        collector.seal();
     }
 
     private static void list(
@@ -77,7 +77,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
             IsolationLevel isolation,
             PartitionLookup.Found found,
             ListOffsetsPartitionResponse result,
-            ResponseCollector gathering) {
+            ResponseCollector collector) {
         if (!isSupported(version, partition.timestamp())) {
             fill(version, result, OffsetAndTimestamp.refused(Errors.UNSUPPORTED_VERSION));
         } else if (found.replica() == null) {
@@ -85,7 +85,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
         } else if (isTiered(partition.timestamp())) {
             fill(version, result, NOT_TIERED);
         } else {
-            gathering.await(
+            collector.collect(
                     found.replica().listOffset(partition.timestamp(), partition.currentLeaderEpoch(), isolation),
                     (offset, failure) -> fill(
                             version,

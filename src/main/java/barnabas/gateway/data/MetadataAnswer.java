@@ -53,7 +53,7 @@ public final class MetadataAnswer {
         MetadataResponseData response = new MetadataResponseData()
                 .setClusterId(image.clusterId())
                 .setControllerId(controller == null ? NONE : controller.broker().value());
-        Set<BrokerId> listed = statuses.listed();
+        Set<BrokerId> listed = statuses.advertisedBrokers();
         boolean usesTopics =
                 request.body().topics() == null || !request.body().topics().isEmpty();
         for (BrokerImage broker : image.brokers().values()) {

@@ -52,7 +52,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     /** The client id with which Kafka's tools may write to internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
 
-    private static final String FOR_COORDINATORS = "Only group coordinators may write to this topic.";
+    private static final String INTERNAL_TOPIC_MESSAGE = "Only group coordinators may write to this topic.";
 
     private final PartitionLookup partitions;
     private final ProduceGate gate;
@@ -74,7 +74,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
 
     @Override
     public void handle(ApiRequest<ProduceRequestData> request, Reply<ProduceResponseData> reply) {
-        gate.enter(() -> {
+        gate.runOrQueue(() -> {
             try {
                 produceAll(request, reply);
             } catch (RuntimeException bug) {
@@ -88,7 +88,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         MetadataImage image = partitions.image();
         TopicProduceResponseCollection topics =
                 new TopicProduceResponseCollection(body.topicData().size());
-        ResponseCollector gathering = new ResponseCollector(() -> answer(request, topics, reply));
+        ResponseCollector collector = new ResponseCollector(() -> answer(request, topics, reply));
         for (TopicProduceData topic : body.topicData()) {
             boolean byId = request.version() >= TOPIC_ID_SINCE;
             TopicImage known = byId ? image.topic(topic.topicId()) : image.topic(topic.name());
@@ -100,7 +100,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
                 results.add(result);
                 if (ofCoordinators) {
-                    ProduceResult refused = ProduceResult.refused(Errors.INVALID_TOPIC_EXCEPTION, FOR_COORDINATORS);
+                    ProduceResult refused =
+                            ProduceResult.refused(Errors.INVALID_TOPIC_EXCEPTION, INTERNAL_TOPIC_MESSAGE);
                     fill(result, refused, request, name);
                 } else {
                     produce(
@@ -109,7 +110,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                             partition,
                             partitions.find(known, byId, partition.index()),
                             result,
-                            gathering);
+                            collector);
                 }
             }
             topics.add(new TopicProduceResponse()
@@ -117,7 +118,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                     .setTopicId(topic.topicId())
                     .setPartitionResponses(results));
         }
-        gathering.seal();
+        collector.seal();
     }
 
     private static boolean isOfCoordinators(String topic, String clientId) {
@@ -130,7 +131,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
             PartitionProduceData partition,
             PartitionLookup.Found found,
             PartitionProduceResponse result,
-            ResponseCollector gathering) {
+            ResponseCollector collector) {
         ProduceRequestData body = request.body();
         if (body.acks() != ACKS_NONE && body.acks() != ACKS_LEADER && body.acks() != ACKS_ALL) {
             ProduceResult refused = ProduceResult.refused(Errors.INVALID_REQUIRED_ACKS, "acks=" + body.acks());
@@ -150,9 +151,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                     ? found.replica()
                             .produce(batches, body.acks(), timeoutMs(body, topic, partition.index()), sender(request))
                     : CompletableFuture.completedFuture(ProduceResult.refused(readable));
-            gathering.await(outcome, (produced, failure) -> {
+            collector.collect(outcome, (produced, failure) -> {
                 ProduceResult produceResult = produced == null ? serverError(failure) : produced;
-                count(meter, taken, produceResult);
+                recordMetrics(meter, taken, produceResult);
                 fill(result, produceResult, request, topic);
             });
         }
@@ -174,7 +175,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 : new TransactionalSender(id, request.version() >= TransactionErrors.ADDS_PARTITIONS_SINCE);
     }
 
-    private static void count(TopicMeter meter, ByteBuffer batches, ProduceResult outcome) {
+    private static void recordMetrics(TopicMeter meter, ByteBuffer batches, ProduceResult outcome) {
         if (outcome.error() == Errors.NONE) {
             meter.produced(RecordBatches.recordCount(batches), batches.remaining());
         } else {

@@ -49,6 +49,6 @@ final class Refusals {
                         error.name() + ": " + (reason == null ? error.message() : reason))
                 .with("request", request)
                 .with("clientId", clientId);
-        events.tell(topic == null ? event : event.at(topic, partition));
+        events.emit(topic == null ? event : event.at(topic, partition));
     }
 }

@@ -21,7 +21,7 @@ final class ResponseCollector {
      * Adds a result to wait for. The final action sees everything that {@code take} writes. Call this before
      * {@link #seal} only.
      */
-    <T> void await(CompletionStage<T> stage, BiConsumer<? super @Nullable T, ? super @Nullable Throwable> take) {
+    <T> void collect(CompletionStage<T> stage, BiConsumer<? super @Nullable T, ? super @Nullable Throwable> take) {
         missing.incrementAndGet();
         stage.whenComplete((answer, failure) -> {
             take.accept(answer, failure);

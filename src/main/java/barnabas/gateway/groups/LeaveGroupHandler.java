@@ -39,11 +39,11 @@ final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData, Leave
         }
         Answers.send(
                 context.ask(new GroupRequest.Leave(body), request).thenApply(LeaveGroupResponseData.class::cast),
-                response -> several ? response : ofOne(response),
+                response -> several ? response : toSingleResponse(response),
                 reply);
     }
 
-    private static LeaveGroupResponseData ofOne(LeaveGroupResponseData response) {
+    private static LeaveGroupResponseData toSingleResponse(LeaveGroupResponseData response) {
         boolean refused =
                 response.errorCode() != Errors.NONE.code() || response.members().isEmpty();
         return new LeaveGroupResponseData()

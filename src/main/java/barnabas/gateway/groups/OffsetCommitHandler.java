@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
     private static final short TOPIC_IDS_SINCE = 10;
 
-    private record Of(String topic, int partition) {}
+    private record PartitionKey(String topic, int partition) {}
 
     private final GroupContext context;
 
@@ -58,7 +58,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
                     toCommit.add(partition);
                 }
             }
-            response.topics().add(unknown(topic, existing, byId));
+            response.topics().add(defaultErrors(topic, existing, byId));
             if (existing != null && !toCommit.isEmpty()) {
                 known.topics()
                         .add(new OffsetCommitRequestTopic()
@@ -74,11 +74,11 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         Answers.send(
                 context.ask(new GroupRequest.CommitOffsets(known), request)
                         .thenApply(OffsetCommitResponseData.class::cast),
-                committed -> filled(response, committed),
+                committed -> mergeErrors(response, committed),
                 reply);
     }
 
-    private static OffsetCommitResponseTopic unknown(
+    private static OffsetCommitResponseTopic defaultErrors(
             OffsetCommitRequestTopic topic, @Nullable TopicImage existing, boolean byId) {
         Errors error = existing == null && byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         OffsetCommitResponseTopic answer =
@@ -93,17 +93,17 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
     }
 
     /** Adds the coordinator's results to the response, which keeps the order of the request. */
-    private static OffsetCommitResponseData filled(
+    private static OffsetCommitResponseData mergeErrors(
             OffsetCommitResponseData response, OffsetCommitResponseData committed) {
-        Map<Of, Short> errors = new HashMap<>();
+        Map<PartitionKey, Short> errors = new HashMap<>();
         for (OffsetCommitResponseTopic topic : committed.topics()) {
             topic.partitions()
-                    .forEach(partition ->
-                            errors.put(new Of(topic.name(), partition.partitionIndex()), partition.errorCode()));
+                    .forEach(partition -> errors.put(
+                            new PartitionKey(topic.name(), partition.partitionIndex()), partition.errorCode()));
         }
         for (OffsetCommitResponseTopic topic : response.topics()) {
             for (OffsetCommitResponsePartition partition : topic.partitions()) {
-                Short error = errors.get(new Of(topic.name(), partition.partitionIndex()));
+                Short error = errors.get(new PartitionKey(topic.name(), partition.partitionIndex()));
                 if (error != null) {
                     partition.setErrorCode(error);
                 }

@@ -47,14 +47,14 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
     @Override
     public void handle(ApiRequest<OffsetFetchRequestData> request, Reply<OffsetFetchResponseData> reply) {
         if (request.version() < SEVERAL_SINCE) {
-            OffsetFetchRequestGroup group = ofOne(request.body());
+            OffsetFetchRequestGroup group = toBatchedGroup(request.body());
             Answers.send(
                     context.ask(
                                     new GroupRequest.FetchOffsets(
                                             group, request.body().requireStable()),
                                     request)
                             .thenApply(OffsetFetchResponseGroup.class::cast),
-                    answer -> toOne(request, answer),
+                    answer -> toSingleResponse(request, answer),
                     reply);
             return;
         }
@@ -70,14 +70,14 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
                 context.askAll(groups, OffsetFetchResponseGroup.class, request),
                 answers -> {
                     for (int i = 0; i < answers.size(); i++) {
-                        complete(answers.get(i), byId ? image : null, unknown.get(i));
+                        fillTopicIds(answers.get(i), byId ? image : null, unknown.get(i));
                     }
                     return new OffsetFetchResponseData().setGroups(answers);
                 },
                 reply);
     }
 
-    private static OffsetFetchRequestGroup ofOne(OffsetFetchRequestData body) {
+    private static OffsetFetchRequestGroup toBatchedGroup(OffsetFetchRequestData body) {
         List<OffsetFetchRequestTopic> topics = body.topics();
         return new OffsetFetchRequestGroup()
                 .setGroupId(body.groupId())
@@ -91,7 +91,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
                                         .toList());
     }
 
-    private static OffsetFetchResponseData toOne(
+    private static OffsetFetchResponseData toSingleResponse(
             ApiRequest<OffsetFetchRequestData> request, OffsetFetchResponseGroup answer) {
         OffsetFetchResponseData response = new OffsetFetchResponseData().setErrorCode(answer.errorCode());
         for (OffsetFetchResponseTopics topic : answer.topics()) {
@@ -160,7 +160,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
      * @param image translates names into topic ids, or null if the response names topics by name. Deleted topics
      *     without an id are left out
      */
-    private static void complete(
+    private static void fillTopicIds(
             OffsetFetchResponseGroup answer, @Nullable MetadataImage image, List<OffsetFetchResponseTopics> unknown) {
         if (image == null || answer.errorCode() != Errors.NONE.code()) {
             return;

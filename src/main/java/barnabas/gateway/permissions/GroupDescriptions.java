@@ -51,7 +51,7 @@ final class GroupDescriptions {
 
     private static Admission<DescribeGroupsResponseData> classic(ApiRequest<DescribeGroupsRequestData> request) {
         Predicate<String> shown = shownTo(request.permissions());
-        List<DescribedGroup> refused = CLASSIC.refuse(request);
+        List<DescribedGroup> refused = CLASSIC.removeRefused(request);
         return new Admission.Amended<>(response -> {
             response.groups().stream()
                     .filter(group -> group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE))

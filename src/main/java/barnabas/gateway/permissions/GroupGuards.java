@@ -107,12 +107,12 @@ final class GroupGuards {
                     .findFirst()
                     .orElse(Errors.NONE);
         }
-        return PermissionTable.orRefused(error);
+        return PermissionTable.admitUnless(error);
     }
 
     private Admission<FindCoordinatorResponseData> findCoordinator(ApiRequest<FindCoordinatorRequestData> request) {
         return request.version() < SEVERAL_COORDINATORS_SINCE
-                ? PermissionTable.orRefused(
+                ? PermissionTable.admitUnless(
                         authorizeCoordinator(request, request.body().key()))
                 : coordinators.admit(request);
     }

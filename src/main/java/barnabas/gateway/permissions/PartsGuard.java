@@ -38,14 +38,14 @@ record PartsGuard<Q extends ApiMessage, A extends ApiMessage, P, R>(
 
     @Override
     public Admission<A> admit(ApiRequest<Q> request) {
-        List<R> refused = refuse(request);
+        List<R> refused = removeRefused(request);
         return refused.isEmpty()
                 ? new Admission.Granted<>()
                 : new Admission.Amended<>(response -> add.accept(response, refused));
     }
 
     /** Removes the refused parts from the request, and returns what the response says of them. */
-    List<R> refuse(ApiRequest<Q> request) {
+    List<R> removeRefused(ApiRequest<Q> request) {
         List<Errors> errors = errors(request);
         if (errors == null) {
             return List.of();

@@ -165,7 +165,8 @@ public final class PermissionTable {
     }
 
     private static <Q extends ApiMessage> Guard<Q, ApiMessage> ofGroup(ApiKeys api, Function<Q, String> group) {
-        return new Check<>(api, request -> orRefused(authorizeGroup(request, api, READ, group.apply(request.body()))));
+        return new Check<>(
+                api, request -> admitUnless(authorizeGroup(request, api, READ, group.apply(request.body()))));
     }
 
     private static List<Guard<?, ?>> ofConfigs() {
@@ -175,30 +176,34 @@ public final class PermissionTable {
                         DescribeConfigsRequestData::resources,
                         DescribeConfigsResponseData::results,
                         (response, refused) -> response.setResults(concat(response.results(), refused)),
-                        (request, of) -> authorizeConfigs(
+                        (request, resource) -> authorizeConfigs(
                                 request,
                                 ApiKeys.DESCRIBE_CONFIGS,
                                 DESCRIBE_CONFIGS,
-                                of.resourceType(),
-                                of.resourceName())),
+                                resource.resourceType(),
+                                resource.resourceName())),
                 new PartsGuard<>(
                         ApiKeys.ALTER_CONFIGS,
                         AlterConfigsRequestData::resources,
                         AlterConfigsResponseData::responses,
                         (response, refused) -> response.setResponses(concat(response.responses(), refused)),
-                        (request, of) -> authorizeConfigs(
-                                request, ApiKeys.ALTER_CONFIGS, ALTER_CONFIGS, of.resourceType(), of.resourceName())),
+                        (request, resource) -> authorizeConfigs(
+                                request,
+                                ApiKeys.ALTER_CONFIGS,
+                                ALTER_CONFIGS,
+                                resource.resourceType(),
+                                resource.resourceName())),
                 new PartsGuard<>(
                         INCREMENTAL_ALTER_CONFIGS,
                         IncrementalAlterConfigsRequestData::resources,
                         IncrementalAlterConfigsResponseData::responses,
                         (response, refused) -> response.setResponses(concat(response.responses(), refused)),
-                        (request, of) -> authorizeConfigs(
+                        (request, resource) -> authorizeConfigs(
                                 request,
                                 INCREMENTAL_ALTER_CONFIGS,
                                 ALTER_CONFIGS,
-                                of.resourceType(),
-                                of.resourceName())));
+                                resource.resourceType(),
+                                resource.resourceName())));
     }
 
     /** Configs of brokers, loggers and client metrics belong to the cluster. */
@@ -260,7 +265,7 @@ public final class PermissionTable {
         return guards;
     }
 
-    static <A extends ApiMessage> Admission<A> orRefused(Errors error) {
+    static <A extends ApiMessage> Admission<A> admitUnless(Errors error) {
         return error == Errors.NONE ? new Admission.Granted<>() : new Admission.Refused<>(error);
     }
 

@@ -136,7 +136,7 @@ final class TopicGuards {
         Permissions may = request.permissions();
         List<MetadataRequestTopic> asked = request.body().topics();
         boolean all = asked == null || (asked.isEmpty() && request.version() == 0);
-        List<MetadataResponseTopic> refused = all ? List.of() : metadata.refuse(request);
+        List<MetadataResponseTopic> refused = all ? List.of() : metadata.removeRefused(request);
         if (request.version() >= NAMELESS_SINCE) {
             refused.stream()
                     .filter(topic -> !topic.topicId().equals(Uuid.ZERO_UUID))
@@ -164,7 +164,7 @@ final class TopicGuards {
             ApiRequest<DescribeTopicPartitionsRequestData> request) {
         Permissions may = request.permissions();
         boolean all = request.body().topics().isEmpty();
-        List<DescribeTopicPartitionsResponseTopic> refused = partitions.refuse(request);
+        List<DescribeTopicPartitionsResponseTopic> refused = partitions.removeRefused(request);
         boolean noneLeft = !all && request.body().topics().isEmpty();
         return new Admission.Amended<>(response -> {
             if (noneLeft) { // the handler has taken the empty list for all topics
@@ -205,7 +205,7 @@ final class TopicGuards {
 
     private Admission<CreateTopicsResponseData> create(ApiRequest<CreateTopicsRequestData> request) {
         Permissions may = request.permissions();
-        List<CreatableTopicResult> refused = creation.refuse(request);
+        List<CreatableTopicResult> refused = creation.removeRefused(request);
         return new Admission.Amended<>(response -> {
             for (CreatableTopicResult topic : response.topics()) {
                 if (topic.errorCode() == Errors.NONE.code()
@@ -224,10 +224,10 @@ final class TopicGuards {
         DeleteTopicsRequestData body = request.body();
         List<DeleteTopicsResponseData.DeletableTopicResult> refused = new ArrayList<>();
         if (request.version() < DELETE_BY_ID_SINCE) {
-            body.topicNames().removeIf(name -> refuses(request, name, Uuid.ZERO_UUID, refused));
+            body.topicNames().removeIf(name -> refuseIfDenied(request, name, Uuid.ZERO_UUID, refused));
         } else {
             for (DeleteTopicState topic : List.copyOf(body.topics())) {
-                if (refuses(request, topic.name(), topic.topicId(), refused)) {
+                if (refuseIfDenied(request, topic.name(), topic.topicId(), refused)) {
                     body.topics().remove(topic);
                 }
             }
@@ -245,7 +245,7 @@ final class TopicGuards {
         });
     }
 
-    private boolean refuses(
+    private boolean refuseIfDenied(
             ApiRequest<DeleteTopicsRequestData> request,
             @Nullable String name,
             Uuid id,

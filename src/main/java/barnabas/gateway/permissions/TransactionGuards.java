@@ -71,7 +71,7 @@ final class TransactionGuards {
     private static <Q extends ApiMessage> Guard<Q, ApiMessage> ofId(ApiKeys api, Function<Q, String> id) {
         return new Check<>(
                 api,
-                request -> PermissionTable.orRefused(
+                request -> PermissionTable.admitUnless(
                         authorizeTransactionalId(request, api, AclOperation.WRITE, id.apply(request.body()))));
     }
 
@@ -86,13 +86,13 @@ final class TransactionGuards {
         String transactionalId = request.body().transactionalId();
         if (transactionalId != null) {
             Errors error = authorizeTransactionalId(request, INIT_PRODUCER_ID, AclOperation.WRITE, transactionalId);
-            return PermissionTable.orRefused(
+            return PermissionTable.admitUnless(
                     error == Errors.NONE && request.body().enable2Pc()
                             ? authorizeTransactionalId(
                                     request, INIT_PRODUCER_ID, AclOperation.TWO_PHASE_COMMIT, transactionalId)
                             : error);
         }
-        return PermissionTable.orRefused(
+        return PermissionTable.admitUnless(
                 request.permissions().mayWriteToAnyTopic()
                         ? Errors.NONE
                         : PermissionTable.authorizeCluster(request, INIT_PRODUCER_ID, AclOperation.IDEMPOTENT_WRITE));
@@ -101,7 +101,7 @@ final class TransactionGuards {
     private static Admission<ApiMessage> addOffsets(ApiRequest<AddOffsetsToTxnRequestData> request) {
         Errors error = authorizeTransactionalId(
                 request, ADD_OFFSETS_TO_TXN, AclOperation.WRITE, request.body().transactionalId());
-        return PermissionTable.orRefused(
+        return PermissionTable.admitUnless(
                 error != Errors.NONE
                         ? error
                         : PermissionTable.authorizeGroup(
@@ -124,7 +124,7 @@ final class TransactionGuards {
     private static Admission<ApiMessage> writeMarkers(ApiRequest<ApiMessage> request) {
         boolean mayAlter =
                 request.permissions().rulesAllow(AclOperation.ALTER, ResourceType.CLUSTER, Permissions.CLUSTER);
-        return PermissionTable.orRefused(
+        return PermissionTable.admitUnless(
                 mayAlter
                         ? Errors.NONE
                         : PermissionTable.authorizeCluster(request, WRITE_TXN_MARKERS, AclOperation.CLUSTER_ACTION));

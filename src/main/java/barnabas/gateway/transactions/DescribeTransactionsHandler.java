@@ -41,10 +41,10 @@ final class DescribeTransactionsHandler
                         return response;
                     });
         }
-        Answers.send(all, response -> visible(response, request), reply);
+        Answers.send(all, response -> removeHiddenTopics(response, request), reply);
     }
 
-    private static DescribeTransactionsResponseData visible(
+    private static DescribeTransactionsResponseData removeHiddenTopics(
             DescribeTransactionsResponseData response, ApiRequest<?> request) {
         response.transactionStates().forEach(state -> state.topics().removeIf(topic -> !request.permissions()
                 .mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.topic())));

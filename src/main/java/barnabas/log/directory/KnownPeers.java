@@ -25,7 +25,7 @@ public final class KnownPeers {
      * @param clusterPort port of the broker's actor system
      * @param replicationPort port of the broker's replication links
      */
-    public record Place(String host, int clusterPort, int replicationPort) {}
+    public record Address(String host, int clusterPort, int replicationPort) {}
 
     static final String FILE = "peers";
 
@@ -36,8 +36,8 @@ public final class KnownPeers {
     }
 
     /** Empty if there is no file, or if it cannot be read. */
-    public Map<BrokerId, Place> read() {
-        Map<BrokerId, Place> peers = new TreeMap<>();
+    public Map<BrokerId, Address> read() {
+        Map<BrokerId, Address> peers = new TreeMap<>();
         try {
             Files.readString(file).lines().forEach(line -> parse(line, peers));
         } catch (NoSuchFileException none) {
@@ -49,7 +49,7 @@ public final class KnownPeers {
     }
 
     /** Parses a line such as {@code 2=host:25520:25521}. */
-    private static void parse(String line, Map<BrokerId, Place> peers) {
+    private static void parse(String line, Map<BrokerId, Address> peers) {
         int name = line.indexOf('=');
         int replication = line.lastIndexOf(':');
         int cluster = line.lastIndexOf(':', replication - 1);
@@ -58,14 +58,14 @@ public final class KnownPeers {
         }
         peers.put(
                 new BrokerId(Integer.parseInt(line.substring(0, name))),
-                new Place(
+                new Address(
                         line.substring(name + 1, cluster),
                         Integer.parseInt(line.substring(cluster + 1, replication)),
                         Integer.parseInt(line.substring(replication + 1))));
     }
 
     /** Throws {@link StorageException} if the disk fails. */
-    public void write(Map<BrokerId, Place> peers) {
+    public void write(Map<BrokerId, Address> peers) {
         StringBuilder text = new StringBuilder();
         peers.forEach((broker, place) -> text.append(broker)
                 .append('=')

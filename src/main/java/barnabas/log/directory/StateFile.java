@@ -79,9 +79,9 @@ final class StateFile {
      */
     void append(Map<TopicIdPartition, Optional<ReplicaRecord>> changed) throws IOException {
         ByteBuffer frame = StateLogFormat.frame(frameNumber, changed.entrySet().iterator(), changed.size());
-        spare.use(() -> write(frame.duplicate()));
+        spare.runWithReserve(() -> write(frame.duplicate()));
         frameNumber++;
-        spare.keep();
+        spare.reserve();
     }
 
     private void write(ByteBuffer frame) throws IOException {
@@ -91,7 +91,7 @@ final class StateFile {
             DurableFiles.writeFully(open, frame);
             open.force(false);
         } catch (IOException e) {
-            if (!DiskFullException.isReason(e, file.toFile(), frame.limit())) {
+            if (!DiskFullException.isCauseOf(e, file.toFile(), frame.limit())) {
                 throw e;
             }
             open.truncate(end);

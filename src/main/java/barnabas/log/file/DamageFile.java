@@ -47,14 +47,14 @@ public final class DamageFile {
     }
 
     /** Carries out what the file says. Returns whether there was one. */
-    public static boolean carryOut(Path directory) throws IOException {
+    public static boolean applyIfPresent(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         if (!DurableFiles.exists(file)) {
             return false;
         }
         String folder = Files.readString(file, StandardCharsets.US_ASCII);
         if (FOLDER.matcher(folder).matches()) {
-            keep(directory, directory.resolve(folder));
+            moveAside(directory, directory.resolve(folder));
         } else {
             LogFolder.deleteFiles(directory, NAME);
         }
@@ -63,7 +63,7 @@ public final class DamageFile {
         return true;
     }
 
-    private static void keep(Path directory, Path aside) throws IOException {
+    private static void moveAside(Path directory, Path aside) throws IOException {
         DurableFiles.createFolders(aside);
         for (String name : LogFolder.files(directory)) {
             if (!name.equals(NAME)) {

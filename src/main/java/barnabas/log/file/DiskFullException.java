@@ -8,7 +8,7 @@ public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 
     /** A file system with no more free space than this is full, because it reserves some for itself. */
-    private static final long ROOM_MIN = 64 * 1024;
+    private static final long FREE_BYTES_MIN = 64 * 1024;
 
     public DiskFullException(String message, Throwable cause) {
         super(message, cause);
@@ -20,13 +20,13 @@ public final class DiskFullException extends IOException {
      * @param where a file or folder on that disk
      * @param wantedBytes size of the write
      */
-    public static boolean isReason(IOException failure, File where, long wantedBytes) {
+    public static boolean isCauseOf(IOException failure, File where, long wantedBytes) {
         String reason = String.valueOf(failure.getMessage());
         if (reason.contains("No space left") || reason.contains("quota exceeded")) {
             return true;
         }
         // The message is in the machine's language, so ask the file system too. If it cannot tell its free space, it
         // reports no total size either.
-        return where.getTotalSpace() > 0 && where.getUsableSpace() < wantedBytes + ROOM_MIN;
+        return where.getTotalSpace() > 0 && where.getUsableSpace() < wantedBytes + FREE_BYTES_MIN;
     }
 }

@@ -35,18 +35,18 @@ public final class SpareSpace {
     private final Path file;
     private boolean kept;
 
-    /** Reserves nothing until {@link #keep} is called. */
+    /** Reserves nothing until {@link #reserve} is called. */
     public SpareSpace(Path folder, String name) {
         this.folder = folder.toFile();
         this.file = folder.resolve(name);
     }
 
     /** Runs a step. If the disk is full, deletes the file and runs the step again. */
-    public synchronized void use(Step step) throws IOException {
+    public synchronized void runWithReserve(Step step) throws IOException {
         try {
             step.run();
         } catch (IOException failed) {
-            boolean full = failed instanceof DiskFullException || DiskFullException.isReason(failed, folder, 0);
+            boolean full = failed instanceof DiskFullException || DiskFullException.isCauseOf(failed, folder, 0);
             if (!full || !Files.deleteIfExists(file)) {
                 throw failed;
             }
@@ -57,7 +57,7 @@ public final class SpareSpace {
     }
 
     /** Creates the file if the disk has space. Costs nothing while the file is there. */
-    public synchronized void keep() {
+    public synchronized void reserve() {
         if (kept) {
             return;
         }

@@ -18,12 +18,12 @@ public record ProducerLimits(int perLogMax, Supplier<Duration> age, ProducerMemo
     }
 
     /** Creates the producer states of a log. They are empty, and replace the former ones of the same log. */
-    public ProducerStates of(Object log) {
-        return new ProducerStates(perLogMax, age, memory.of(log));
+    public ProducerStates createStates(Object log) {
+        return new ProducerStates(perLogMax, age, memory.newShare(log));
     }
 
     /** Creates producer states for reading through a log. They do not count in the broker's memory. */
-    public ProducerStates aside() {
-        return new ProducerStates(perLogMax, age, new ProducerMemory(memory.bytesMax()).of(this));
+    public ProducerStates createUncounted() {
+        return new ProducerStates(perLogMax, age, new ProducerMemory(memory.bytesMax()).newShare(this));
     }
 }

@@ -27,7 +27,7 @@ public final class ProducerMemory {
     private final AtomicLong bytes = new AtomicLong();
     private final Map<Object, Share> shares = new ConcurrentHashMap<>();
     private volatile long fairShare;
-    private volatile long computedAt = Long.MIN_VALUE / 2;
+    private volatile long bytesAtCompute = Long.MIN_VALUE / 2;
 
     public ProducerMemory(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -61,7 +61,7 @@ public final class ProducerMemory {
     }
 
     /** Creates the share of a log. It replaces the former share of the same log. */
-    Share of(Object log) {
+    Share newShare(Object log) {
         Share share = new Share();
         Share former = shares.put(log, share);
         if (former != null) {
@@ -71,7 +71,7 @@ public final class ProducerMemory {
     }
 
     /** Releases the share of a log. Call this when the log is deleted. */
-    public void end(Object log) {
+    public void release(Object log) {
         Share share = shares.remove(log);
         if (share != null) {
             share.end();
@@ -88,9 +88,9 @@ public final class ProducerMemory {
 
     private long fairShare() {
         long now = bytes.get();
-        if (Math.abs(now - computedAt) > bytesMax / STEP) {
+        if (Math.abs(now - bytesAtCompute) > bytesMax / STEP) {
             fairShare = compute();
-            computedAt = now;
+            bytesAtCompute = now;
             LOG.warn(
                     "idempotent producers use bytes={} of limits.producer-bytes={}: a partition whose producers use more"
                             + " than bytes={} forgets the most silent ones, whose retries can then be appended twice",

@@ -101,7 +101,7 @@ public final class ProducerStates {
         }
 
         /** The same producers, of which the given ones have no open transaction. */
-        public Snapshot ending(Set<Long> producerIds) {
+        public Snapshot withoutTransactions(Set<Long> producerIds) {
             Map<Long, ProducerEntry> after = new LinkedHashMap<>(producers);
             after.replaceAll((id, producer) -> producerIds.contains(id) ? producer.withoutTransaction() : producer);
             return new Snapshot(after);
@@ -201,7 +201,7 @@ public final class ProducerStates {
         ProducerEntry before = known == null ? ProducerEntry.before(header) : known;
         ProducerEntry next = marker == null ? before.with(header) : before.with(header, marker);
         producers.put(header.producerId(), next);
-        take(bytes + next.heapBytes() - (known == null ? 0 : known.heapBytes()));
+        setUsedBytes(bytes + next.heapBytes() - (known == null ? 0 : known.heapBytes()));
         evictOverLimit();
         if (next.hasTransaction() && !before.hasTransaction()) {
             transactions.began(next.transactionStart());
@@ -211,7 +211,7 @@ public final class ProducerStates {
         }
     }
 
-    private void take(long now) {
+    private void setUsedBytes(long now) {
         if (now != bytes) {
             bytes = now;
             memory.use(now);
@@ -232,7 +232,7 @@ public final class ProducerStates {
             ProducerEntry next = eldest.next();
             if (!next.hasTransaction()) {
                 eldest.remove();
-                take(bytes - next.heapBytes());
+                setUsedBytes(bytes - next.heapBytes());
             }
         }
     }
@@ -243,13 +243,14 @@ public final class ProducerStates {
         if (producers
                 .values()
                 .removeIf(entry -> !entry.hasTransaction() && nowMs - entry.lastTimestamp() >= expiryMs)) {
-            count();
+            recountBytes();
         }
         evictOverLimit(); // other logs may need more memory now
     }
 
-    private void count() {
-        take(producers.values().stream().mapToLong(ProducerEntry::heapBytes).sum());
+    private void recountBytes() {
+        setUsedBytes(
+                producers.values().stream().mapToLong(ProducerEntry::heapBytes).sum());
     }
 
     public int size() {
@@ -286,7 +287,7 @@ public final class ProducerStates {
         producers.values().stream()
                 .filter(ProducerEntry::hasTransaction)
                 .forEach(open -> transactions.began(open.transactionStart()));
-        count();
+        recountBytes();
     }
 
     // transactions

@@ -37,11 +37,11 @@ import org.jspecify.annotations.Nullable;
 public final class AccessFilter implements Function<HttpRequest, CompletionStage<HttpResponse>> {
     private static final long serialVersionUID = 1L;
 
-    private static final Set<String> CHANGE_NOTHING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
     private static final String SEED_NODES = "/bootstrap/seed-nodes";
 
     /** What a broker may read with its certificate. {@code bin/health} uses it too. */
-    private static final Set<String> FOR_BROKERS = Set.of(SEED_NODES, "/alive", "/ready");
+    private static final Set<String> BROKER_PATHS = Set.of(SEED_NODES, "/alive", "/ready");
 
     /** As on the Kafka ports, so that nobody can try many passwords in a short time. */
     static final Duration FAILURE_DELAY = Duration.ofMillis(100);
@@ -57,7 +57,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
      * The last credentials of the port's own user that were right. With them, a client that asks every second does not
      * cause the work for a hash each time.
      */
-    private volatile @Nullable String known;
+    private volatile @Nullable String lastValidHeader;
 
     /**
      * @param visitors the users of the cluster, besides the port's own one
@@ -82,7 +82,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
     @Override
     public CompletionStage<HttpResponse> apply(HttpRequest request) {
         if (namesForeignHost(request)) {
-            return refused(
+            return refuse(
                     request,
                     Json.failure(
                             StatusCodes.FORBIDDEN,
@@ -93,44 +93,45 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
         if (isChange(request)
                 && SameOrigin.isForeign(request)
                 && !Console.serves(request.getUri().path())) {
-            return refused(
+            return refuse(
                     request,
                     Json.failure(
                             StatusCodes.FORBIDDEN,
                             "A page of another origin has sent this request. Nothing was changed."));
         }
         if (!access.identifiesClients() || isBroker(request)) {
-            return admitted(request, visitors.unlimited());
+            return forward(request, visitors.superUser());
         }
         String given = request.getHeader("Authorization").map(HttpHeader::value).orElse("");
         if (given.isEmpty()) {
             return withoutPassword(request);
         }
-        Visitor recent = recent(request, given);
+        Visitor recent = cachedVisitor(request, given);
         if (recent != null) {
-            return admitted(request, recent);
+            return forward(request, recent);
         }
         return login(request, given)
-                .handle((visitor, failure) -> failure == null ? admitted(request, visitor) : failed(request, failure))
+                .handle((visitor, failure) ->
+                        failure == null ? forward(request, visitor) : onLoginFailure(request, failure))
                 .thenCompose(response -> response);
     }
 
     private static boolean isChange(HttpRequest request) {
-        return !CHANGE_NOTHING.contains(request.method().name());
+        return !SAFE_METHODS.contains(request.method().name());
     }
 
     private CompletionStage<HttpResponse> withoutPassword(HttpRequest request) {
         try {
-            Visitor certified = visitors.certified(request);
+            Visitor certified = visitors.byCertificate(request);
             return certified == null
                     ? unauthorized(
                             request,
                             "This port requires " + (access.certificates() ? "a certificate, or " : "")
                                     + (visitors.tokens() == null ? "" : "a token, or ")
                                     + "a user name and a password.")
-                    : admitted(request, certified);
+                    : forward(request, certified);
         } catch (WrongCredentials wrong) {
-            return failed(request, wrong);
+            return onLoginFailure(request, wrong);
         }
     }
 
@@ -148,39 +149,41 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
 
     private Visitor byPassword(HttpRequest request, String given) {
         // Another request may have proved the same password while this one has waited.
-        Visitor recent = recent(request, given);
+        Visitor recent = cachedVisitor(request, given);
         if (recent != null) {
             return recent;
         }
         if (access.admits(given)) {
-            known = given;
-            return visitors.unlimited();
+            lastValidHeader = given;
+            return visitors.superUser();
         }
         return visitors.byPassword(request, given);
     }
 
     /** Null if the credentials have to be checked. */
-    private @Nullable Visitor recent(HttpRequest request, String given) {
-        String right = known;
-        return right != null && Access.same(given, right) ? visitors.unlimited() : visitors.recent(request, given);
+    private @Nullable Visitor cachedVisitor(HttpRequest request, String given) {
+        String right = lastValidHeader;
+        return right != null && Access.constantTimeEquals(given, right)
+                ? visitors.superUser()
+                : visitors.cachedVisitor(request, given);
     }
 
-    private CompletionStage<HttpResponse> failed(HttpRequest request, Throwable failure) {
+    private CompletionStage<HttpResponse> onLoginFailure(HttpRequest request, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof WrongCredentials wrong) {
-            visitors.refused(request, wrong);
+            visitors.reportFailedLogin(request, wrong);
             return Patterns.after(
                     FAILURE_DELAY, system, () -> unauthorized(request, String.valueOf(wrong.getMessage())));
         }
         if (cause instanceof KeysUnavailable) {
-            return refused(
+            return refuse(
                     request,
                     Json.failure(
                             StatusCodes.SERVICE_UNAVAILABLE,
                             "The token cannot be checked: " + cause.getMessage() + ". Try again."));
         }
         return cause instanceof TimeoutException
-                ? refused(
+                ? refuse(
                         request, Json.failure(StatusCodes.TOO_MANY_REQUESTS, "Too many logins are waiting. Try again."))
                 : CompletableFuture.failedFuture(failure);
     }
@@ -199,7 +202,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
     private boolean isBroker(HttpRequest request) {
         String path = request.getUri().path();
         return request.method().name().equals("GET")
-                && FOR_BROKERS.contains(path)
+                && BROKER_PATHS.contains(path)
                 && ((path.equals(SEED_NODES) && knowsPassword(request)) || visitors.isBroker(request));
     }
 
@@ -208,13 +211,13 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
         return access.asksForPassword()
                 && request.getHeader("User-Agent")
                         .map(HttpHeader::value)
-                        .filter(agent -> Access.same(agent, access.brokersUserAgent()))
+                        .filter(agent -> Access.constantTimeEquals(agent, access.brokersUserAgent()))
                         .isPresent();
     }
 
-    private CompletionStage<HttpResponse> admitted(HttpRequest request, Visitor visitor) {
+    private CompletionStage<HttpResponse> forward(HttpRequest request, Visitor visitor) {
         if (!access.writable() && isChange(request)) {
-            return refused(
+            return refuse(
                     request,
                     Json.failure(
                             StatusCodes.FORBIDDEN,
@@ -232,12 +235,12 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
         if (visitors.tokens() != null) {
             refusal = refusal.addHeader(RawHeader.create("WWW-Authenticate", "Bearer realm=\"barnabas\""));
         }
-        return refused(
+        return refuse(
                 request,
                 refusal.addHeader(RawHeader.create("WWW-Authenticate", "Basic realm=\"barnabas\", charset=\"UTF-8\"")));
     }
 
-    private CompletionStage<HttpResponse> refused(HttpRequest request, HttpResponse refusal) {
+    private CompletionStage<HttpResponse> refuse(HttpRequest request, HttpResponse refusal) {
         return UnusedBody.refuse(request, refusal, system);
     }
 

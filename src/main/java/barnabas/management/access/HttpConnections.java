@@ -34,7 +34,8 @@ public final class HttpConnections extends Inet.AbstractSocketOption {
 
     private final ActorSystem<?> system;
     private final Duration timeout;
-    private final Unauthenticated unauthenticated = new Unauthenticated("management", Unauthenticated.FEW);
+    private final Unauthenticated unauthenticated =
+            new Unauthenticated("management", Unauthenticated.INTERNAL_PORT_MAX);
     /** Akka does not report that a client has closed its connection. It stays here until its deadline at most. */
     private final Map<InetSocketAddress, Waiting> waiting = new ConcurrentHashMap<>();
 

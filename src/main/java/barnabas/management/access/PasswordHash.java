@@ -30,7 +30,7 @@ public final class PasswordHash {
     }
 
     /** Whether the text claims to be a hash. */
-    public static boolean isOne(String text) {
+    public static boolean isHash(String text) {
         return text.startsWith(SCHEME);
     }
 
@@ -41,7 +41,7 @@ public final class PasswordHash {
      */
     public static PasswordHash parse(String text) {
         String[] parts = text.split(":", -1);
-        if (!isOne(text) || parts.length != PARTS) {
+        if (!isHash(text) || parts.length != PARTS) {
             throw new IllegalArgumentException("it must be " + SCHEME + "ITERATIONS:SALT:HASH");
         }
         int iterations = Integer.parseInt(parts[1]);

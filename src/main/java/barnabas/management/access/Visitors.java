@@ -60,14 +60,14 @@ public record Visitors(
     }
 
     /** For who may do everything: the port's own user, and everybody if the port knows no users. */
-    Visitor unlimited() {
+    Visitor superUser() {
         return new Visitor(
                 new Permissions(Authorizer.OFF, new Client(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress())),
                 () -> true);
     }
 
     /** The user whose password was checked a moment ago; null if it has to be checked. */
-    @Nullable Visitor recent(HttpRequest request, String authorization) {
+    @Nullable Visitor cachedVisitor(HttpRequest request, String authorization) {
         return nameAndPassword(authorization)
                 .filter(parts -> users.isRecent(parts[0], parts[1]))
                 .map(parts -> check(request, parts[0], parts[1]))
@@ -130,8 +130,8 @@ public record Visitors(
     }
 
     /** Tells the operators that a login has failed. */
-    void refused(HttpRequest request, WrongCredentials wrong) {
-        events.tell(FailedLogin.event("management", address(request), wrong.reason()));
+    void reportFailedLogin(HttpRequest request, WrongCredentials wrong) {
+        events.emit(FailedLogin.event("management", address(request), wrong.reason()));
     }
 
     /**
@@ -139,7 +139,7 @@ public record Visitors(
      *
      * @throws WrongCredentials if the certificate is not valid here
      */
-    @Nullable Visitor certified(HttpRequest request) {
+    @Nullable Visitor byCertificate(HttpRequest request) {
         try {
             X509Certificate certificate = certificate(request);
             if (certificate == null) {

@@ -71,7 +71,7 @@ final class ClusterHealth {
         for (TopicImage topic : image.topics().values().stream().sorted(BY_NAME).toList()) {
             for (PartitionImage partition : topic.partitions()) {
                 PartitionStatus status = statuses.of(topic, partition);
-                count(loads, partition, status);
+                addToLoads(loads, partition, status);
                 boolean missing = status.isUnderReplicated(partition);
                 partitions++;
                 underReplicated += missing ? 1 : 0;
@@ -91,13 +91,13 @@ final class ClusterHealth {
                 leaderless,
                 image.brokers().values().stream()
                         .sorted(Comparator.comparing(BrokerImage::id))
-                        .map(broker -> load(broker, loads.getOrDefault(broker.id(), new Load())))
+                        .map(broker -> brokerState(broker, loads.getOrDefault(broker.id(), new Load())))
                         .toList(),
                 troubled,
                 waitsFor.get());
     }
 
-    private static void count(Map<BrokerId, Load> loads, PartitionImage partition, PartitionStatus status) {
+    private static void addToLoads(Map<BrokerId, Load> loads, PartitionImage partition, PartitionStatus status) {
         Leader leader = status.leader();
         for (BrokerId replica : partition.replicas()) {
             Load load = loads.computeIfAbsent(replica, id -> new Load());
@@ -135,7 +135,7 @@ final class ClusterHealth {
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.replicas().contains(id)) {
                     PartitionStatus status = statuses.of(topic, partition);
-                    count(loads, partition, status);
+                    addToLoads(loads, partition, status);
                     if (from.isBefore(topic.name(), partition.partition()) && hosted.size() <= limit) {
                         hosted.add(hosted(topic, partition, status, id));
                     }
@@ -147,10 +147,10 @@ final class ClusterHealth {
         ClusterViews.Hosted last = more ? page.get(limit - 1) : null;
         Map<String, String> listeners = new TreeMap<>();
         broker.listeners().forEach((name, place) -> listeners.put(name, place.host() + ":" + place.port()));
-        listeners.remove(BrokerImage.AMONG_BROKERS);
+        listeners.remove(BrokerImage.INTER_BROKER_LISTENER);
         Integer controller = controller();
         return new ClusterViews.BrokerDetail(
-                load(broker, loads.getOrDefault(id, new Load())),
+                brokerState(broker, loads.getOrDefault(id, new Load())),
                 controller != null && controller == id.value(),
                 listeners,
                 page,
@@ -186,7 +186,7 @@ final class ClusterHealth {
         return new ClusterViews.Hosted(topic.name(), partition.partition(), role, leader(status));
     }
 
-    private ClusterViews.BrokerState load(BrokerImage broker, Load load) {
+    private ClusterViews.BrokerState brokerState(BrokerImage broker, Load load) {
         return new ClusterViews.BrokerState(
                 broker.id().value(),
                 broker.host(),

@@ -26,7 +26,7 @@ final class Assets {
     private static final String OWN = "/barnabas/console/assets/";
     private static final String WEBJARS = "/META-INF/resources/webjars/";
     private static final String POMS = "/META-INF/maven/org.webjars.npm/";
-    private static final String FOR_GOOD = "private, max-age=31536000, immutable";
+    private static final String CACHE_FOREVER = "private, max-age=31536000, immutable";
     private static final int VERSION_DIGITS = 12;
 
     private static final Map<String, String> OF_WEBJARS = Map.of(
@@ -107,6 +107,6 @@ final class Assets {
                 .map(file -> HttpResponse.create()
                         .withStatus(StatusCodes.OK)
                         .withEntity(HttpEntities.create(file.type(), file.bytes()))
-                        .addHeader(RawHeader.create("Cache-Control", FOR_GOOD)));
+                        .addHeader(RawHeader.create("Cache-Control", CACHE_FOREVER)));
     }
 }

@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The pages that show the cluster, its brokers, topics and consumer groups, and the events. */
 record ClusterPages(Api api, Pages pages, InstantSource clock) {
-    static final int PAGE = 100;
+    static final int PAGE_SIZE = 100;
     static final int EVENTS_PAGE = 200;
     private static final int EVENTS_BESIDE = 20;
 
     /** The most events on the timeline. When a broker fails, each of its partitions may report an event. */
     private static final int TIMELINE_EVENTS = 1000;
 
-    private static final int STORY_ROWS = 12;
-    private static final Duration TIMELINE = Duration.ofHours(1);
+    private static final int OVERVIEW_ROWS = 12;
+    private static final Duration TIMELINE_SPAN = Duration.ofHours(1);
 
     CompletionStage<HttpResponse> overview() {
         long now = clock.millis();
-        long from = now - TIMELINE.toMillis();
+        long from = now - TIMELINE_SPAN.toMillis();
         CompletionStage<List<Map<String, Object>>> failovers = events(Map.of(
-                "kind", String.join(",", EventSummaries.OF_FAILOVERS),
+                "kind", String.join(",", EventSummaries.FAILOVER_KINDS),
                 "since", Long.toString(from),
                 "limit", Integer.toString(TIMELINE_EVENTS)));
         return api.get(Api.uri(List.of("cluster"), Map.of()))
-                .thenCombine(failovers, Pair::new)
+                .thenCombine(failovers, AnswerAndEvents::new)
                 .thenCompose(both -> {
                     if (both.answer().status() == StatusCodes.FORBIDDEN.intValue()) {
                         // Not every user may see the cluster, but each has a list of topics.
@@ -48,14 +48,14 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                     Map<String, @Nullable Object> model = new HashMap<>();
                     model.put("cluster", cluster);
                     model.put("timeline", Timeline.of(both.events(), brokers(cluster), from, now));
-                    model.put("rows", rows.subList(0, Math.min(STORY_ROWS, rows.size())));
-                    model.put("kinds", String.join(",", EventSummaries.OF_FAILOVERS));
+                    model.put("rows", rows.subList(0, Math.min(OVERVIEW_ROWS, rows.size())));
+                    model.put("kinds", String.join(",", EventSummaries.FAILOVER_KINDS));
                     return pages.page("overview", model);
                 });
     }
 
     /** An answer, and the events that the page shows beside it. */
-    private record Pair(Api.Answer answer, List<Map<String, Object>> events) {}
+    private record AnswerAndEvents(Api.Answer answer, List<Map<String, Object>> events) {}
 
     private static List<Integer> brokers(Map<String, Object> cluster) {
         List<Integer> ids = new ArrayList<>();
@@ -77,7 +77,8 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
         String part = parameters.getOrDefault("contains", "");
         String after = parameters.getOrDefault("after", "");
         return api.get(Api.uri(
-                        List.of("topics"), Map.of("limit", Integer.toString(PAGE), "contains", part, "after", after)))
+                        List.of("topics"),
+                        Map.of("limit", Integer.toString(PAGE_SIZE), "contains", part, "after", after)))
                 .thenCompose(answer -> answer.isOk()
                         ? pages.page("topics", with(answer.body(), "part", part, "after", after))
                         : pages.failure(answer));
@@ -85,14 +86,15 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
 
     CompletionStage<HttpResponse> topic(String name, Map<String, String> parameters) {
         String after = parameters.getOrDefault("after", "");
-        return api.get(Api.uri(List.of("topics", name), Map.of("limit", Integer.toString(PAGE), "after", after)))
-                .thenCombine(events(Map.of("topic", name, "limit", Integer.toString(EVENTS_BESIDE))), Pair::new)
-                .thenCompose(both -> beside("topic", both, after));
+        return api.get(Api.uri(List.of("topics", name), Map.of("limit", Integer.toString(PAGE_SIZE), "after", after)))
+                .thenCombine(
+                        events(Map.of("topic", name, "limit", Integer.toString(EVENTS_BESIDE))), AnswerAndEvents::new)
+                .thenCompose(both -> pageWithEvents("topic", both, after));
     }
 
     CompletionStage<HttpResponse> groups(Map<String, String> parameters) {
         String after = parameters.getOrDefault("after", "");
-        return api.get(Api.uri(List.of("groups"), Map.of("limit", Integer.toString(PAGE), "after", after)))
+        return api.get(Api.uri(List.of("groups"), Map.of("limit", Integer.toString(PAGE_SIZE), "after", after)))
                 .thenCompose(answer -> answer.isOk()
                         ? pages.page("groups", with(answer.body(), "after", after))
                         : pages.failure(answer));
@@ -100,8 +102,9 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
 
     CompletionStage<HttpResponse> group(String name) {
         return api.get(Api.uri(List.of("groups", name), Map.of()))
-                .thenCombine(events(Map.of("group", name, "limit", Integer.toString(EVENTS_BESIDE))), Pair::new)
-                .thenCompose(both -> beside(
+                .thenCombine(
+                        events(Map.of("group", name, "limit", Integer.toString(EVENTS_BESIDE))), AnswerAndEvents::new)
+                .thenCompose(both -> pageWithEvents(
                         "group",
                         both,
                         "",
@@ -122,18 +125,19 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
         String after = parameters.getOrDefault("after", "");
         return api.get(Api.uri(
                         List.of("brokers", Integer.toString(id)),
-                        Map.of("limit", Integer.toString(PAGE), "after", after)))
+                        Map.of("limit", Integer.toString(PAGE_SIZE), "after", after)))
                 .thenCombine(
                         events(Map.of("broker", Integer.toString(id), "limit", Integer.toString(EVENTS_BESIDE))),
-                        Pair::new)
-                .thenCompose(both -> beside("broker", both, after));
+                        AnswerAndEvents::new)
+                .thenCompose(both -> pageWithEvents("broker", both, after));
     }
 
     /**
      * A page on one thing, with the events that concern it. The template finds the answer under the template's own
      * name.
      */
-    private CompletionStage<HttpResponse> beside(String template, Pair both, String after, @Nullable Object... more) {
+    private CompletionStage<HttpResponse> pageWithEvents(
+            String template, AnswerAndEvents both, String after, @Nullable Object... more) {
         if (!both.answer().isOk()) {
             return pages.failure(both.answer());
         }

@@ -22,7 +22,7 @@ public final class Console implements Function<HttpRequest, CompletionStage<Http
      * browser loads scripts and styles only from this server's files, and no other site may show a page of the console
      * in a frame.
      */
-    private static final List<HttpHeader> ALWAYS = List.of(
+    private static final List<HttpHeader> SECURITY_HEADERS = List.of(
             RawHeader.create(
                     "Content-Security-Policy",
                     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
@@ -76,7 +76,7 @@ public final class Console implements Function<HttpRequest, CompletionStage<Http
                 .all()
                 .function(system)
                 .apply(request)
-                .thenCompose(pages::readable)
-                .thenApply(response -> response.addHeaders(ALWAYS));
+                .thenCompose(pages::errorAsPage)
+                .thenApply(response -> response.addHeaders(SECURITY_HEADERS));
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventSummaries {
     /** The kinds of events that show which brokers came and went, and which brokers became leaders then. */
-    static final List<String> OF_FAILOVERS = List.of(
+    static final List<String> FAILOVER_KINDS = List.of(
             "broker-started",
             "broker-stopping",
             "broker-joined",
@@ -64,9 +64,9 @@ final class EventSummaries {
             "login-failed",
             "connection-refused",
             "topic-deleted");
-    private static final Set<String> OF_ONE_PARTITION = Set.of("epoch", "attemptsBefore");
+    private static final Set<String> PARTITION_DETAILS = Set.of("epoch", "attemptsBefore");
 
-    private static final long AT_ONE_TIME_MS = 3000;
+    private static final long MERGE_WINDOW_MS = 3000;
     private static final int SUBJECTS_MAX = 4;
 
     private EventSummaries() {}
@@ -109,7 +109,7 @@ final class EventSummaries {
         for (Map<String, Object> event : events) {
             String key = key(event);
             Row row = open.get(key);
-            if (row == null || timeMs(event) - row.firstMs > AT_ONE_TIME_MS) {
+            if (row == null || timeMs(event) - row.firstMs > MERGE_WINDOW_MS) {
                 row = new Row(event);
                 open.put(key, row);
                 rows.add(row);
@@ -127,7 +127,7 @@ final class EventSummaries {
     private static String key(Map<String, Object> event) {
         String kind = text(event, "kind");
         Map<String, Object> details = new TreeMap<>(details(event));
-        details.keySet().removeAll(OF_ONE_PARTITION);
+        details.keySet().removeAll(PARTITION_DETAILS);
         String reporter = event.containsKey("partition") || event.containsKey("group") || kind.equals("broker-started")
                 ? text(event, "broker")
                 : "";
@@ -183,7 +183,7 @@ final class EventSummaries {
             String kind = text(first, "kind");
             Map<String, Object> details = new TreeMap<>(details(first));
             if (count > 1) {
-                details.keySet().removeAll(OF_ONE_PARTITION);
+                details.keySet().removeAll(PARTITION_DETAILS);
             }
             Map<String, @Nullable Object> model = new LinkedHashMap<>();
             model.put("timeMs", firstMs);

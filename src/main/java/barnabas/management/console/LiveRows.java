@@ -24,9 +24,9 @@ final class LiveRows {
     /**
      * Events that arrive within this time are sent together, because one query of all brokers returns several at once.
      */
-    private static final Duration TOGETHER = Duration.ofMillis(80);
+    private static final Duration BATCH_WINDOW = Duration.ofMillis(80);
 
-    private static final int TOGETHER_MAX = 500;
+    private static final int BATCH_SIZE_MAX = 500;
 
     /**
      * The largest event of {@code /api}. It can hold 20 messages with 50 headers each, cut to 512 bytes. JSON may need
@@ -34,7 +34,7 @@ final class LiveRows {
      */
     private static final int LINE_BYTES_MAX = 8 << 20;
 
-    private static final Duration SAY_SOMETHING_AFTER = Duration.ofSeconds(10);
+    private static final Duration HEARTBEAT_AFTER = Duration.ofSeconds(10);
 
     private final Api api;
     private final Pages pages;
@@ -56,7 +56,7 @@ final class LiveRows {
     CompletionStage<Rows> events(Map<String, String> parameters, Optional<HttpHeader> resumes) {
         HttpRequest request = HttpRequest.create().withUri(Api.uri(List.of("events", "stream"), parameters));
         return open(resumes.map(request::addHeader).orElse(request))
-                .thenApply(answer -> rows(answer, received -> received.groupedWithin(TOGETHER_MAX, TOGETHER)
+                .thenApply(answer -> rows(answer, received -> received.groupedWithin(BATCH_SIZE_MAX, BATCH_WINDOW)
                         .map(this::eventRows)));
     }
 
@@ -112,7 +112,7 @@ final class LiveRows {
                 answer,
                 rendering
                         .of(received)
-                        .keepAlive(SAY_SOMETHING_AFTER, ServerSentEvent::heartbeat)
+                        .keepAlive(HEARTBEAT_AFTER, ServerSentEvent::heartbeat)
                         .mapMaterializedValue(any -> NotUsed.getInstance()));
     }
 }

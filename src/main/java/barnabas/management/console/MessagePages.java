@@ -59,7 +59,7 @@ record MessagePages(Api api, Pages pages) {
                 model.put("unreadable", answer.error());
                 model.put("messages", List.of());
                 model.put("result", Map.of());
-                return pages.page(answer.status(), "messages", links(model, partition));
+                return pages.page(answer.status(), "messages", addPagingLinks(model, partition));
             }
             if (!answer.isOk()) {
                 return pages.failure(answer);
@@ -74,7 +74,7 @@ record MessagePages(Api api, Pages pages) {
             model.put("unsearched", left.stream().limit(UNSEARCHED_MAX).toList());
             model.put("unsearchedPartitions", left.size());
             model.put("result", answer.body());
-            return pages.page("messages", links(model, partition));
+            return pages.page("messages", addPagingLinks(model, partition));
         });
     }
 
@@ -102,7 +102,7 @@ record MessagePages(Api api, Pages pages) {
     }
 
     /** Adds links to older and newer messages if the page shows a single partition. */
-    private static Map<String, @Nullable Object> links(Map<String, @Nullable Object> model, String partition) {
+    private static Map<String, @Nullable Object> addPagingLinks(Map<String, @Nullable Object> model, String partition) {
         model.put("older", null);
         model.put("newer", null);
         if (!NUMBER.matcher(partition).matches()
@@ -169,12 +169,13 @@ record MessagePages(Api api, Pages pages) {
                         404, "There is no message at offset " + offset + " of '" + topic + "-" + partition + "'.");
             }
             Map<String, @Nullable Object> message = new HashMap<>(found.get(0));
-            message.put("key", RecordPreview.whole(RecordPreview.asKey(data(message, "key")), BYTES_SHOWN));
-            message.put("value", RecordPreview.whole(data(message, "value"), BYTES_SHOWN));
+            message.put("key", RecordPreview.detailView(RecordPreview.asKey(data(message, "key")), BYTES_SHOWN));
+            message.put("value", RecordPreview.detailView(data(message, "value"), BYTES_SHOWN));
             List<Map<String, @Nullable Object>> headers = new ArrayList<>();
             for (Map<String, @Nullable Object> header :
                     (List<Map<String, @Nullable Object>>) found.get(0).getOrDefault("headers", List.of())) {
-                Map<String, @Nullable Object> shown = RecordPreview.whole(data(header, "value"), HEADER_BYTES_SHOWN);
+                Map<String, @Nullable Object> shown =
+                        RecordPreview.detailView(data(header, "value"), HEADER_BYTES_SHOWN);
                 shown.put("name", header.get("name"));
                 headers.add(shown);
             }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Pages(Templates templates, boolean writable, Executor rendering) {
     /** The entry of the menu that is highlighted for a template that is not an entry itself. */
-    private static final Map<String, String> HERE = Map.of(
+    private static final Map<String, String> MENU_ENTRY_BY_TEMPLATE = Map.of(
             "broker",
             "overview",
             "topic",
@@ -65,7 +65,7 @@ record Pages(Templates templates, boolean writable, Executor rendering) {
     }
 
     /** Turns the plain text errors of akka-http (wrong method, type or size) into pages. */
-    CompletionStage<HttpResponse> readable(HttpResponse response) {
+    CompletionStage<HttpResponse> errorAsPage(HttpResponse response) {
         if (!response.status().isFailure()
                 || !(response.entity() instanceof HttpEntity.Strict text)
                 || !text.getContentType().mediaType().equals(MediaTypes.TEXT_PLAIN)) {
@@ -81,7 +81,7 @@ record Pages(Templates templates, boolean writable, Executor rendering) {
         Map<String, @Nullable Object> all = new HashMap<>(model);
         all.put("writable", writable);
         all.put("menu", ConsoleRoutes.MENU);
-        all.put("here", HERE.getOrDefault(template, template));
+        all.put("here", MENU_ENTRY_BY_TEMPLATE.getOrDefault(template, template));
         return templates.render(template, all);
     }
 

@@ -28,7 +28,7 @@ final class RecordPreview {
     /** How many characters of a text are shown in a list. */
     static final int PREVIEW_CHARS_MAX = 160;
 
-    private static final int LINE = 16;
+    private static final int HEX_LINE_BYTES = 16;
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -66,7 +66,7 @@ final class RecordPreview {
      *
      * @param most the limit, in characters for text and in bytes for other data
      */
-    static Map<String, @Nullable Object> whole(Map<String, @Nullable Object> data, int most) {
+    static Map<String, @Nullable Object> detailView(Map<String, @Nullable Object> data, int most) {
         Map<String, @Nullable Object> shown = new HashMap<>();
         String text = data.get("text") instanceof String all ? cut(all, most) : null;
         byte[] given = bytes(data);
@@ -161,10 +161,10 @@ final class RecordPreview {
     static String hex(byte[] bytes) {
         StringBuilder dump = new StringBuilder();
         int end = Math.min(bytes.length, HEX_BYTES_MAX);
-        for (int line = 0; line < end; line += LINE) {
+        for (int line = 0; line < end; line += HEX_LINE_BYTES) {
             StringBuilder printed = new StringBuilder();
             dump.append(String.format("%06x  ", line));
-            for (int i = line; i < line + LINE; i++) {
+            for (int i = line; i < line + HEX_LINE_BYTES; i++) {
                 dump.append(i < end ? String.format("%02x ", bytes[i]) : "   ");
                 if (i < end) {
                     printed.append(bytes[i] >= 0x20 && bytes[i] < 0x7f ? (char) bytes[i] : '.');

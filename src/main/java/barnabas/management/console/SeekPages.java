@@ -28,14 +28,14 @@ record SeekPages(Api api, Pages pages) {
      *     the consequences.
      */
     CompletionStage<HttpResponse> seek(String group, Map<String, String> form) {
-        Map<String, Object> order = new HashMap<>();
-        String refusal = order(form, order);
+        Map<String, Object> request = new HashMap<>();
+        String refusal = fillRequest(form, request);
         if (refusal != null) {
             return pages.failure(400, refusal);
         }
         boolean dryRun = !form.getOrDefault("step", "").equals("seek");
-        order.put("dryRun", dryRun);
-        return api.post(Api.uri(List.of("groups", group, "offsets"), Map.of()), order)
+        request.put("dryRun", dryRun);
+        return api.post(Api.uri(List.of("groups", group, "offsets"), Map.of()), request)
                 .thenCompose(answer -> {
                     if (!answer.isOk()) {
                         return pages.failure(answer);
@@ -50,23 +50,23 @@ record SeekPages(Api api, Pages pages) {
     /**
      * Translates the form into a request for {@code /api}. Returns an error message if the form is incomplete or wrong.
      */
-    private static @Nullable String order(Map<String, String> form, Map<String, Object> order) {
+    private static @Nullable String fillRequest(Map<String, String> form, Map<String, Object> request) {
         String at = form.getOrDefault("at", "").strip();
         String topic = form.getOrDefault("topic", "").strip();
         String partition = form.getOrDefault("partition", "").strip();
         switch (form.getOrDefault("to", "")) {
-            case "start" -> order.put("to", "start");
-            case "end" -> order.put("to", "end");
-            case "offset" -> order.put("to", at);
-            case "time" -> order.put("to", "@" + at);
-            case "group" -> order.put("toGroup", at);
+            case "start" -> request.put("to", "start");
+            case "end" -> request.put("to", "end");
+            case "offset" -> request.put("to", at);
+            case "time" -> request.put("to", "@" + at);
+            case "group" -> request.put("toGroup", at);
             default -> {
                 return "Select the new position: the start, the end, an offset, a time, or another group's offsets.";
             }
         }
         if (partition.isEmpty()) {
             if (!topic.isEmpty()) {
-                order.put("topics", List.of(topic));
+                request.put("topics", List.of(topic));
             }
             return null;
         }
@@ -76,7 +76,7 @@ record SeekPages(Api api, Pages pages) {
         if (!PARTITION.matcher(partition).matches()) {
             return "partition=" + partition + ": it must be a whole number, or empty.";
         }
-        order.put("partitions", List.of(Map.of("topic", topic, "partition", Integer.parseInt(partition))));
+        request.put("partitions", List.of(Map.of("topic", topic, "partition", Integer.parseInt(partition))));
         return null;
     }
 

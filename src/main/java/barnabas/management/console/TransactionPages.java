@@ -25,7 +25,7 @@ record TransactionPages(Api api, Pages pages, InstantSource clock) {
      */
     CompletionStage<HttpResponse> list(Map<String, String> given) {
         Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("limit", ClusterPages.PAGE);
+        parameters.put("limit", ClusterPages.PAGE_SIZE);
         parameters.put("open", given.getOrDefault(ALL, "").isEmpty());
         for (String name : List.of("after", "contains", "topic", "partition")) {
             parameters.put(name, given.getOrDefault(name, ""));
@@ -37,7 +37,7 @@ record TransactionPages(Api api, Pages pages, InstantSource clock) {
             Map<String, @Nullable Object> model = new HashMap<>(answer.body());
             List<Map<String, @Nullable Object>> rows = new ArrayList<>();
             for (Object each : (List<?>) answer.body().getOrDefault("transactions", List.of())) {
-                rows.add(aged((Map<?, ?>) each));
+                rows.add(withAge((Map<?, ?>) each));
             }
             model.put("transactions", rows);
             for (String name : List.of(ALL, "after", "topic", "partition")) {
@@ -59,7 +59,7 @@ record TransactionPages(Api api, Pages pages, InstantSource clock) {
     CompletionStage<HttpResponse> one(String id) {
         return api.get(Api.uri(List.of("transactions", id), Map.of()))
                 .thenCompose(answer -> answer.isOk()
-                        ? pages.page("transaction", Map.of("transaction", aged(answer.body())))
+                        ? pages.page("transaction", Map.of("transaction", withAge(answer.body())))
                         : pages.failure(answer));
     }
 
@@ -71,7 +71,7 @@ record TransactionPages(Api api, Pages pages, InstantSource clock) {
     }
 
     /** Adds {@code ageMs}, which is null if no transaction is open. */
-    private Map<String, @Nullable Object> aged(Map<?, ?> transaction) {
+    private Map<String, @Nullable Object> withAge(Map<?, ?> transaction) {
         Map<String, @Nullable Object> aged = new HashMap<>();
         transaction.forEach((name, value) -> aged.put(String.valueOf(name), value));
         aged.put(

@@ -4,7 +4,7 @@ import barnabas.broker.BrokerService;
 import barnabas.broker.ClusterView;
 import barnabas.events.EventFilter;
 import barnabas.events.EventJson;
-import barnabas.events.KeptEvent;
+import barnabas.events.StoredEvent;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import java.time.Duration;
@@ -25,10 +25,10 @@ public final class ClusterEvents {
     /** A broker that has not answered after this time is left out. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
-    private static final Comparator<KeptEvent> IN_TIME = Comparator.comparingLong(
-                    (KeptEvent kept) -> kept.event().timeMs())
-            .thenComparingInt(KeptEvent::broker)
-            .thenComparingLong(KeptEvent::sequence);
+    private static final Comparator<StoredEvent> BY_TIME = Comparator.comparingLong(
+                    (StoredEvent stored) -> stored.event().timeMs())
+            .thenComparingInt(StoredEvent::broker)
+            .thenComparingLong(StoredEvent::sequence);
 
     /**
      * The events that were found.
@@ -37,7 +37,7 @@ public final class ClusterEvents {
      * @param ends for each broker that answered, the sequence number up to which its events were searched
      * @param silent the brokers that did not answer
      */
-    public record Found(List<KeptEvent> events, Map<BrokerId, Long> ends, Set<BrokerId> silent) {}
+    public record Found(List<StoredEvent> events, Map<BrokerId, Long> ends, Set<BrokerId> silent) {}
 
     private final BrokerService<EventResponder.Command> service;
 
@@ -49,7 +49,7 @@ public final class ClusterEvents {
     public CompletionStage<Found> last(EventFilter filter, @Nullable BrokerId only) {
         return ask(only, broker -> filter).thenApply(found -> {
             int from = Math.max(0, found.events().size() - filter.limit());
-            List<KeptEvent> last = found.events().subList(from, found.events().size());
+            List<StoredEvent> last = found.events().subList(from, found.events().size());
             return new Found(List.copyOf(last), found.ends(), found.silent());
         });
     }
@@ -74,11 +74,11 @@ public final class ClusterEvents {
                         only == null ? brokers() : Set.of(only),
                         broker -> service.ask(broker, replyTo -> EventResponder.Ask.of(filter.apply(broker), replyTo)))
                 .thenApply(answers -> {
-                    List<KeptEvent> events = new ArrayList<>();
+                    List<StoredEvent> events = new ArrayList<>();
                     Map<BrokerId, Long> ends = new TreeMap<>();
                     answers.received()
                             .forEach((broker, answer) -> ends.put(broker, add(answer, filter.apply(broker), events)));
-                    events.sort(IN_TIME);
+                    events.sort(BY_TIME);
                     return new Found(events, ends, answers.silent());
                 });
     }
@@ -91,8 +91,8 @@ public final class ClusterEvents {
     }
 
     /** Adds the events of an answer. Returns the sequence number up to which the broker's events were searched. */
-    private static long add(EventResponder.Answer answer, EventFilter filter, List<KeptEvent> events) {
-        List<KeptEvent> decoded = answer.events().stream()
+    private static long add(EventResponder.Answer answer, EventFilter filter, List<StoredEvent> events) {
+        List<StoredEvent> decoded = answer.events().stream()
                 .map(EventJson::decode)
                 .flatMap(Optional::stream)
                 .toList();

@@ -26,7 +26,7 @@ import barnabas.events.Event;
 import barnabas.events.EventFilter;
 import barnabas.events.EventJson;
 import barnabas.events.EventLog;
-import barnabas.events.KeptEvent;
+import barnabas.events.StoredEvent;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.Parameters;
@@ -101,21 +101,21 @@ public final class EventsApi implements Subject {
         return events.last(query.filter(), query.broker())
                 .thenApply(found -> Json.raw("{\"events\":["
                         + found.events().stream()
-                                .map(kept -> json(visitor, kept))
+                                .map(stored -> redactedJson(visitor, stored))
                                 .collect(Collectors.joining(","))
                         + "],\"silent\":"
                         + found.silent() + "}"));
     }
 
     /** DESCRIBE on the cluster shows the names of topics and groups, but no transactional ids (decision 37). */
-    private static String json(Visitor visitor, KeptEvent kept) {
-        Event event = kept.event();
+    private static String redactedJson(Visitor visitor, StoredEvent stored) {
+        Event event = stored.event();
         Map<String, String> details = new TreeMap<>(event.details());
         String id = details.remove("transactionalId");
         if (id == null || visitor.mayDescribe(ResourceType.TRANSACTIONAL_ID, id)) {
-            return EventJson.encode(kept);
+            return EventJson.encode(stored);
         }
-        Event anonymous = new Event(
+        Event redacted = new Event(
                 event.timeMs(),
                 event.kind(),
                 event.topic(),
@@ -124,7 +124,7 @@ public final class EventsApi implements Subject {
                 event.cause(),
                 event.tookMs(),
                 details);
-        return EventJson.encode(new KeptEvent(kept.sequence(), kept.broker(), anonymous));
+        return EventJson.encode(new StoredEvent(stored.sequence(), stored.broker(), redacted));
     }
 
     // streams
@@ -134,7 +134,7 @@ public final class EventsApi implements Subject {
             EventsQuery asked = resumes.isPresent() || query.filter().sinceMs() > 0
                     ? query
                     : query.since(System.currentTimeMillis());
-            return streams.hold(() -> follow(visitor, asked, EventsCursor.parse(resumes.orElse(""))))
+            return streams.tryReserve(() -> follow(visitor, asked, EventsCursor.parse(resumes.orElse(""))))
                     .<Route>map(sent -> completeOK(sent, EventStreamMarshalling.toEventStream()))
                     .orElseGet(() -> complete(Json.failure(
                             StatusCodes.TOO_MANY_REQUESTS,
@@ -179,14 +179,14 @@ public final class EventsApi implements Subject {
 
     /** The id of each event contains the position on all brokers, so that another stream can continue from there. */
     private static List<ServerSentEvent> serverSentEvents(
-            Visitor visitor, List<KeptEvent> found, Map<BrokerId, Long> since) {
+            Visitor visitor, List<StoredEvent> found, Map<BrokerId, Long> since) {
         Map<BrokerId, Long> sent = new TreeMap<>(since);
         List<ServerSentEvent> stream = new ArrayList<>();
-        for (KeptEvent kept : found) {
-            sent.put(new BrokerId(kept.broker()), kept.sequence());
+        for (StoredEvent stored : found) {
+            sent.put(new BrokerId(stored.broker()), stored.sequence());
             stream.add(ServerSentEvent.create(
-                    json(visitor, kept),
-                    Optional.of(kept.event().kind().label()),
+                    redactedJson(visitor, stored),
+                    Optional.of(stored.event().kind().label()),
                     Optional.of(EventsCursor.format(sent)),
                     java.util.OptionalInt.empty()));
         }

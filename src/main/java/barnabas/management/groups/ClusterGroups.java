@@ -62,15 +62,15 @@ final class ClusterGroups {
             return CompletableFuture.completedFuture(new GroupsReader.Found(error, null));
         }
         return service.<Described>ask(coordinator.broker(), replyTo -> new GroupsResponder.DescribeGroup(id, replyTo))
-                .thenCompose(this::measured)
+                .thenCompose(this::withLags)
                 .exceptionally(late -> new GroupsReader.Found(Errors.REQUEST_TIMED_OUT, null));
     }
 
-    private CompletionStage<GroupsReader.Found> measured(GroupsResponder.Described described) {
+    private CompletionStage<GroupsReader.Found> withLags(GroupsResponder.Described described) {
         GroupViews.Group group = described.group();
         return group == null
                 ? CompletableFuture.completedFuture(new GroupsReader.Found(described.error(), null))
-                : measured(withUncommitted(group))
+                : withLags(withUncommitted(group))
                         .thenApply(offsets -> new GroupsReader.Found(Errors.NONE, group.with(offsets)));
     }
 
@@ -97,27 +97,27 @@ final class ClusterGroups {
     }
 
     /** Adds the lag to the offsets. The leaders of the partitions know it. */
-    private CompletionStage<List<GroupViews.GroupOffset>> measured(List<GroupViews.GroupOffset> offsets) {
+    private CompletionStage<List<GroupViews.GroupOffset>> withLags(List<GroupViews.GroupOffset> offsets) {
         GroupViews.GroupOffset[] measured = offsets.toArray(GroupViews.GroupOffset[]::new);
-        List<Integer> places = IntStream.range(0, measured.length).boxed().toList();
+        List<Integer> indexes = IntStream.range(0, measured.length).boxed().toList();
         return GroupResponders.askLeaders(
-                        places,
-                        place -> cluster.leader(measured[place].topic(), measured[place].partition()),
-                        (leader, asked) -> measure(leader, asked, measured))
+                        indexes,
+                        index -> cluster.leader(measured[index].topic(), measured[index].partition()),
+                        (leader, asked) -> fillInLags(leader, asked, measured))
                 .thenApply(done -> List.of(measured));
     }
 
     /** If the leader does not answer, its offsets stay without a lag. */
-    private CompletableFuture<?> measure(BrokerId leader, List<Integer> places, GroupViews.GroupOffset[] offsets) {
-        List<GroupsResponder.Position> positions = places.stream()
-                .map(place -> offsets[place])
+    private CompletableFuture<?> fillInLags(BrokerId leader, List<Integer> indexes, GroupViews.GroupOffset[] offsets) {
+        List<GroupsResponder.Position> positions = indexes.stream()
+                .map(index -> offsets[index])
                 .map(offset -> new GroupsResponder.Position(offset.topic(), offset.partition(), offset.committed()))
                 .toList();
         return service.<Measured>ask(leader, replyTo -> new GroupsResponder.MeasureLags(positions, replyTo))
                 .thenAccept(answer -> {
-                    for (int i = 0; i < places.size(); i++) {
-                        int place = places.get(i);
-                        offsets[place] = offsets[place].behind(answer.lags().get(i));
+                    for (int i = 0; i < indexes.size(); i++) {
+                        int index = indexes.get(i);
+                        offsets[index] = offsets[index].withLag(answer.lags().get(i));
                     }
                 });
     }

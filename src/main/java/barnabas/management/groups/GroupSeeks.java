@@ -52,23 +52,23 @@ final class GroupSeeks {
      * Sets the offsets. If the order is a dry run, nothing is stored. The visitor needs what OffsetFetch and OffsetCommit
      * require, and does not see or change offsets in topics that it may not describe.
      */
-    CompletionStage<GroupViews.Sought> seek(HttpRequest request, String group, SeekRequest order) {
+    CompletionStage<GroupViews.Sought> seek(HttpRequest request, String group, SeekRequest seek) {
         // BEFORE anything is looked up, because an error would reveal what exists.
-        if (order.toGroup() != null) {
-            Visitor.require(request, AclOperation.DESCRIBE, ResourceType.GROUP, order.toGroup());
+        if (seek.toGroup() != null) {
+            Visitor.require(request, AclOperation.DESCRIBE, ResourceType.GROUP, seek.toGroup());
         }
-        order.topics().forEach(topic -> requireRead(request, topic));
-        order.partitions().forEach(partition -> requireRead(request, partition.topic()));
+        seek.topics().forEach(topic -> requireRead(request, topic));
+        seek.partitions().forEach(partition -> requireRead(request, partition.topic()));
         Visitor visitor = Visitor.of(request);
-        return committed(visitor, group).thenCompose(before -> target(visitor, group, before, order)
+        return committed(visitor, group).thenCompose(before -> target(visitor, group, before, seek)
                 .thenCompose(after -> {
                     after.keySet().stream()
                             .map(TopicPartition::topic)
                             .distinct()
                             .forEach(topic -> requireRead(request, topic));
-                    return stored(group, after, order);
+                    return commitUnlessDryRun(group, after, seek);
                 })
-                .thenApply(after -> result(group, before, after, order)));
+                .thenApply(after -> result(group, before, after, seek)));
     }
 
     private static void requireRead(HttpRequest request, String topic) {
@@ -88,7 +88,7 @@ final class GroupSeeks {
         return service.<Described>ask(coordinator(group), replyTo -> new GroupsResponder.DescribeGroup(group, replyTo))
                 .handle((described, late) -> {
                     if (described == null || described.error() != Errors.NONE) {
-                        throw notNow(group);
+                        throw coordinatorUnavailable(group);
                     }
                     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
                     GroupViews.Group found = described.group();
@@ -104,31 +104,31 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> target(
-            Visitor visitor, String group, SortedMap<TopicPartition, Long> before, SeekRequest order) {
-        StartPosition to = order.to();
+            Visitor visitor, String group, SortedMap<TopicPartition, Long> before, SeekRequest seek) {
+        StartPosition to = seek.to();
         if (to == null) {
-            String other = String.valueOf(order.toGroup());
+            String other = String.valueOf(seek.toGroup());
             return committed(visitor, other).thenApply(offsets -> {
-                offsets.keySet().removeIf(partition -> !order.isOf(partition));
+                offsets.keySet().removeIf(partition -> !seek.covers(partition));
                 requireSome(other, offsets.keySet());
                 return offsets;
             });
         }
-        Set<TopicPartition> partitions = order.isOfAll() ? before.keySet() : named(order);
+        Set<TopicPartition> partitions = seek.coversAll() ? before.keySet() : namedPartitions(seek);
         requireSome(group, partitions);
-        return located(partitions, to);
+        return resolveOffsets(partitions, to);
     }
 
-    private Set<TopicPartition> named(SeekRequest order) {
+    private Set<TopicPartition> namedPartitions(SeekRequest seek) {
         Set<TopicPartition> named = new TreeSet<>();
-        for (String name : order.topics()) {
+        for (String name : seek.topics()) {
             TopicImage topic = cluster.image().topic(name);
             if (topic == null) {
                 throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
             }
             topic.partitions().forEach(partition -> named.add(new TopicPartition(name, partition.partition())));
         }
-        for (TopicPartition at : order.partitions()) {
+        for (TopicPartition at : seek.partitions()) {
             TopicImage topic = cluster.image().topic(at.topic());
             if (topic == null || topic.partition(at.partition()) == null) {
                 throw new Refusal(StatusCodes.NOT_FOUND, "There is no partition '" + at + "'.");
@@ -150,7 +150,8 @@ final class GroupSeeks {
         }
     }
 
-    private CompletionStage<SortedMap<TopicPartition, Long>> located(Set<TopicPartition> partitions, StartPosition to) {
+    private CompletionStage<SortedMap<TopicPartition, Long>> resolveOffsets(
+            Set<TopicPartition> partitions, StartPosition to) {
         for (TopicPartition partition : partitions) {
             if (cluster.leader(partition.topic(), partition.partition()) == null) {
                 throw unknownExtent(partition);
@@ -170,9 +171,9 @@ final class GroupSeeks {
         });
     }
 
-    private CompletionStage<SortedMap<TopicPartition, Long>> stored(
-            String group, SortedMap<TopicPartition, Long> offsets, SeekRequest order) {
-        if (order.dryRun()) {
+    private CompletionStage<SortedMap<TopicPartition, Long>> commitUnlessDryRun(
+            String group, SortedMap<TopicPartition, Long> offsets, SeekRequest seek) {
+        if (seek.dryRun()) {
             return CompletableFuture.completedFuture(offsets);
         }
         List<GroupsResponder.Position> positions = new ArrayList<>();
@@ -189,7 +190,7 @@ final class GroupSeeks {
     private BrokerId coordinator(String group) {
         Leader coordinator = responders.coordinator(group);
         if (coordinator == null) {
-            throw notNow(group);
+            throw coordinatorUnavailable(group);
         }
         return coordinator.broker();
     }
@@ -216,17 +217,17 @@ final class GroupSeeks {
                     + "' has members: stop them first.";
             case GROUP_ID_NOT_FOUND -> "There is no group '" + group + "'.";
             case INVALID_COMMIT_OFFSET_SIZE -> "The request is too large for one write. Name fewer topics.";
-            case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE -> silent(group);
+            case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE -> noResponseMessage(group);
             case REQUEST_TIMED_OUT -> "The outcome is unknown: " + error.message();
             default -> error.message();
         };
     }
 
-    private static Refusal notNow(String group) {
-        return new Refusal(StatusCodes.SERVICE_UNAVAILABLE, silent(group));
+    private static Refusal coordinatorUnavailable(String group) {
+        return new Refusal(StatusCodes.SERVICE_UNAVAILABLE, noResponseMessage(group));
     }
 
-    private static String silent(String group) {
+    private static String noResponseMessage(String group) {
         return "The coordinator of '" + group + "' does not respond. Try again.";
     }
 
@@ -239,10 +240,10 @@ final class GroupSeeks {
             String group,
             SortedMap<TopicPartition, Long> before,
             SortedMap<TopicPartition, Long> after,
-            SeekRequest order) {
+            SeekRequest seek) {
         return new GroupViews.Sought(
                 group,
-                order.dryRun(),
+                seek.dryRun(),
                 after.entrySet().stream()
                         .map(to -> new GroupViews.OffsetMove(
                                 to.getKey().topic(), to.getKey().partition(), before.get(to.getKey()), to.getValue()))

@@ -47,7 +47,7 @@ public final class GroupViews {
             @Nullable Long end,
             @Nullable Long lagRecords,
             @Nullable Double lagSeconds) {
-        GroupOffset behind(Lag lag) {
+        GroupOffset withLag(Lag lag) {
             return new GroupOffset(topic, partition, committed, metadata, lag.end(), lag.records(), lag.seconds());
         }
     }

@@ -93,13 +93,13 @@ public final class GroupsApi implements Subject {
     /** With {@code {"to":"start"}}, for example, as {@code barnabas group seek} sends it. */
     private Route seek(HttpRequest request, String group) {
         return new JsonPost(SeekRequest.FIELDS).route(request, body -> {
-            SeekRequest order;
+            SeekRequest seek;
             try {
-                order = SeekRequest.parse(body);
+                seek = SeekRequest.parse(body);
             } catch (IllegalArgumentException e) {
                 return Json.refuse(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
             }
-            return seeks.seek(request, group, order).thenApply(Json::ok);
+            return seeks.seek(request, group, seek).thenApply(Json::ok);
         });
     }
 }

@@ -83,17 +83,17 @@ public final class GroupsReader {
                 .thenApplyAsync(
                         views -> views.groups().stream()
                                 .map(GroupsReader::view)
-                                .map(this::measured)
+                                .map(this::withLags)
                                 .toList(),
                         blocking);
     }
 
     /** Without a commit, a partition has no lag here: its old records would fire alerts for a group that skips them. */
-    private GroupViews.Group measured(GroupViews.Group group) {
+    private GroupViews.Group withLags(GroupViews.Group group) {
         return group.with(group.offsets().stream()
                 .map(offset -> offset.committed() < 0
                         ? offset
-                        : offset.behind(lag(offset.topic(), offset.partition(), offset.committed())))
+                        : offset.withLag(lag(offset.topic(), offset.partition(), offset.committed())))
                 .toList());
     }
 

@@ -98,11 +98,11 @@ record SeekRequest(
     }
 
     /** Whether the request names no topic and no partition. */
-    boolean isOfAll() {
+    boolean coversAll() {
         return topics.isEmpty() && partitions.isEmpty();
     }
 
-    boolean isOf(TopicPartition partition) {
-        return isOfAll() || topics.contains(partition.topic()) || partitions.contains(partition);
+    boolean covers(TopicPartition partition) {
+        return coversAll() || topics.contains(partition.topic()) || partitions.contains(partition);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NamedPage<T>(List<T> items, boolean incomplete, @Nullable String next) {
     /** A page ends after about this many characters of names, because it must fit into one message between brokers. */
-    private static final int CHARACTERS = 256 * 1024;
+    private static final int NAME_CHARS_MAX = 256 * 1024;
 
     /** The first {@code limit} items after the name {@code after}. */
     public static <T> NamedPage<T> of(Collection<T> all, Function<T, String> name, int limit, String after) {
@@ -28,7 +28,7 @@ public record NamedPage<T>(List<T> items, boolean incomplete, @Nullable String n
         List<T> page = new ArrayList<>();
         int characters = 0;
         for (T item : rest) {
-            if (page.size() == limit || characters > CHARACTERS) {
+            if (page.size() == limit || characters > NAME_CHARS_MAX) {
                 break;
             }
             characters += name.apply(item).length();

@@ -32,7 +32,7 @@ public final class StreamSlots {
      * Takes a place for a stream. Empty if all places are taken. The source can run only once, and fails if it begins
      * too late.
      */
-    public <T> Optional<Source<T, NotUsed>> hold(Creator<Source<T, NotUsed>> source) {
+    public <T> Optional<Source<T, NotUsed>> tryReserve(Creator<Source<T, NotUsed>> source) {
         if (!free.tryAcquire()) {
             return Optional.empty();
         }

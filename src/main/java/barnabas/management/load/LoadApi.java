@@ -102,18 +102,18 @@ public final class LoadApi implements Subject {
     private CompletionStage<LoadViews.BrokerLoad> loadOf(BrokerId broker) {
         long askedNanos = System.nanoTime();
         return load.ask(broker, LoadResponder.Ask::new)
-                .thenApply(report -> timed(broker, report, System.nanoTime() - askedNanos));
+                .thenApply(report -> withClockSkew(broker, report, System.nanoTime() - askedNanos));
     }
 
     /**
      * The other broker read its clock at some moment between the question and the answer. The middle is assumed, so the
      * error is at most half of that time.
      */
-    private LoadViews.BrokerLoad timed(BrokerId broker, LoadResponder.Report report, long tookNanos) {
+    private LoadViews.BrokerLoad withClockSkew(BrokerId broker, LoadResponder.Report report, long tookNanos) {
         if (broker.equals(cluster.self())) {
             return report.load();
         }
         double half = tookNanos / (2 * NANOS_PER_MS);
-        return report.load().ahead(report.timeMs() + half - System.currentTimeMillis(), half);
+        return report.load().withClockSkew(report.timeMs() + half - System.currentTimeMillis(), half);
     }
 }

@@ -44,7 +44,7 @@ final class LoadViews {
             List<TopicLoad> topics,
             List<GroupLoad> groups,
             @Nullable String clockDoubt) {
-        BrokerLoad ahead(double ms, double within) {
+        BrokerLoad withClockSkew(double ms, double within) {
             return new BrokerLoad(
                     broker,
                     upMs,

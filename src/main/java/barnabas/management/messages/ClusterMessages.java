@@ -73,13 +73,13 @@ final class ClusterMessages {
     CompletionStage<List<MessageViews.Message>> withOutcomes(TopicImage topic, List<MessageViews.Message> messages) {
         boolean allAnswer = cluster.image().featureLevel() >= MessagesResponder.OUTCOMES_LEVEL;
         Map<BrokerId, Map<Integer, Transactional>> questions = new HashMap<>();
-        for (int place = 0; place < messages.size(); place++) {
-            MessageViews.Message message = messages.get(place);
+        for (int index = 0; index < messages.size(); index++) {
+            MessageViews.Message message = messages.get(index);
             BrokerId broker = allAnswer ? reader(topic, message.partition()) : cluster.self();
             if (message.producerId() != null && broker != null) {
                 questions
                         .computeIfAbsent(broker, first -> new LinkedHashMap<>())
-                        .put(place, new Transactional(message.partition(), message.offset(), message.producerId()));
+                        .put(index, new Transactional(message.partition(), message.offset(), message.producerId()));
             }
         }
         return Answers.of(
@@ -99,7 +99,7 @@ final class ClusterMessages {
                         questions
                                 .getOrDefault(broker, Map.of())
                                 .keySet()
-                                .forEach(place -> all.set(place, all.get(place).in(outcomes.next())));
+                                .forEach(place -> all.set(place, all.get(place).withOutcome(outcomes.next())));
                     });
                     return all;
                 });
@@ -124,7 +124,7 @@ final class ClusterMessages {
                             .toList();
                     ByteBuffer all =
                             ByteBuffer.allocate(first.size()).put(first.bytes().duplicate());
-                    return complete(broker, topic, only, all)
+                    return readRest(broker, topic, only, all)
                             .thenApply(isWhole -> isWhole
                                     ? List.of(new Part(
                                             first.partition(), first.error(), first.start(), first.size(), all.flip()))
@@ -133,7 +133,7 @@ final class ClusterMessages {
     }
 
     /** Requests the rest of a batch that is larger than an answer. Returns false if a compaction has replaced it. */
-    private CompletionStage<Boolean> complete(BrokerId broker, String topic, List<Position> only, ByteBuffer all) {
+    private CompletionStage<Boolean> readRest(BrokerId broker, String topic, List<Position> only, ByteBuffer all) {
         return service.<Batches>ask(broker, replyTo -> new MessagesResponder.Read(topic, only, all.position(), replyTo))
                 .thenCompose(batches -> {
                     Part next =
@@ -143,7 +143,7 @@ final class ClusterMessages {
                     }
                     all.put(next.bytes().duplicate());
                     return all.hasRemaining()
-                            ? complete(broker, topic, only, all)
+                            ? readRest(broker, topic, only, all)
                             : CompletableFuture.completedFuture(true);
                 });
     }

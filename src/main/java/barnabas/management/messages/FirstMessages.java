@@ -32,7 +32,7 @@ final class FirstMessages implements Gathering {
         this.filter = query.filter().toLowerCase(Locale.ROOT);
         logs.forEach((partition, log) -> {
             unread.add(partition);
-            isReadTo(partition, log.nearest(query.from()));
+            advanceTo(partition, log.clamp(query.from()));
         });
     }
 
@@ -55,40 +55,36 @@ final class FirstMessages implements Gathering {
                 found.add(message);
                 givenBytes += RecordViews.size(message, query.bytes());
             }
-            isReadTo(record.partition(), record.offset() + 1);
+            advanceTo(record.partition(), record.offset() + 1);
         }
-        return ended().equals("time");
+        return endReason().equals("time");
     }
 
     @Override
-    public boolean isReadTo(int partition, long offset) {
+    public boolean advanceTo(int partition, long offset) {
         Log log = Objects.requireNonNull(logs.get(partition));
-        next.put(partition, log.nearest(offset));
+        next.put(partition, log.clamp(offset));
         if (offset >= log.end()) {
             unread.remove(partition);
         }
         return offset >= log.end();
     }
 
-    private String ended() {
+    private String endReason() {
         if (unread.isEmpty()) {
             return "end";
         } else if (found.size() >= query.limit()) {
             return "limit";
         }
-        return scannedBytes >= SCANNED_BYTES_MAX || givenBytes >= GIVEN_BYTES_MAX ? "bytes" : "time";
+        return scannedBytes >= SCANNED_BYTES_MAX || givenBytes >= RESPONSE_BYTES_MAX ? "bytes" : "time";
     }
 
     @Override
     public MessageViews.Messages result(List<Integer> leaderless) {
         List<MessageViews.Reach> reached = new ArrayList<>();
         logs.forEach((partition, log) -> reached.add(new MessageViews.Reach(
-                partition,
-                log.start(),
-                log.end(),
-                log.nearest(query.from()),
-                next.getOrDefault(partition, log.end()))));
+                partition, log.start(), log.end(), log.clamp(query.from()), next.getOrDefault(partition, log.end()))));
         return new MessageViews.Messages(
-                found.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, ended());
+                found.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, endReason());
     }
 }

@@ -13,7 +13,7 @@ interface Gathering {
     long SCANNED_BYTES_MAX = 32 << 20;
 
     /** About how many bytes of keys, values and headers one response contains. */
-    long GIVEN_BYTES_MAX = 4 << 20;
+    long RESPONSE_BYTES_MAX = 4 << 20;
 
     Comparator<MessageViews.Message> BY_TIME = Comparator.comparingLong(MessageViews.Message::timestampMs)
             .thenComparingInt(MessageViews.Message::partition)
@@ -21,7 +21,7 @@ interface Gathering {
 
     /** The start and end offsets of a partition's log. */
     record Log(long start, long end) {
-        long nearest(long offset) {
+        long clamp(long offset) {
             return Math.min(Math.max(offset, start), end);
         }
     }
@@ -41,7 +41,7 @@ interface Gathering {
      * Everything before this offset was read. Returns whether that is all of the partition in this round. The last
      * offsets may have no record, because of a marker, a compaction or an election.
      */
-    boolean isReadTo(int partition, long offset);
+    boolean advanceTo(int partition, long offset);
 
     /** The messages in order of time, across all partitions. */
     MessageViews.Messages result(List<Integer> leaderless);

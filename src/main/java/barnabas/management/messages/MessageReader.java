@@ -43,7 +43,7 @@ final class MessageReader {
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(10);
 
     /** The pause before a leader is asked again that had no answer or nothing new. */
-    private static final Duration AGAIN_AFTER = Duration.ofMillis(100);
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(100);
 
     private static final Duration FOLLOWED_EVERY = Duration.ofMillis(500);
 
@@ -61,12 +61,12 @@ final class MessageReader {
 
     CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query) {
         Chosen chosen = chosen(topic, query.partition());
-        return extents(topic, chosen.led(), in(OFFSETS_WITHIN)).thenCompose(extents -> {
+        return extents(topic, chosen.led(), deadlineAfter(OFFSETS_WITHIN)).thenCompose(extents -> {
             Map<Integer, Gathering.Log> logs = new HashMap<>();
             extents.forEach(
                     (partition, extent) -> logs.put(partition, new Gathering.Log(extent.start(), extent.end())));
             Gathering gathering = Gathering.of(query, logs);
-            return gather(topic, gathering.nextRound(), gathering, in(READ_WITHIN))
+            return gather(topic, gathering.nextRound(), gathering, deadlineAfter(READ_WITHIN))
                     .thenCompose(done -> {
                         MessageViews.Messages found = gathering.result(chosen.leaderless());
                         return withOutcomes(topic, found.messages())
@@ -113,7 +113,7 @@ final class MessageReader {
             if (isOver(untilNanos)) {
                 throw unreadable(topic, left.get(0));
             }
-            return after(AGAIN_AFTER, () -> extents(topic, left, untilNanos)).thenApply(more -> {
+            return after(RETRY_BACKOFF, () -> extents(topic, left, untilNanos)).thenApply(more -> {
                 known.putAll(more);
                 return known;
             });
@@ -142,15 +142,15 @@ final class MessageReader {
                     if (!gathering.add(read)) {
                         return CompletableFuture.completedFuture(Done.getInstance());
                     }
-                    isRead = gathering.isReadTo(part.partition(), read.record().offset() + 1);
+                    isRead = gathering.advanceTo(part.partition(), read.record().offset() + 1);
                 }
             }
-            next.entrySet().removeIf(position -> gathering.isReadTo(position.getKey(), position.getValue()));
+            next.entrySet().removeIf(position -> gathering.advanceTo(position.getKey(), position.getValue()));
             if (next.isEmpty()) {
                 return gather(topic, gathering.nextRound(), gathering, untilNanos);
             }
             return next.equals(from)
-                    ? after(AGAIN_AFTER, () -> gather(topic, next, gathering, untilNanos))
+                    ? after(RETRY_BACKOFF, () -> gather(topic, next, gathering, untilNanos))
                     : gather(topic, next, gathering, untilNanos);
         });
     }
@@ -174,7 +174,7 @@ final class MessageReader {
     /** New records, from now on. The stream ends when it is cancelled or the topic is deleted. */
     Source<ReadRecord, NotUsed> follow(TopicImage topic, int partition) {
         return Source.completionStageSource(
-                        extents(topic, chosen(topic, partition).led(), in(OFFSETS_WITHIN))
+                        extents(topic, chosen(topic, partition).led(), deadlineAfter(OFFSETS_WITHIN))
                                 .thenApply(extents -> {
                                     Map<Integer, Long> ends = new LinkedHashMap<>();
                                     extents.forEach((number, extent) -> ends.put(number, extent.end()));
@@ -202,7 +202,7 @@ final class MessageReader {
 
     /** Writes a record, and returns its position when it is acknowledged. */
     CompletionStage<MessageViews.Produced> write(TopicImage topic, ProducerRecord<byte[], byte[]> record) {
-        return write(topic, partition(topic, record), record, in(WRITTEN_WITHIN));
+        return write(topic, partition(topic, record), record, deadlineAfter(WRITTEN_WITHIN));
     }
 
     /** Chooses the same partition for a key as Kafka's clients do. */
@@ -227,15 +227,15 @@ final class MessageReader {
                         return CompletableFuture.completedFuture(
                                 new MessageViews.Produced(partition, written.offset()));
                     }
-                    if (isNotWritten(written.error()) && !isOver(untilNanos)) {
-                        return after(AGAIN_AFTER, () -> write(topic, partition, record, untilNanos));
+                    if (isSafeToRetry(written.error()) && !isOver(untilNanos)) {
+                        return after(RETRY_BACKOFF, () -> write(topic, partition, record, untilNanos));
                     }
                     throw refused(topic, partition, written);
                 });
     }
 
     /** Whether another attempt cannot write the record twice, and may succeed. */
-    private static boolean isNotWritten(Errors error) {
+    private static boolean isSafeToRetry(Errors error) {
         return error == Errors.LEADER_NOT_AVAILABLE
                 || error == Errors.NOT_LEADER_OR_FOLLOWER
                 || error == Errors.NOT_ENOUGH_REPLICAS;
@@ -260,7 +260,7 @@ final class MessageReader {
         return builder.build().slice();
     }
 
-    private static long in(Duration time) {
+    private static long deadlineAfter(Duration time) {
         return System.nanoTime() + time.toNanos();
     }
 

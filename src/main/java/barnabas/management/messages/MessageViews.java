@@ -34,7 +34,7 @@ final class MessageViews {
             List<Header> headers,
             @Nullable Long producerId,
             @Nullable String transaction) {
-        Message in(String outcome) {
+        Message withOutcome(String outcome) {
             return new Message(partition, offset, timestampMs, key, value, headers, producerId, outcome);
         }
     }

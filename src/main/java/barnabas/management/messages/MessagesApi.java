@@ -68,7 +68,7 @@ public final class MessagesApi implements Subject {
 
     private static final Duration TAIL_EVERY = Duration.ofMillis(500);
     private static final Duration HEARTBEAT_AFTER = Duration.ofSeconds(10);
-    private static final String SHAPE =
+    private static final String BAD_BODY_MESSAGE =
             "Expected a body like {\"key\":\"k\",\"value\":\"v\",\"headers\":{\"a\":\"b\"},\"partition\":0}."
                     + " Only the value is required, and it may be null.";
 
@@ -142,7 +142,7 @@ public final class MessagesApi implements Subject {
     // following
 
     private Route tail(TopicImage topic, MessagesQuery query) {
-        return tails.hold(() -> events(topic, query))
+        return tails.tryReserve(() -> events(topic, query))
                 .<Route>map(events -> completeOK(events, EventStreamMarshalling.toEventStream()))
                 .orElseGet(() -> complete(Json.failure(
                         StatusCodes.TOO_MANY_REQUESTS,
@@ -154,7 +154,7 @@ public final class MessagesApi implements Subject {
         return reader.follow(topic, query.partition())
                 .filter(read -> RecordViews.matches(read.record(), filter))
                 .map(read -> RecordViews.of(read, query.bytes()))
-                .conflateWithSeed(Pending::new, Pending::and)
+                .conflateWithSeed(Pending::new, Pending::add)
                 .throttle(1, TAIL_EVERY)
                 .mapAsync(1, pending -> reader.withOutcomes(topic, List.copyOf(pending.messages))
                         .thenApply(all -> new MessageViews.Tailed(all, pending.passedOver)))
@@ -171,7 +171,7 @@ public final class MessagesApi implements Subject {
             messages.add(first);
         }
 
-        Pending and(MessageViews.Message message) {
+        Pending add(MessageViews.Message message) {
             messages.add(message);
             if (messages.size() > TAILED_AT_ONCE) {
                 messages.remove(0);
@@ -194,7 +194,7 @@ public final class MessagesApi implements Subject {
                 || !isText(body.path("value"), false)
                 || !(anywhere || (partition.isInt() && partition.asInt() >= 0))
                 || !areHeaders(body.path("headers"))) {
-            return Json.refuse(StatusCodes.BAD_REQUEST, SHAPE);
+            return Json.refuse(StatusCodes.BAD_REQUEST, BAD_BODY_MESSAGE);
         }
         TopicImage topic = cluster.image().topic(name);
         HttpResponse missing = missing(topic, name, anywhere ? -1 : partition.asInt());

@@ -118,7 +118,7 @@ public final class MessagesResponder {
                     return Behaviors.same();
                 })
                 .onMessage(Write.class, write -> {
-                    parts.gate().enter(() -> write(parts, write));
+                    parts.gate().runOrQueue(() -> write(parts, write));
                     return Behaviors.same();
                 })
                 .build();

@@ -68,7 +68,7 @@ final class NewestMessages implements Gathering {
     NewestMessages(MessagesQuery query, Map<Integer, Log> logs) {
         this.query = query;
         this.filter = query.filter().toLowerCase(Locale.ROOT);
-        logs.forEach((partition, log) -> searches.put(partition, new Search(log, log.nearest(query.before()))));
+        logs.forEach((partition, log) -> searches.put(partition, new Search(log, log.clamp(query.before()))));
     }
 
     @Override
@@ -86,13 +86,13 @@ final class NewestMessages implements Gathering {
         complete = open.isEmpty();
         Map<Integer, Long> round = new LinkedHashMap<>();
         if (scannedBytes < SCANNED_BYTES_MAX) {
-            open.forEach((partition, search) -> round.put(partition, begin(search, open.size())));
+            open.forEach((partition, search) -> round.put(partition, planNextRange(search, open.size())));
         }
         return round;
     }
 
     /** A stretch that the limit of bytes cuts short is in vain, so it has half of what is left at most. */
-    private long begin(Search search, int partitions) {
+    private long planNextRange(Search search, int partitions) {
         long recordBytes = Math.max(1, scannedBytes / Math.max(1, scanned));
         long affordable = (SCANNED_BYTES_MAX - scannedBytes) / 2 / recordBytes / partitions;
         long wanted = search.stretchLength * GROWTH;
@@ -123,12 +123,12 @@ final class NewestMessages implements Gathering {
                 search.dropped = true;
             }
         }
-        isReadTo(record.partition(), record.offset() + 1);
+        advanceTo(record.partition(), record.offset() + 1);
         return scannedBytes < SCANNED_BYTES_MAX;
     }
 
     @Override
-    public boolean isReadTo(int partition, long offset) {
+    public boolean advanceTo(int partition, long offset) {
         Search search = Objects.requireNonNull(searches.get(partition));
         if (offset >= search.searchedFrom && search.stretchFrom < search.searchedFrom) {
             search.searchedFrom = search.dropped ? search.partial.getLast().offset() : search.stretchFrom;
@@ -148,7 +148,7 @@ final class NewestMessages implements Gathering {
                 .forEach(search -> heads.add(new Head(search, 0)));
         List<MessageViews.Message> newest = new ArrayList<>();
         long bytes = 0;
-        while (!heads.isEmpty() && newest.size() < query.limit() && bytes < GIVEN_BYTES_MAX) {
+        while (!heads.isEmpty() && newest.size() < query.limit() && bytes < RESPONSE_BYTES_MAX) {
             Head head = heads.remove();
             newest.add(head.message());
             bytes += RecordViews.size(head.message(), query.bytes());
@@ -164,7 +164,7 @@ final class NewestMessages implements Gathering {
                 || newest.stream()
                                 .mapToLong(message -> RecordViews.size(message, query.bytes()))
                                 .sum()
-                        >= GIVEN_BYTES_MAX;
+                        >= RESPONSE_BYTES_MAX;
     }
 
     /** In each partition, the response has all matches from {@code from} on, so that the next one can end there. */
@@ -181,10 +181,10 @@ final class NewestMessages implements Gathering {
             reached.add(new MessageViews.Reach(partition, search.log.start(), search.log.end(), from, search.end));
         });
         return new MessageViews.Messages(
-                newest.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, ended(newest, reached));
+                newest.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, endReason(newest, reached));
     }
 
-    private String ended(List<MessageViews.Message> newest, List<MessageViews.Reach> reached) {
+    private String endReason(List<MessageViews.Message> newest, List<MessageViews.Reach> reached) {
         if (reached.stream().allMatch(reach -> reach.from() == reach.start())) {
             return "end";
         } else if (complete) {

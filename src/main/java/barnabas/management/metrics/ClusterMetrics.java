@@ -42,7 +42,7 @@ record ClusterMetrics(
 
     void add(Families families) {
         MetadataImage image = cluster.image();
-        brokers(families, image);
+        addBrokerGauges(families, image);
         PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
         Totals totals = new Totals();
         for (TopicImage topic : image.topics().values()) {
@@ -60,7 +60,7 @@ record ClusterMetrics(
         add(families, image, totals);
     }
 
-    private void brokers(Families families, MetadataImage image) {
+    private void addBrokerGauges(Families families, MetadataImage image) {
         List<BrokerImage> alive = image.brokers().values().stream()
                 .filter(broker -> cluster.leaders().isAlive(broker.id()))
                 .toList();
@@ -92,18 +92,18 @@ record ClusterMetrics(
         if (replica != null) {
             totals.here++;
             totals.damaged += replica.damaged() ? 1 : 0;
-            ofReplica(families, replica, labels);
+            addReplicaGauges(families, replica, labels);
         }
         if (leader != null && leader.broker().equals(cluster.self())) {
             totals.led++;
             totals.underReplicated += status.isUnderReplicated(partition) ? 1 : 0;
             totals.underMinIsr += status.inSync().size() < minInSync ? 1 : 0;
-            ofLeader(families, leader, status, partition, labels);
-            ofInSync(families, status.inSync().size(), minInSync, labels);
+            addLeaderGauges(families, leader, status, partition, labels);
+            addMinIsrGauges(families, status.inSync().size(), minInSync, labels);
         }
     }
 
-    private static void ofReplica(Families families, Replica replica, Labels labels) {
+    private static void addReplicaGauges(Families families, Replica replica, Labels labels) {
         Replica.Snapshot snapshot = replica.snapshot();
         families.gauge("kafka_log_log_size", "Bytes of the log on this broker.", replica.sizeBytes(), labels);
         families.gauge("kafka_log_log_logstartoffset", "First offset.", snapshot.logStartOffset(), labels);
@@ -121,7 +121,7 @@ record ClusterMetrics(
         }
     }
 
-    private static void ofLeader(
+    private static void addLeaderGauges(
             Families families, Leader leader, PartitionStatus status, PartitionImage partition, Labels labels) {
         int replicas = partition.replicas().size();
         int inSync = status.inSync().size();
@@ -149,7 +149,7 @@ record ClusterMetrics(
                 labels);
     }
 
-    private static void ofInSync(Families families, int inSync, int minInSync, Labels labels) {
+    private static void addMinIsrGauges(Families families, int inSync, int minInSync, Labels labels) {
         families.gauge(
                 "kafka_cluster_partition_underminisr",
                 "1 if fewer than min.insync.replicas are in sync, so that acks=all is refused.",

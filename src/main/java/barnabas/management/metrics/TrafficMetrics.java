@@ -32,15 +32,15 @@ record TrafficMetrics(Meters meters) {
         for (ApiKeys api : ApiKeys.values()) {
             RequestMeter meter = meters.request(api);
             if (Arrays.stream(meter.latencies().counts()).sum() > 0) {
-                requests(families, api.name, meter);
+                addRequestMetrics(families, api.name, meter);
             }
         }
         for (Map.Entry<String, TopicMeter> topic : meters.topics().entrySet()) {
-            topic(families, topic.getKey(), topic.getValue());
+            addTopicMetrics(families, topic.getKey(), topic.getValue());
         }
     }
 
-    private static void requests(Families families, String api, RequestMeter meter) {
+    private static void addRequestMetrics(Families families, String api, RequestMeter meter) {
         families.histogram(
                 "barnabas_request_seconds",
                 "Time from a request's arrival to its response. For fetches it includes the wait for records.",
@@ -57,7 +57,7 @@ record TrafficMetrics(Meters meters) {
                 api);
     }
 
-    private static void topic(Families families, String topic, TopicMeter meter) {
+    private static void addTopicMetrics(Families families, String topic, TopicMeter meter) {
         String kafka = "kafka_server_brokertopicmetrics_";
         families.counter(kafka + "messagesin", "Records written.", meter.messagesIn(), TOPIC, topic);
         families.counter(kafka + "bytesin", "Bytes of batches written.", meter.bytesIn(), TOPIC, topic);

@@ -41,7 +41,7 @@ final class TransactionMetrics {
 
     /** @param open the open transactions that this broker coordinates */
     void add(Families families, List<TransactionView> open) {
-        coordinated(families);
+        addCoordinatorMetrics(families);
         families.gauge("barnabas_transactions_open", "Open transactions that this broker coordinates.", open.size());
         oldest(open, System.currentTimeMillis())
                 .forEach((topic, ageMs) -> families.gauge(
@@ -50,7 +50,7 @@ final class TransactionMetrics {
                         ageMs / 1000.0,
                         "topic",
                         topic));
-        ofReaders(families);
+        addLsoMetrics(families);
     }
 
     private static Map<String, Long> oldest(List<TransactionView> open, long nowMs) {
@@ -62,7 +62,7 @@ final class TransactionMetrics {
         return ages;
     }
 
-    private void ofReaders(Families families) {
+    private void addLsoMetrics(Families families) {
         Map<TopicPartition, Standstill> behind = new HashMap<>();
         Map<String, Long> undecided = new TreeMap<>();
         for (Replica replica : replicas.all()) {
@@ -76,7 +76,7 @@ final class TransactionMetrics {
         families.gauge(
                 "kafka_server_replicamanager_partitionswithlatetransactionscount",
                 "Partitions that this broker leads with a transaction that is open for longer than any timeout allows.",
-                late(behind));
+                updateAndCountLate(behind));
         undecided.forEach((topic, records) -> families.gauge(
                 "barnabas_transaction_undecided_records",
                 "Records between the last stable offsets and the high watermarks, by topic.",
@@ -89,7 +89,7 @@ final class TransactionMetrics {
      * The number of partitions whose last stable offset stands still for too long. Timestamps of records would not show
      * that, because clients choose them.
      */
-    private synchronized long late(Map<TopicPartition, Standstill> behind) {
+    private synchronized long updateAndCountLate(Map<TopicPartition, Standstill> behind) {
         behind.replaceAll((partition, now) -> {
             Standstill before = standstills.get(partition);
             return before != null && before.offset() == now.offset() ? before : now;
@@ -101,12 +101,12 @@ final class TransactionMetrics {
                 .count();
     }
 
-    private void coordinated(Families families) {
+    private void addCoordinatorMetrics(Families families) {
         families.counter("barnabas_transactions_begun", "Transactions begun.", meter.begunCount());
         families.counter("barnabas_transactions_committed", "Transactions committed.", meter.committedCount());
-        aborted(families, "producer", meter.abortedCount());
-        aborted(families, "timeout", meter.timedOutCount());
-        aborted(families, "fenced", meter.fencedCount());
+        addAbortCounter(families, "producer", meter.abortedCount());
+        addAbortCounter(families, "timeout", meter.timedOutCount());
+        addAbortCounter(families, "fenced", meter.fencedCount());
         families.histogram(
                 "barnabas_transaction_end_seconds",
                 "Time from the decision on a transaction until all of its partitions have recorded it.",
@@ -129,7 +129,7 @@ final class TransactionMetrics {
                 meter.loadMaxMs());
     }
 
-    private static void aborted(Families families, String cause, long count) {
+    private static void addAbortCounter(Families families, String cause, long count) {
         families.counter("barnabas_transactions_aborted", "Transactions aborted, by cause.", count, "cause", cause);
     }
 }

@@ -37,15 +37,15 @@ record LeaderRoute(MetadataCache metadata, Transfers transfers) {
                     StatusCodes.BAD_REQUEST, "The body must name the new leader, for example {\"broker\":2}.");
         }
         TopicImage topic = metadata.image().topic(name);
-        PartitionImage places = topic == null ? null : topic.partition(partition);
-        if (topic == null || places == null) {
+        PartitionImage assignment = topic == null ? null : topic.partition(partition);
+        if (topic == null || assignment == null) {
             return Json.refuse(StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.");
         }
-        if (!places.replicas().contains(new BrokerId(to))) {
+        if (!assignment.replicas().contains(new BrokerId(to))) {
             return Json.refuse(
                     StatusCodes.CONFLICT,
                     "Broker " + to + " has no replica of this partition. Its replicas are on brokers "
-                            + places.replicas() + ".");
+                            + assignment.replicas() + ".");
         }
         PartitionId id = new PartitionId(name, partition, topic.id());
         return transfers

@@ -79,7 +79,7 @@ record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> co
         }
         NewTopic topic =
                 new NewTopic(name, partitions.asInt(-1), factor.asInt(-1), Map.of(), configs(body.path(CONFIGS)));
-        return asked(controller ->
+        return askController(controller ->
                 controller.createTopics(List.of(topic), false, TIMEOUT).thenApply(created -> created(created.get(0))));
     }
 
@@ -116,7 +116,7 @@ record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> co
         if (topic == null) {
             return Json.refuse(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
         }
-        return asked(controller -> controller
+        return askController(controller -> controller
                 .deleteTopics(List.of(topic.id()), TIMEOUT)
                 .thenApply(outcomes -> done(outcomes.get(0), new TopicViews.Deleted(name))));
     }
@@ -135,12 +135,12 @@ record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> co
                     StatusCodes.BAD_REQUEST,
                     "The body must list the brokers for the replicas, for example {\"replicas\":[1,2,3]}.");
         }
-        return asked(controller -> controller
+        return askController(controller -> controller
                 .alterReassignments(List.of(new Reassignment(name, partition, replicas)), true, TIMEOUT)
                 .thenApply(outcomes -> done(outcomes.get(0), new TopicViews.Moving(BrokerId.numbers(replicas)))));
     }
 
-    private CompletionStage<HttpResponse> asked(Function<ControllerApi, CompletionStage<HttpResponse>> what) {
+    private CompletionStage<HttpResponse> askController(Function<ControllerApi, CompletionStage<HttpResponse>> what) {
         ControllerApi controller = controllerApi.get();
         return controller == null
                 ? Json.refuse(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.")

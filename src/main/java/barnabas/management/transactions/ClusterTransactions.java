@@ -76,7 +76,7 @@ final class ClusterTransactions {
                         coordinator(id), replyTo -> new TransactionsResponder.DescribeTransaction(id, replyTo))
                 .handle((described, late) -> {
                     if (described == null || described.error() != Errors.NONE) {
-                        throw silent(id);
+                        throw coordinatorUnavailable(id);
                     }
                     TransactionViews.Transaction transaction = described.transaction();
                     if (transaction == null) {
@@ -88,7 +88,7 @@ final class ClusterTransactions {
 
     /** Aborts the id's open transaction, and fences its producer. Fails with a {@link Refusal}. */
     CompletionStage<TransactionViews.AbortedTransaction> abort(String id) {
-        return service.within(ABORT_MAX)
+        return service.withTimeout(ABORT_MAX)
                 .<Outcome>ask(coordinator(id), replyTo -> new TransactionsResponder.AbortTransaction(id, replyTo))
                 .handle((outcome, late) -> {
                     switch (outcome == null ? Errors.REQUEST_TIMED_OUT : outcome.error()) {
@@ -99,8 +99,9 @@ final class ClusterTransactions {
                         case INVALID_TXN_STATE -> throw new Refusal(
                                 StatusCodes.CONFLICT,
                                 "The transaction of '" + id + "' has ended, or its end is decided already.");
-                        case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE -> throw silent(
-                                id);
+                        case NOT_COORDINATOR,
+                                COORDINATOR_LOAD_IN_PROGRESS,
+                                COORDINATOR_NOT_AVAILABLE -> throw coordinatorUnavailable(id);
                         case CONCURRENT_TRANSACTIONS -> throw new Refusal(
                                 StatusCodes.SERVICE_UNAVAILABLE,
                                 "The transaction of '" + id + "' is ending, but some of its partitions have not"
@@ -119,7 +120,7 @@ final class ClusterTransactions {
         }
         Leader leader = cluster.leaders().leader(partition);
         if (leader == null) {
-            throw silent(id);
+            throw coordinatorUnavailable(id);
         }
         return leader.broker();
     }
@@ -128,19 +129,19 @@ final class ClusterTransactions {
         return new Refusal(StatusCodes.NOT_FOUND, "There is no transactional id '" + id + "'.");
     }
 
-    private static Refusal silent(String id) {
+    private static Refusal coordinatorUnavailable(String id) {
         return new Refusal(
                 StatusCodes.SERVICE_UNAVAILABLE, "The coordinator of '" + id + "' does not respond. Try again.");
     }
 
     /** The open transactions of a partition. Fails with a {@link Refusal} if its leader cannot be asked. */
-    CompletionStage<TransactionViews.PartitionTransactions> of(String topic, int partition) {
-        return open(topic, partition).thenCompose(first -> {
+    CompletionStage<TransactionViews.PartitionTransactions> openIn(String topic, int partition) {
+        return fetchOpen(topic, partition).thenCompose(first -> {
             if (first.transactions().isEmpty()) {
                 return CompletableFuture.completedFuture(view(first, Map.of(), false));
             }
             return transactions(TransactionFilter.openIn(topic, partition), OPEN_MAX, "")
-                    .thenCompose(page -> joined(topic, partition, first, page));
+                    .thenCompose(page -> withCoordinatorInfo(topic, partition, first, page));
         });
     }
 
@@ -148,17 +149,17 @@ final class ClusterTransactions {
      * Adds what the coordinators know. If they do not know a transaction, it may have ended meanwhile, so the leader is
      * asked again.
      */
-    private CompletionStage<TransactionViews.PartitionTransactions> joined(
+    private CompletionStage<TransactionViews.PartitionTransactions> withCoordinatorInfo(
             String topic, int partition, Open first, NamedPage<TransactionViews.TransactionSummary> page) {
         Map<Long, TransactionViews.TransactionSummary> known = new HashMap<>();
         page.items().forEach(transaction -> known.put(transaction.producerId(), transaction));
         boolean complete = !page.incomplete() && page.next() == null;
         return first.transactions().stream().allMatch(open -> known.containsKey(open.producerId()))
                 ? CompletableFuture.completedFuture(view(first, known, complete))
-                : open(topic, partition).thenApply(second -> view(second.within(first), known, complete));
+                : fetchOpen(topic, partition).thenApply(second -> view(second.intersect(first), known, complete));
     }
 
-    private CompletionStage<Open> open(String name, int partition) {
+    private CompletionStage<Open> fetchOpen(String name, int partition) {
         TopicImage topic = cluster.image().topic(name);
         if (topic == null || topic.partition(partition) == null) {
             throw new Refusal(StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.");

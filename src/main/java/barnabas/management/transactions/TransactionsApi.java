@@ -96,7 +96,7 @@ public final class TransactionsApi implements Subject {
 
     private Route openIn(HttpRequest request, String topic, int partition) {
         return respondLater(
-                transactions.of(topic, partition).thenApply(found -> visibleTo(Visitor.of(request), found)));
+                transactions.openIn(topic, partition).thenApply(found -> visibleTo(Visitor.of(request), found)));
     }
 
     private static TransactionViews.Transaction visibleTo(Visitor visitor, TransactionViews.Transaction transaction) {

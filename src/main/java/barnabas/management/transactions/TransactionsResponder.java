@@ -57,7 +57,7 @@ public final class TransactionsResponder {
     record Open(Errors error, long lastStableOffset, long highWatermark, List<OpenTransaction> transactions)
             implements Answer {
         /** Without the transactions that were not open in {@code earlier}. */
-        Open within(Open earlier) {
+        Open intersect(Open earlier) {
             return new Open(
                     error,
                     lastStableOffset,

@@ -41,14 +41,14 @@ record CertificateReader(Config node, CertificateCache certificates) {
      * @param section the listener's, {@code kafka} for the main one. Each of its settings has a value
      */
     @Nullable PortCertificates ofListener(String section) {
-        if (!read(AccessRows.PROTOCOL.at(section + ".protocol")).endsWith("SSL")) {
+        if (!read(AccessRows.PROTOCOL.withName(section + ".protocol")).endsWith("SSL")) {
             return null;
         }
         TlsRows.Files own = TlsRows.KAFKA.in(section + ".tls");
         TlsRows.Files certificate = isGiven(own.certificate()) ? own : TlsRows.BROKER;
         TlsRows.Files ca = isGiven(own.ca()) ? own : TlsRows.BROKER;
-        ClientCertificates ofClients =
-                ClientCertificates.valueOf(read(AccessRows.CLIENT_CERTIFICATES.at(section + ".client-certificates"))
+        ClientCertificates ofClients = ClientCertificates.valueOf(
+                read(AccessRows.CLIENT_CERTIFICATES.withName(section + ".client-certificates"))
                         .toUpperCase(Locale.ROOT));
         if (!isGiven(certificate.certificate())) {
             throw own.certificate().invalidValue(node, "TLS needs a certificate");

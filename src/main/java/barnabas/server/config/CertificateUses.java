@@ -15,10 +15,10 @@ import java.util.Optional;
 record CertificateUses(NodeConfig config) {
     /** Throws a {@link ConfigException} if nobody could connect to a port. */
     void declare() {
-        listener("kafka", config.protection(), config.advertised());
+        declareListener("kafka", config.protection(), config.advertised());
         config.listeners()
                 .forEach((name, listener) ->
-                        listener("kafka.listeners." + name, listener.protection(), listener.advertised()));
+                        declareListener("kafka.listeners." + name, listener.protection(), listener.advertised()));
         Tls management = config.tls();
         if (management != null) {
             management.port().files().useForHost(config.management().host());
@@ -64,7 +64,7 @@ record CertificateUses(NodeConfig config) {
                 .toList();
     }
 
-    private void listener(String section, Protection protection, Endpoint advertised) {
+    private void declareListener(String section, Protection protection, Endpoint advertised) {
         PortCertificates port = protection.certificates();
         if (port == null) {
             return;

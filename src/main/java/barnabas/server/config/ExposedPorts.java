@@ -21,10 +21,10 @@ final class ExposedPorts {
     /** One sentence for each exposed port. It says what to do. */
     static List<String> of(NodeConfig config) {
         ExposedPorts ports = new ExposedPorts(config.config().getConfig("barnabas"));
-        ports.kafka("kafka", config.kafka(), config.protection());
+        ports.checkListener("kafka", config.kafka(), config.protection());
         config.listeners()
                 .forEach((name, listener) ->
-                        ports.kafka("kafka.listeners." + name, listener.bind(), listener.protection()));
+                        ports.checkListener("kafka.listeners." + name, listener.bind(), listener.protection()));
         if (config.brokerCertificates() == null) {
             ports.check("cluster", config.clusterBind(), AccessRows.CLUSTER_INSECURE);
             ports.check("replication", config.replicationBind(), AccessRows.CLUSTER_INSECURE);
@@ -35,9 +35,9 @@ final class ExposedPorts {
         return ports.found;
     }
 
-    private void kafka(String section, Endpoint bound, Protection protection) {
+    private void checkListener(String section, Endpoint bound, Protection protection) {
         if (!protection.identifiesClients()) {
-            check(section, bound, AccessRows.KAFKA_INSECURE.at(section + ".insecure"));
+            check(section, bound, AccessRows.KAFKA_INSECURE.withName(section + ".insecure"));
         }
     }
 

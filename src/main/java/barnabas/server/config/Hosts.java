@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class Hosts {
     /** Debian's /etc/hosts gives the machine's own name this address. */
-    private static final String OWN_NAME = "127.0.1.1";
+    private static final String DEBIAN_LOOPBACK = "127.0.1.1";
 
     private Hosts() {}
 
@@ -32,19 +32,20 @@ public final class Hosts {
 
     private static Optional<String> warning(String setting, Endpoint bound, String remedy) {
         try {
-            if (bound.host().equals(OWN_NAME)
-                    || !InetAddress.getByName(bound.host()).getHostAddress().equals(OWN_NAME)) {
+            if (bound.host().equals(DEBIAN_LOOPBACK)
+                    || !InetAddress.getByName(bound.host()).getHostAddress().equals(DEBIAN_LOOPBACK)) {
                 return Optional.empty();
             }
         } catch (UnknownHostException unknown) {
             return Optional.empty();
         }
-        return Optional.of("barnabas." + setting + " is '" + bound.host() + "', which /etc/hosts maps to " + OWN_NAME
-                + ", so no other machine reaches port " + bound.port() + ": correct /etc/hosts, or set " + remedy);
+        return Optional.of("barnabas." + setting + " is '" + bound.host() + "', which /etc/hosts maps to "
+                + DEBIAN_LOOPBACK + ", so no other machine reaches port " + bound.port()
+                + ": correct /etc/hosts, or set " + remedy);
     }
 
     /** Whether this is 0.0.0.0 or ::, where a server can listen but no client can connect. Does not resolve names. */
-    public static boolean isEvery(String host) {
+    public static boolean isWildcard(String host) {
         return host.matches("[0:.]+");
     }
 
@@ -60,7 +61,7 @@ public final class Hosts {
      * Whether a connection to {@code named} reaches a server on this machine that listens on {@code bound}. False for a
      * name that stands for several machines.
      */
-    static boolean isSame(Endpoint named, Endpoint bound) {
+    static boolean reaches(Endpoint named, Endpoint bound) {
         if (named.port() != bound.port()) {
             return false;
         }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Recognizes a {@code server.properties} of Apache Kafka, and says what to write for Barnabas. */
 final class KafkaProperties {
-    private static final List<String> UNMISTAKABLE =
+    private static final List<String> KAFKA_ONLY_KEYS =
             List.of("process.roles", "zookeeper.connect", "listeners", "log.dirs", "node.id", "broker.id");
 
     /** In Kafka, a negative time turns this timeout off. */
@@ -42,7 +42,7 @@ final class KafkaProperties {
         Map<String, String> given = read(content);
         // Our section can follow a quote or the brace of JSON.
         boolean ours = given.keySet().stream().anyMatch(key -> key.matches("\\W*(barnabas.*|\\{.*)"));
-        if (ours || UNMISTAKABLE.stream().noneMatch(given::containsKey)) {
+        if (ours || KAFKA_ONLY_KEYS.stream().noneMatch(given::containsKey)) {
             return Optional.empty();
         }
         KafkaFile file = new KafkaFile(given);

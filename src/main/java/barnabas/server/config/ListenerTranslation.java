@@ -30,18 +30,18 @@ record ListenerTranslation(KafkaFile file, Supplier<String> ownHost) {
     void translate() {
         Map<String, String> protocols = protocols();
         List<Listener> advertised = file.take(ADVERTISED).map(this::parse).orElse(List.of());
-        List<Listener> listeners = forClients();
+        List<Listener> listeners = takeClientListeners();
         SecurityTranslation security = new SecurityTranslation(file);
         for (Listener listener : listeners) {
             String name = listener.name().toLowerCase(Locale.ROOT);
             String section =
                     listener.equals(listeners.get(0)) ? "kafka" : ConfigUtil.joinPath("kafka", "listeners", name);
-            address(section, listener, advertised);
+            writeAddress(section, listener, advertised);
             // Always written, because a further listener would otherwise have the protocol of the main one.
             String protocol = protocols.getOrDefault(listener.name(), listener.name());
             file.write(section + ".protocol", KafkaFile.plain(protocol), "listener " + listener.name());
             if (PROTOCOLS.contains(protocol)) {
-                security.listener(section, name, protocol);
+                security.translateListener(section, name, protocol);
             } else {
                 file.note(PROTOCOL_MAP + " has no protocol for " + listener.name() + ". Set " + section
                         + ".protocol to one of " + PROTOCOLS + ".");
@@ -50,11 +50,11 @@ record ListenerTranslation(KafkaFile file, Supplier<String> ownHost) {
         if (listeners.isEmpty()) {
             file.note("There is no listener for clients. Set kafka.host, kafka.port and kafka.protocol.");
         }
-        security.authorization();
+        security.translateAcls();
     }
 
     /** The first becomes the main one. Clients rarely use the listener of the brokers, so that comes last. */
-    private List<Listener> forClients() {
+    private List<Listener> takeClientListeners() {
         List<String> ofControllers = Stream.of("controller.listener.names", "control.plane.listener.name")
                 .flatMap(key -> file.take(key).stream())
                 .flatMap(names -> names.list().stream())
@@ -77,7 +77,7 @@ record ListenerTranslation(KafkaFile file, Supplier<String> ownHost) {
         return listeners;
     }
 
-    private void address(String section, Listener bound, List<Listener> advertised) {
+    private void writeAddress(String section, Listener bound, List<Listener> advertised) {
         String host = bound.host().isEmpty() ? "0.0.0.0" : bound.host();
         file.write(section + ".host", KafkaFile.quoted(host), LISTENERS);
         file.write(section + ".port", bound.port(), LISTENERS);
@@ -85,7 +85,7 @@ record ListenerTranslation(KafkaFile file, Supplier<String> ownHost) {
                 .filter(other -> other.name().equals(bound.name()))
                 .findFirst();
         String configuredHost = configured.orElse(bound).host();
-        if (configuredHost.isEmpty() || Hosts.isEvery(configuredHost)) {
+        if (configuredHost.isEmpty() || Hosts.isWildcard(configuredHost)) {
             file.write(section + ".advertised-host", KafkaFile.quoted(ownHost.get()), "the name of this machine");
         } else if (configured.isPresent()) {
             file.write(section + ".advertised-host", KafkaFile.quoted(configuredHost), ADVERTISED);

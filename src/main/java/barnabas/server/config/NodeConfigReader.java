@@ -60,7 +60,7 @@ record NodeConfigReader(Config node) {
         Endpoint kafka = endpoint(NodeRows.KAFKA_HOST, NodeRows.KAFKA_PORT);
         Endpoint management = endpoint(ManagementRows.HOST, ManagementRows.PORT);
         Endpoint cluster = endpoint(NodeRows.CLUSTER_HOST, NodeRows.CLUSTER_PORT);
-        if (Hosts.isEvery(cluster.host())) {
+        if (Hosts.isWildcard(cluster.host())) {
             throw invalid(
                     NodeRows.CLUSTER_HOST,
                     "the other brokers connect to this address, and none can connect to '" + cluster.host()
@@ -136,16 +136,17 @@ record NodeConfigReader(Config node) {
             NodeConfigReader listener = new NodeConfigReader(
                     node.withFallback(likeTheMainOne(path)).withFallback(KnownKeys.LISTENER.atPath(path)));
             Endpoint bind = withDefaults(
-                    listener.endpoint(NodeRows.KAFKA_HOST.at(path + ".host"), NodeRows.KAFKA_PORT.at(path + ".port")),
+                    listener.endpoint(
+                            NodeRows.KAFKA_HOST.withName(path + ".host"), NodeRows.KAFKA_PORT.withName(path + ".port")),
                     kafka);
             if (bind.port() == kafka.port()) {
                 throw invalid(
-                        NodeRows.KAFKA_LISTENERS.at(path),
+                        NodeRows.KAFKA_LISTENERS.withName(path),
                         "its port must be set, and differ from that of barnabas.kafka");
             }
             Endpoint configured = listener.endpoint(
-                    NodeRows.KAFKA_ADVERTISED_HOST.at(path + ".advertised-host"),
-                    NodeRows.KAFKA_ADVERTISED_PORT.at(path + ".advertised-port"));
+                    NodeRows.KAFKA_ADVERTISED_HOST.withName(path + ".advertised-host"),
+                    NodeRows.KAFKA_ADVERTISED_PORT.withName(path + ".advertised-port"));
             listeners.put(
                     name,
                     new Listener(
@@ -169,9 +170,9 @@ record NodeConfigReader(Config node) {
     /** The address that clients are told to use. */
     private Endpoint advertised(String path, Endpoint configured, Endpoint bind) {
         Endpoint advertised = withDefaults(configured, bind);
-        if (Hosts.isEvery(advertised.host())) {
+        if (Hosts.isWildcard(advertised.host())) {
             throw invalid(
-                    NodeRows.KAFKA_LISTENERS.at(path),
+                    NodeRows.KAFKA_LISTENERS.withName(path),
                     "no client can connect to '" + advertised.host() + "': set " + path
                             + ".advertised-host to the address where clients reach this broker");
         }
@@ -188,7 +189,7 @@ record NodeConfigReader(Config node) {
                 && (access.user().isEmpty() || access.user().indexOf(':') >= 0)) {
             throw invalid(ManagementRows.USER, "it must be a name without a colon");
         }
-        if (PasswordHash.isOne(access.password())) {
+        if (PasswordHash.isHash(access.password())) {
             requireHash(access.password());
         }
         String host = read(ManagementRows.HOST);
@@ -249,7 +250,7 @@ record NodeConfigReader(Config node) {
         boolean namesItself = seeds.size() == 1
                 && !seeds.get(0).equals(management)
                 && node.getString(DISCOVERY).equals("config")
-                && Hosts.isSame(seeds.get(0), management);
+                && Hosts.reaches(seeds.get(0), management);
         return namesItself ? List.of(management) : seeds;
     }
 
@@ -315,10 +316,10 @@ record NodeConfigReader(Config node) {
                 new TransactionSettings(
                         read(TransactionRows.TIMEOUT_MAX),
                         read(TransactionRows.ID_EXPIRY),
-                        read(TransactionRows.WAIT_MAX),
-                        read(TransactionRows.IDS)),
+                        read(TransactionRows.END_WAIT_MAX),
+                        read(TransactionRows.IDS_MAX)),
                 new TransactionRepair.Settings(
-                        read(TransactionRows.REPAIR),
+                        read(TransactionRows.REPAIR_ENABLED),
                         read(TransactionRows.REPAIR_INTERVAL),
                         read(TransactionRows.TIMEOUT_MAX)));
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 /** Checks whether the broker's addresses can be bound, before anything is created or changed. */
 public final class Ports {
     /** An address to bind, and the setting that it comes from. */
-    public record Wanted(String setting, Endpoint endpoint) {}
+    public record BindAddress(String setting, Endpoint endpoint) {}
 
     private Ports() {}
 
@@ -22,28 +22,30 @@ public final class Ports {
      * The ports must be known BEFORE they are bound, because the broker announces them when it registers, and in its
      * cluster address and roles.
      */
-    public static NodeConfig advertisable(NodeConfig config) {
+    public static NodeConfig assignPorts(NodeConfig config) {
         Set<Integer> chosen = new HashSet<>();
         NodeConfig known = config;
         if (config.kafka().port() == 0) {
-            known = known.with("barnabas.kafka.port", free("barnabas.kafka", config.kafka(), chosen));
+            known = known.with("barnabas.kafka.port", pickFreePort("barnabas.kafka", config.kafka(), chosen));
         }
         if (config.replication().port() == 0) {
             known = known.with(
-                    "barnabas.replication.port", free("barnabas.replication", config.replicationBind(), chosen));
+                    "barnabas.replication.port",
+                    pickFreePort("barnabas.replication", config.replicationBind(), chosen));
         }
         if (config.cluster().port() == 0) {
             Endpoint bind = config.clusterBind();
             known = known.with(
-                    "barnabas.cluster.port", bind.port() != 0 ? bind.port() : free("barnabas.cluster", bind, chosen));
+                    "barnabas.cluster.port",
+                    bind.port() != 0 ? bind.port() : pickFreePort("barnabas.cluster", bind, chosen));
         }
         return known;
     }
 
     /** The system can offer a port again that was chosen, but is not bound yet. Then it stays bound for the next try. */
-    private static int free(String setting, Endpoint endpoint, Set<Integer> chosen) {
+    private static int pickFreePort(String setting, Endpoint endpoint, Set<Integer> chosen) {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(endpoint.host()))) {
-            return chosen.add(socket.getLocalPort()) ? socket.getLocalPort() : free(setting, endpoint, chosen);
+            return chosen.add(socket.getLocalPort()) ? socket.getLocalPort() : pickFreePort(setting, endpoint, chosen);
         } catch (IOException refused) {
             throw refusal(setting, endpoint, refused);
         }
@@ -53,11 +55,11 @@ public final class Ports {
      * Throws a {@link ConfigException} for the first address that is taken or does not belong to this machine. Port 0
      * is always free.
      */
-    public static void requireFree(List<Wanted> wanted) {
+    public static void requireFree(List<BindAddress> wanted) {
         wanted.forEach(Ports::requireFree);
     }
 
-    private static void requireFree(Wanted wanted) {
+    private static void requireFree(BindAddress wanted) {
         Endpoint endpoint = wanted.endpoint();
         if (endpoint.port() == 0) {
             return;

@@ -19,7 +19,8 @@ record ProtectionReader(Config node, CertificateCache certificates) {
     static final List<String> MECHANISMS =
             List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN", BearerSaslServer.MECHANISM);
     /** What these send would help everyone who reads it. */
-    static final Map<String, String> OPEN = Map.of("PLAIN", "passwords", BearerSaslServer.MECHANISM, "tokens");
+    static final Map<String, String> CLEARTEXT_SECRETS =
+            Map.of("PLAIN", "passwords", BearerSaslServer.MECHANISM, "tokens");
 
     /** @param section the listener's, {@code kafka} for the main one. Each of its settings has a value */
     Protection of(String section) {
@@ -28,24 +29,26 @@ record ProtectionReader(Config node, CertificateCache certificates) {
 
     /** The SASL mechanisms; empty without SASL. */
     private List<String> mechanisms(String section) {
-        String protocol = AccessRows.PROTOCOL.at(section + ".protocol").read(node);
+        String protocol = AccessRows.PROTOCOL.withName(section + ".protocol").read(node);
         if (!protocol.startsWith("SASL")) {
             return List.of();
         }
-        Setting<List<String>> setting = AccessRows.MECHANISMS.at(section + ".mechanisms");
+        Setting<List<String>> setting = AccessRows.MECHANISMS.withName(section + ".mechanisms");
         List<String> mechanisms = setting.read(node).stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
                 .toList();
         if (mechanisms.isEmpty() || !MECHANISMS.containsAll(mechanisms)) {
             throw setting.invalidValue(node, "possible are " + MECHANISMS);
         }
-        boolean insecure = AccessRows.KAFKA_INSECURE.at(section + ".insecure").read(node);
+        boolean insecure =
+                AccessRows.KAFKA_INSECURE.withName(section + ".insecure").read(node);
         for (String mechanism : mechanisms) {
-            if (OPEN.containsKey(mechanism) && !protocol.endsWith("SSL") && !insecure) {
+            if (CLEARTEXT_SECRETS.containsKey(mechanism) && !protocol.endsWith("SSL") && !insecure) {
                 throw setting.invalidValue(
                         node,
-                        mechanism + " sends " + OPEN.get(mechanism) + " as they are: use protocol=SASL_SSL, or set "
-                                + section + ".insecure = true if only trusted machines can reach the port");
+                        mechanism + " sends " + CLEARTEXT_SECRETS.get(mechanism)
+                                + " as they are: use protocol=SASL_SSL, or set " + section
+                                + ".insecure = true if only trusted machines can reach the port");
             }
         }
         return mechanisms;

@@ -40,7 +40,7 @@ record SecurityReader(Config node) {
                 mode(identified),
                 new HashSet<>(AccessRows.SUPER_USERS.read(node)),
                 AccessRows.ALLOW_IF_NO_ACL.read(node),
-                names());
+                principalMapping());
     }
 
     private Authorizer.Mode mode(boolean identified) {
@@ -51,7 +51,7 @@ record SecurityReader(Config node) {
         return Authorizer.Mode.valueOf(mode.toUpperCase(Locale.ROOT));
     }
 
-    private CertificateNames names() {
+    private CertificateNames principalMapping() {
         try {
             return new CertificateNames(AccessRows.PRINCIPAL_RULES.read(node));
         } catch (IllegalArgumentException invalid) {
@@ -69,13 +69,13 @@ record SecurityReader(Config node) {
         Users users = Users.NONE;
         for (Map.Entry<String, String> user : given.entrySet()) {
             for (String credential : BETWEEN_CREDENTIALS.split(user.getValue(), -1)) {
-                users = with(users, user.getKey(), credential);
+                users = addCredential(users, user.getKey(), credential);
             }
         }
         return given.isEmpty() ? users : users.withDecoySecret(new Secret(String.join("", given.values())));
     }
 
-    private Users with(Users users, String user, String credential) {
+    private Users addCredential(Users users, String user, String credential) {
         int equals = credential.indexOf(EQUALS);
         ScramMechanism mechanism = ScramMechanism.forMechanismName(credential.substring(0, Math.max(0, equals)));
         if (mechanism == null) {

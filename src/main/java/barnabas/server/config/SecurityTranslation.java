@@ -37,12 +37,12 @@ final class SecurityTranslation {
      * @param section the listener's in our file
      * @param name the listener's in Kafka, in small letters
      */
-    void listener(String section, String name, String protocol) {
+    void translateListener(String section, String name, String protocol) {
         String prefix = "listener.name." + name + ".";
         protects |= !protocol.equals("PLAINTEXT");
         if (protocol.endsWith("SSL")) {
-            keyStore(section + ".tls", prefix);
-            trustStore(section + ".tls", prefix);
+            translateKeyStore(section + ".tls", prefix);
+            translateTrustStore(section + ".tls", prefix);
             // KIP-684: with SASL, only the setting with the listener's name counts.
             Optional<Entry> asked =
                     protocol.equals("SSL") ? take(prefix, CLIENT_AUTH) : file.take(prefix + CLIENT_AUTH);
@@ -51,15 +51,15 @@ final class SecurityTranslation {
                     KafkaFile.plain(asked.map(Entry::value).orElse("none").toLowerCase(Locale.ROOT)),
                     asked.map(Entry::key).orElse("Kafka's default for " + protocol));
             take(prefix, "ssl.principal.mapping.rules")
-                    .ifPresent(rules -> share(AccessRows.PRINCIPAL_RULES, rules, KafkaFile::quoted));
+                    .ifPresent(rules -> writeShared(AccessRows.PRINCIPAL_RULES, rules, KafkaFile::quoted));
         }
         if (protocol.startsWith("SASL")) {
-            sasl(section, prefix, protocol.endsWith("SSL"));
+            translateSasl(section, prefix, protocol.endsWith("SSL"));
         }
     }
 
     /** Must be called after all listeners. */
-    void authorization() {
+    void translateAcls() {
         if (file.take("authorizer.class.name")
                 .filter(named -> !named.value().isEmpty())
                 .isPresent()) {
@@ -78,11 +78,11 @@ final class SecurityTranslation {
                         allow.key()));
     }
 
-    private void keyStore(String tls, String prefix) {
+    private void translateKeyStore(String tls, String prefix) {
         take(prefix, "ssl.keystore.type"); // the content of a file shows its type
-        take(prefix, "ssl.keystore.location").ifPresent(store -> location(tls + ".certificate", store));
-        take(prefix, "ssl.keystore.certificate.chain").ifPresent(text -> inline(tls + ".certificate", text));
-        take(prefix, "ssl.keystore.key").ifPresent(text -> inline(tls + ".key", text));
+        take(prefix, "ssl.keystore.location").ifPresent(store -> writeLocation(tls + ".certificate", store));
+        take(prefix, "ssl.keystore.certificate.chain").ifPresent(text -> noteInlinePem(tls + ".certificate", text));
+        take(prefix, "ssl.keystore.key").ifPresent(text -> noteInlinePem(tls + ".key", text));
         Optional<Entry> ofStore = take(prefix, "ssl.keystore.password");
         Optional<Entry> ofKey = take(prefix, "ssl.key.password");
         ofStore.or(() -> ofKey).ifPresent(password -> file.writeSecret(tls + ".key-password", password));
@@ -94,22 +94,22 @@ final class SecurityTranslation {
         }
     }
 
-    private void trustStore(String tls, String prefix) {
+    private void translateTrustStore(String tls, String prefix) {
         take(prefix, "ssl.truststore.type");
-        take(prefix, "ssl.truststore.location").ifPresent(store -> location(tls + ".ca", store));
-        take(prefix, "ssl.truststore.certificates").ifPresent(text -> inline(tls + ".ca", text));
+        take(prefix, "ssl.truststore.location").ifPresent(store -> writeLocation(tls + ".ca", store));
+        take(prefix, "ssl.truststore.certificates").ifPresent(text -> noteInlinePem(tls + ".ca", text));
         take(prefix, "ssl.truststore.password").ifPresent(password -> file.writeSecret(tls + ".ca-password", password));
     }
 
-    private void location(String setting, Entry store) {
+    private void writeLocation(String setting, Entry store) {
         file.write(setting, KafkaFile.quoted(store.value()), store.key());
     }
 
-    private void inline(String setting, Entry text) {
+    private void noteInlinePem(String setting, Entry text) {
         file.note("Save the value of " + text.key() + " in a PEM file, and name the file in " + setting + ".");
     }
 
-    private void sasl(String section, String prefix, boolean encrypted) {
+    private void translateSasl(String section, String prefix, boolean encrypted) {
         Entry enabled = take(prefix, "sasl.enabled.mechanisms").orElse(new Entry("Kafka's default", "GSSAPI"));
         List<String> known = new ArrayList<>();
         for (String mechanism : enabled.list()) {
@@ -122,14 +122,15 @@ final class SecurityTranslation {
             known.add(mechanism);
             file.take(ofMechanism + "sasl.jaas.config");
             take(ofMechanism, prefix, "connections.max.reauth.ms")
-                    .ifPresent(time -> share(AccessRows.SESSION_MAX, time, KafkaUnit.MILLISECONDS::toConfigValue));
+                    .ifPresent(
+                            time -> writeShared(AccessRows.SESSION_MAX, time, KafkaUnit.MILLISECONDS::toConfigValue));
             if (mechanism.equals(BearerSaslServer.MECHANISM)) {
-                oauth(ofMechanism, prefix);
+                translateOAuth(ofMechanism, prefix);
             } else {
                 file.note("Users and passwords are not translated. Put the administrator into security.users, and"
                         + " create the others with `barnabas user create`.");
             }
-            if (!encrypted && ProtectionReader.OPEN.containsKey(mechanism)) {
+            if (!encrypted && ProtectionReader.CLEARTEXT_SECRETS.containsKey(mechanism)) {
                 file.note(mechanism + " without TLS needs " + section
                         + ".insecure = true, which says that only trusted machines can reach the port.");
             }
@@ -137,16 +138,17 @@ final class SecurityTranslation {
         file.write(section + ".mechanisms", KafkaFile.list(known), enabled.key());
     }
 
-    private void oauth(String ofMechanism, String prefix) {
+    private void translateOAuth(String ofMechanism, String prefix) {
         take(ofMechanism, prefix, "sasl.oauthbearer.jwks.endpoint.url")
-                .ifPresent(url -> share(AccessRows.OAUTH_JWKS_URL, url, KafkaFile::quoted));
+                .ifPresent(url -> writeShared(AccessRows.OAUTH_JWKS_URL, url, KafkaFile::quoted));
         take(ofMechanism, prefix, "sasl.oauthbearer.expected.issuer")
-                .ifPresent(issuer -> share(AccessRows.OAUTH_ISSUER, issuer, KafkaFile::quoted));
+                .ifPresent(issuer -> writeShared(AccessRows.OAUTH_ISSUER, issuer, KafkaFile::quoted));
         take(ofMechanism, prefix, "sasl.oauthbearer.sub.claim.name")
-                .ifPresent(claim -> share(AccessRows.OAUTH_PRINCIPAL_CLAIM, claim, KafkaFile::quoted));
+                .ifPresent(claim -> writeShared(AccessRows.OAUTH_PRINCIPAL_CLAIM, claim, KafkaFile::quoted));
         take(ofMechanism, prefix, "sasl.oauthbearer.expected.audience").ifPresent(audiences -> audiences
                 .list()
-                .forEach(one -> share(AccessRows.OAUTH_AUDIENCE, new Entry(audiences.key(), one), KafkaFile::quoted)));
+                .forEach(one ->
+                        writeShared(AccessRows.OAUTH_AUDIENCE, new Entry(audiences.key(), one), KafkaFile::quoted)));
         for (Setting<String> needed :
                 List.of(AccessRows.OAUTH_JWKS_URL, AccessRows.OAUTH_ISSUER, AccessRows.OAUTH_AUDIENCE)) {
             if (!shared.containsKey(needed.name())) {
@@ -155,7 +157,7 @@ final class SecurityTranslation {
         }
     }
 
-    private void share(Setting<?> setting, Entry entry, UnaryOperator<String> own) {
+    private void writeShared(Setting<?> setting, Entry entry, UnaryOperator<String> own) {
         String former = shared.putIfAbsent(setting.name(), entry.value());
         if (former == null) {
             file.write(setting.name(), own.apply(entry.value()), entry.key());

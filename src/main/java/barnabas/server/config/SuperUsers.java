@@ -21,20 +21,20 @@ final class SuperUsers {
     /** One sentence for each such entry. It says what to write. */
     static List<String> warnings(Collection<String> entries) {
         return entries.stream()
-                .filter(entry -> !meant(entry).equals(List.of(entry)))
+                .filter(entry -> !normalize(entry).equals(List.of(entry)))
                 .sorted()
                 .map(entry -> "\"" + entry + "\" in barnabas.security.super-users matches nobody: " + advice(entry))
                 .toList();
     }
 
     private static String advice(String entry) {
-        List<String> meant = meant(entry);
+        List<String> meant = normalize(entry);
         return meant.isEmpty()
                 ? "name each user, as in \"User:admin\""
                 : meant.stream().collect(Collectors.joining("\", \"", "write \"", "\""));
     }
 
-    private static List<String> meant(String entry) {
+    private static List<String> normalize(String entry) {
         return Arrays.stream(SEPARATOR.split(entry, -1))
                 .map(principal -> ANY_PREFIX.matcher(principal.strip()).replaceFirst(""))
                 .filter(name -> !name.isEmpty() && !name.equals("*"))

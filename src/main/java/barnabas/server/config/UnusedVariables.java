@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 
 /** Finds environment variables that are meant for the broker, and that nothing reads. */
 final class UnusedVariables {
-    private static final String OURS = "BARNABAS_";
+    private static final String PREFIX = "BARNABAS_";
 
     /** Read by the scripts, the logging and the other commands. */
-    private static final Set<String> OF_OTHERS = Set.of(
+    private static final Set<String> READ_ELSEWHERE = Set.of(
             "BARNABAS_HEAP_OPTS",
             "BARNABAS_GC_OPTS",
             "BARNABAS_ARCHIVE_CLASSES",
@@ -39,7 +39,7 @@ final class UnusedVariables {
     private static final Pattern OF_KAFKA = Pattern.compile("KAFKA_(?:CFG_)?(\\w+)");
 
     /** What to write for Kafka's most usual variables, where the names of no setting say it. */
-    private static final Map<String, String> INSTEAD = Map.of(
+    private static final Map<String, String> REPLACEMENTS = Map.of(
             "heap.opts", "BARNABAS_HEAP_OPTS",
             "listeners", "BARNABAS_KAFKA_HOST and BARNABAS_KAFKA_PORT",
             "advertised.listeners", "BARNABAS_KAFKA_ADVERTISED_HOST and BARNABAS_KAFKA_ADVERTISED_PORT",
@@ -54,12 +54,13 @@ final class UnusedVariables {
      * @param given the user's configuration, which may refer to any variable
      */
     static Optional<String> warning(Map<String, String> environment, Config given) {
-        Set<String> read = new HashSet<>(OF_OTHERS);
+        Set<String> read = new HashSet<>(READ_ELSEWHERE);
         Settings.ofFile().forEach(setting -> read.addAll(setting.variables()));
         List<String> unknown = environment.entrySet().stream()
                 .filter(each -> !each.getValue().isEmpty() && !each.getValue().matches("(tcp|udp|sctp)://.*"))
                 .map(Map.Entry::getKey)
-                .filter(name -> name.startsWith(OURS) || OF_KAFKA.matcher(name).matches())
+                .filter(name ->
+                        name.startsWith(PREFIX) || OF_KAFKA.matcher(name).matches())
                 .filter(name ->
                         !read.contains(name) && !OF_SERVICES.matcher(name).matches())
                 .sorted()
@@ -77,22 +78,22 @@ final class UnusedVariables {
         Matcher ofKafka = OF_KAFKA.matcher(variable);
         if (ofKafka.matches()) {
             String key = ofKafka.group(1).toLowerCase(Locale.ROOT).replace('_', '.');
-            return Optional.ofNullable(INSTEAD.get(key)).or(() -> Settings.ofFile()
+            return Optional.ofNullable(REPLACEMENTS.get(key)).or(() -> Settings.ofFile()
                     .filter(setting -> setting.brokerKeys().containsKey(key)
                             || setting.aliases().stream()
                                     .anyMatch(alias -> alias.kafka().equals(key)))
                     .findFirst()
-                    .map(UnusedVariables::place));
+                    .map(UnusedVariables::whereToSet));
         }
         Map<String, String> meant = new HashMap<>();
         Settings.ofFile()
                 .forEach(setting -> meant.put(
-                        OURS + setting.name().toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"), place(setting)));
+                        PREFIX + setting.name().toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"), whereToSet(setting)));
         read.forEach(name -> meant.put(name, name));
         return Optional.ofNullable(meant.get(KnownKeys.nearest(variable, new TreeSet<>(meant.keySet()))));
     }
 
-    private static String place(Setting<?> setting) {
+    private static String whereToSet(Setting<?> setting) {
         return setting.variables().isEmpty()
                 ? "barnabas." + setting.name() + " into the file"
                 : setting.variables().get(0);

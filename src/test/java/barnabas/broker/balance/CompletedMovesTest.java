@@ -50,7 +50,7 @@ class CompletedMovesTest {
 
     @Test
     void aMoveThatDoesNotEndDoesNotDelayOthers() {
-        int count = CompletedMoves.AT_ONCE + 1;
+        int count = CompletedMoves.PARTITIONS_MAX + 1;
         MetadataImage all = MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
                 ORDERS,
                 "orders",
@@ -64,11 +64,11 @@ class CompletedMovesTest {
         }
 
         List<CompletedMoves.Move> first = CompletedMoves.underWay(all, partition -> true, null);
-        assertThat(first).hasSize(CompletedMoves.AT_ONCE);
+        assertThat(first).hasSize(CompletedMoves.PARTITIONS_MAX);
         TopicPartition last = first.get(first.size() - 1).name();
         assertThat(CompletedMoves.underWay(all, partition -> true, last))
-                .hasSize(CompletedMoves.AT_ONCE)
+                .hasSize(CompletedMoves.PARTITIONS_MAX)
                 .extracting(move -> move.partition().partition())
-                .startsWith(CompletedMoves.AT_ONCE, 0, 1);
+                .startsWith(CompletedMoves.PARTITIONS_MAX, 0, 1);
     }
 }

@@ -70,7 +70,7 @@ class HandOverTest {
 
     private boolean gateIsOpen() {
         CompletableFuture<Void> request = new CompletableFuture<>();
-        gate.enter(() -> request.complete(null));
+        gate.runOrQueue(() -> request.complete(null));
         return request.isDone();
     }
 

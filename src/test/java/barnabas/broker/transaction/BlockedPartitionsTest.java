@@ -74,16 +74,16 @@ class BlockedPartitionsTest {
 
     @Test
     void theMarkerHasTheEpochOfTheRecordsAndRequiresThatNothingHasChanged() {
-        assertThat(new Blocked(ORDERS, 7, 100, 0).abort(producer(1, 40)))
+        assertThat(new Blocked(ORDERS, 7, 100, 0).abortRequest(producer(1, 40)))
                 .isEqualTo(new EndRequest(1, (short) 3, false, 0, false, EndRequest.UNKNOWN, 7, 80));
     }
 
     @Test
     void aHangingTransactionIsReportedOnce() {
         look(0, at(40, 100));
-        assertThat(partitions.isNew(ORDERS, producer(1, 40))).isTrue();
-        assertThat(partitions.isNew(ORDERS, producer(2, 50))).isTrue();
+        assertThat(partitions.markReported(ORDERS, producer(1, 40))).isTrue();
+        assertThat(partitions.markReported(ORDERS, producer(2, 50))).isTrue();
         look(5, at(40, 100));
-        assertThat(partitions.isNew(ORDERS, producer(1, 40))).isFalse();
+        assertThat(partitions.markReported(ORDERS, producer(1, 40))).isFalse();
     }
 }

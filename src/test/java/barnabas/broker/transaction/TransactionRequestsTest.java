@@ -198,7 +198,7 @@ class TransactionRequestsTest {
         assertThat(one.end()).isEqualTo(Errors.NONE);
         two.ended = CompletableFuture.completedFuture(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(two.end()).isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
-        assertThat(two.ends).containsExactly(COMMIT.to(9), COMMIT.to(9));
+        assertThat(two.ends).containsExactly(COMMIT.withLeaderEpoch(9), COMMIT.withLeaderEpoch(9));
     }
 
     /** Rule X17. Otherwise a coordinator that was paused could address a leader that its successor already knows. */
@@ -210,7 +210,7 @@ class TransactionRequestsTest {
             return true;
         });
         assertThat(result.toCompletableFuture().get()).isEqualTo(Errors.NONE);
-        assertThat(two.ends).containsExactly(COMMIT.to(9));
+        assertThat(two.ends).containsExactly(COMMIT.withLeaderEpoch(9));
         assertThat(one.requests
                         .end(ORDERS_0, COMMIT, () -> false)
                         .toCompletableFuture()

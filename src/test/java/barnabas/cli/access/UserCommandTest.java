@@ -65,7 +65,7 @@ class UserCommandTest {
                 .filter(own -> new KnownUsers(
                                 Users.NONE.with(user, own.getKey(), Credentials.write(own.getValue())),
                                 () -> Users.NONE)
-                        .isRight(user, password))
+                        .isValidPassword(user, password))
                 .map(own -> own.getKey().mechanismName())
                 .sorted()
                 .toList();

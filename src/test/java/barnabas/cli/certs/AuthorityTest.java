@@ -39,8 +39,8 @@ class AuthorityTest {
     static void create() throws IOException {
         authority = new Authority(dir.resolve("certs"));
         authority.create();
-        broker = authority.broker(2, List.of("log-2.example.org", "192.0.2.2", "::1"), NAME);
-        user = authority.user("alice");
+        broker = authority.issueForBroker(2, List.of("log-2.example.org", "192.0.2.2", "::1"), NAME);
+        user = authority.issueForUser("alice");
     }
 
     private static X509Certificate read(Path file) throws Exception {
@@ -94,7 +94,7 @@ class AuthorityTest {
     @Test
     void nothingIsReplaced() throws IOException {
         String before = Files.readString(user.resolve("key.pem"));
-        assertThatThrownBy(() -> authority.user("alice")).hasMessageContaining("is there already");
+        assertThatThrownBy(() -> authority.issueForUser("alice")).hasMessageContaining("is there already");
         assertThatThrownBy(authority::create).isInstanceOf(IOException.class);
         assertThat(Files.readString(user.resolve("key.pem"))).isEqualTo(before);
     }
@@ -187,7 +187,7 @@ class AuthorityTest {
     @Test
     void namesThatCouldChangeTheCertificateAreRefused() {
         for (String name : List.of("", "a,CN=admin", "../x", "a b", "-x", "dns:a,ip:1.1.1.1")) {
-            assertThatThrownBy(() -> authority.user(name))
+            assertThatThrownBy(() -> authority.issueForUser(name))
                     .as(name)
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("cannot be in a certificate");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.events.Event;
 import barnabas.events.EventKind;
-import barnabas.events.KeptEvent;
+import barnabas.events.StoredEvent;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
@@ -19,16 +19,16 @@ class EventLinesTest {
                 .with("epoch", 5)
                 .with("before", 2);
 
-        assertThat(lines.line(new KeptEvent(17, 1, elected)))
+        assertThat(lines.line(new StoredEvent(17, 1, elected)))
                 .isEqualTo("1970-01-01 00:00:01.000  broker 1  orders-3: leads in epoch 5, after 12 ms:"
                         + " broker 2, the former leader, does not answer (before=2)\n");
-        assertThat(lines.lineWithoutSubject(new KeptEvent(17, 1, elected))).doesNotContain("orders-3");
+        assertThat(lines.lineWithoutSubject(new StoredEvent(17, 1, elected))).doesNotContain("orders-3");
     }
 
     @Test
     void everyKindOfEventIsDescribedWithItsCause() {
         for (EventKind kind : EventKind.values()) {
-            assertThat(lines.line(new KeptEvent(1, 1, Event.of(kind, 0, "because"))))
+            assertThat(lines.line(new StoredEvent(1, 1, Event.of(kind, 0, "because"))))
                     .as(kind.label())
                     .endsWith(": because\n");
         }
@@ -38,7 +38,7 @@ class EventLinesTest {
     void controlCharactersInEventsDoNotReachTheTerminal() {
         Event refused = Event.of(EventKind.REQUEST_REFUSED, 0, "\u001b[2J").with("clientId", "a\nb\u009b");
 
-        assertThat(lines.line(new KeptEvent(1, 1, refused))).doesNotContain("\u001b", "a\nb", "\u009b");
+        assertThat(lines.line(new StoredEvent(1, 1, refused))).doesNotContain("\u001b", "a\nb", "\u009b");
     }
 
     @Test

@@ -99,14 +99,15 @@ class ManagementOptionsTest {
     void theCertificateInTheClientConfigIsPresented() throws Exception {
         Authority authority = new Authority(dir.resolve("certs"));
         authority.create();
-        Path broker = authority.broker(1, List.of("127.0.0.1"), "barnabas-broker");
+        Path broker = authority.issueForBroker(1, List.of("127.0.0.1"), "barnabas-broker");
         Map<String, String> own = Map.of(
                 "ssl.keystore.type", "PEM",
                 "ssl.keystore.certificate.chain", Files.readString(broker.resolve("certificate.pem")),
                 "ssl.keystore.key", Files.readString(broker.resolve("key.pem")));
         HttpsServer closed = server(Trust.of(own, authority.certificate()), true);
         try {
-            String client = authority.user("alice").resolve("client.properties").toString();
+            String client =
+                    authority.issueForUser("alice").resolve("client.properties").toString();
             String port = "127.0.0.1:" + closed.getAddress().getPort();
             assertThat(voters("--management", port, "--client-config", client))
                     .as(err.toString(StandardCharsets.UTF_8))

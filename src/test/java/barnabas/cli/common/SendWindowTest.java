@@ -16,11 +16,11 @@ class SendWindowTest {
     private void run(int seconds, int linesPerSecond) {
         for (int line = 0; line < seconds * linesPerSecond; line++) {
             while (window.hasRoomFor(LINE_BYTES)) {
-                window.sent(LINE_BYTES);
+                window.onSent(LINE_BYTES);
                 open++;
             }
             nowNanos += TimeUnit.SECONDS.toNanos(1) / linesPerSecond;
-            window.answered(LINE_BYTES, nowNanos);
+            window.onAnswered(LINE_BYTES, nowNanos);
             open--;
         }
     }
@@ -47,7 +47,7 @@ class SendWindowTest {
     @Test
     void aLineThatIsLargerThanTheWindowIsSentAlone() {
         assertThat(window.hasRoomFor(Lines.LONGEST_BYTES)).isTrue();
-        window.sent(Lines.LONGEST_BYTES);
+        window.onSent(Lines.LONGEST_BYTES);
         assertThat(window.hasRoomFor(1)).isFalse();
     }
 }

@@ -119,9 +119,9 @@ class DoctorReportTest {
 
     @Test
     void aBrokerThatDoesNotServeYetIsReportedWithWhatItWaitsFor() throws Exception {
-        findings.start(new ObjectMapper().readTree("{\"self\":2,\"waitsFor\":null}"));
+        findings.checkStartup(new ObjectMapper().readTree("{\"self\":2,\"waitsFor\":null}"));
         assertThat(findings.isHealthy()).isTrue();
-        findings.start(
+        findings.checkStartup(
                 new ObjectMapper()
                         .readTree(
                                 "{\"self\":2,\"waitsFor\":\"waits for a majority of the 3 seeds: log-1:8558 refuses connections\"}"));
@@ -133,7 +133,7 @@ class DoctorReportTest {
     @Test
     void whatWasNotCheckedIsNeitherOkNorAProblem() {
         DoctorReport report = new DoctorReport();
-        report.unchecked("security", "no management port");
+        report.addUnchecked("security", "no management port");
         assertThat(report.text()).startsWith("?    security: not checked").contains("1 check could not be made");
         assertThat(report.isHealthy()).isTrue();
     }

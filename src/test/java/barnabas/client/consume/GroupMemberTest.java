@@ -2,7 +2,7 @@ package barnabas.client.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.client.consume.GroupMember.Part;
+import barnabas.client.consume.GroupMember.PartitionKey;
 import barnabas.client.consume.GroupMember.Step;
 import java.util.Arrays;
 import java.util.List;
@@ -25,8 +25,8 @@ class GroupMemberTest {
                 new GroupMember.MemberConfig("g", instanceId, "r1", 300_000, Set.of("orders"), null, null), "m1");
     }
 
-    private static Part part(int partition) {
-        return new Part(TOPIC, partition);
+    private static PartitionKey part(int partition) {
+        return new PartitionKey(TOPIC, partition);
     }
 
     private static ConsumerGroupHeartbeatResponseData answer(int epoch, Integer... partitions) {

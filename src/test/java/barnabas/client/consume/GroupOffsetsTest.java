@@ -43,7 +43,7 @@ class GroupOffsetsTest {
                     Coordinator.Kind.GROUP,
                     "g",
                     connection.requestTimeout().toMillis(),
-                    connection::retries),
+                    connection::newRetryBackoff),
             () -> GroupOffsets.Identity.NONE,
             false);
     private int coordinator = 1;

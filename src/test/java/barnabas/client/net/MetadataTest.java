@@ -42,7 +42,7 @@ class MetadataTest {
     @Test
     void aResponseWithTheNewLeaderTakesEffectAtOnce() {
         metadata.update(answer(ID, 1, 3));
-        assertThat(metadata.newLeader(ORDERS, new Leader(3, 4), new Node(3, "three", 9092)))
+        assertThat(metadata.updateLeader(ORDERS, new Leader(3, 4), new Node(3, "three", 9092)))
                 .isTrue();
         assertThat(metadata.leader(ORDERS)).isEqualTo(new Leader(3, 4));
         assertThat(metadata.node(3).host()).isEqualTo("three");
@@ -51,11 +51,11 @@ class MetadataTest {
     @Test
     void aNewLeaderNeedsANewerEpochAndAKnownAddress() {
         metadata.update(answer(ID, 1, 3));
-        assertThat(metadata.newLeader(ORDERS, new Leader(2, 3), null)).isFalse();
-        assertThat(metadata.newLeader(ORDERS, new Leader(9, 4), null)).isFalse();
-        assertThat(metadata.newLeader(new TopicPartition("orders", 5), new Leader(2, 4), null))
+        assertThat(metadata.updateLeader(ORDERS, new Leader(2, 3), null)).isFalse();
+        assertThat(metadata.updateLeader(ORDERS, new Leader(9, 4), null)).isFalse();
+        assertThat(metadata.updateLeader(new TopicPartition("orders", 5), new Leader(2, 4), null))
                 .isFalse();
-        assertThat(metadata.newLeader(ORDERS, new Leader(2, 4), null)).isTrue();
+        assertThat(metadata.updateLeader(ORDERS, new Leader(2, 4), null)).isTrue();
     }
 
     @Test
@@ -68,7 +68,7 @@ class MetadataTest {
                         .setName("orders")
                         .setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
         metadata.update(gone);
-        assertThat(metadata.partitions("orders")).isZero();
+        assertThat(metadata.partitionCount("orders")).isZero();
         assertThat(metadata.leader(ORDERS).isKnown()).isFalse();
         assertThat(metadata.error("orders")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }

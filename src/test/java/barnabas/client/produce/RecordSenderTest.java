@@ -375,7 +375,7 @@ class RecordSenderTest {
     void aLateFailureOfAnEarlierTransactionDoesNotAffectTheCurrentOne() {
         WriteGate gate = new WriteGate() {
             @Override
-            public boolean admits(TopicPartition partition) {
+            public boolean tryAdmit(TopicPartition partition) {
                 return true;
             }
 
@@ -393,7 +393,7 @@ class RecordSenderTest {
         loop.pass(Duration.ofSeconds(1));
         fake.next().answer(answer(Errors.NONE, 10));
         loop.settle();
-        sender.awaitTransaction();
+        sender.pauseUntilBegin();
         send("b");
         assertThat(fake.unanswered()).as("before the next transaction").isZero();
         sender.begin(new TransactionalProducer("t", 7, (short) 4, true));
@@ -414,7 +414,7 @@ class RecordSenderTest {
         List<String> lost = new ArrayList<>();
         sender = sender(new WriteGate() {
             @Override
-            public boolean admits(TopicPartition partition) {
+            public boolean tryAdmit(TopicPartition partition) {
                 return true;
             }
 

@@ -42,7 +42,7 @@ class TransactionSessionTest {
             loop,
             brokers,
             connection.requestTimeout().toMillis(),
-            connection::retries,
+            connection::newRetryBackoff,
             new TransactionSession.Options(
                     "t", Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofSeconds(120)),
             new TransactionSession.Owner() {
@@ -134,7 +134,7 @@ class TransactionSessionTest {
     @Test
     void withTheNewProtocolBrokersAddPartitionsAndEachTransactionHasItsOwnEpoch() {
         start(2);
-        assertThat(session.admits(ORDERS)).isTrue();
+        assertThat(session.tryAdmit(ORDERS)).isTrue();
         commit();
         Asked end = fake.next();
         assertThat(end.version()).isEqualTo((short) 5);
@@ -146,26 +146,26 @@ class TransactionSessionTest {
     @Test
     void withTheOldProtocolTheClientAddsPartitionsAndGroupsFirst() {
         start(1);
-        assertThat(session.admits(ORDERS)).isFalse();
+        assertThat(session.tryAdmit(ORDERS)).isFalse();
         loop.settle();
         Asked add = fake.next();
         assertThat(add.version()).isEqualTo((short) 3);
         add.answer(added(Errors.NONE));
         loop.settle();
-        assertThat(session.admits(ORDERS)).isTrue();
+        assertThat(session.tryAdmit(ORDERS)).isTrue();
         commit();
         Asked end = fake.next();
         assertThat(end.version()).isEqualTo((short) 4);
         end.answer(ended(Errors.NONE));
         loop.settle();
         assertThat(heard).containsExactly("admitted", "add group", "offsets", "ready 7/3", "committed");
-        assertThat(session.admits(ORDERS)).as("in the next transaction").isFalse();
+        assertThat(session.tryAdmit(ORDERS)).as("in the next transaction").isFalse();
     }
 
     @Test
     void aPartitionThatTheCoordinatorRefusesFailsTheTransaction() {
         start(1);
-        session.admits(ORDERS);
+        session.tryAdmit(ORDERS);
         loop.settle();
         fake.next().answer(added(Errors.TOPIC_AUTHORIZATION_FAILED));
         loop.settle();
@@ -175,7 +175,7 @@ class TransactionSessionTest {
     @Test
     void aCommitWithoutAResponseIsRepeatedUntilItsOutcomeIsKnown() {
         start(2);
-        session.admits(ORDERS);
+        session.tryAdmit(ORDERS);
         commit();
         for (int i = 0; i < 3; i++) {
             fake.next().cut();
@@ -193,7 +193,7 @@ class TransactionSessionTest {
     @Test
     void anAbortableErrorOfTheCommitLeavesTheTransactionToBeAborted() {
         start(2);
-        session.admits(ORDERS);
+        session.tryAdmit(ORDERS);
         commit();
         fake.next().answer(ended(Errors.TRANSACTION_ABORTABLE));
         loop.settle();
@@ -210,7 +210,7 @@ class TransactionSessionTest {
     @Test
     void aProducerIsOnlyFencedByAnotherOneUnlessItsTransactionHasTimedOut() {
         start(2);
-        session.admits(ORDERS);
+        session.tryAdmit(ORDERS);
         commit();
         fake.next().answer(ended(Errors.PRODUCER_FENCED));
         loop.settle();

@@ -41,12 +41,12 @@ public record ClusterTls(Path folder) {
         Authority authority = new Authority(folder);
         authority.create();
         for (int id = 1; id <= brokers; id++) {
-            Path made = authority.broker(id, List.of("127.0.0.1"), "barnabas-broker");
+            Path made = authority.issueForBroker(id, List.of("127.0.0.1"), "barnabas-broker");
             Files.writeString(
                     made.resolve("both.pem"),
                     Files.readString(made.resolve("key.pem")) + Files.readString(made.resolve("certificate.pem")));
         }
-        Path config = authority.user(USER).resolve("client.properties");
+        Path config = authority.issueForUser(USER).resolve("client.properties");
         Files.writeString(config, Files.readString(config) + "ssl.cipher.suites=" + CIPHER + "\n");
         return new ClusterTls(folder);
     }

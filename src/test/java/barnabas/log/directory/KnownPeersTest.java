@@ -2,7 +2,7 @@ package barnabas.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.log.directory.KnownPeers.Place;
+import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +19,8 @@ class KnownPeersTest {
     @Test
     void peersAreReadAsTheyWereWritten() {
         try (DataDirectory directory = open()) {
-            Map<BrokerId, Place> peers =
-                    Map.of(new BrokerId(2), new Place("host", 25520, 25521), new BrokerId(3), new Place("::1", 1, 2));
+            Map<BrokerId, Address> peers = Map.of(
+                    new BrokerId(2), new Address("host", 25520, 25521), new BrokerId(3), new Address("::1", 1, 2));
             new KnownPeers(directory).write(peers);
             assertThat(new KnownPeers(directory).read()).isEqualTo(peers);
         }

@@ -23,7 +23,7 @@ class SpareSpaceTest {
     void keep() {
         file = folder.resolve("spare");
         spare = new SpareSpace(folder, "spare");
-        spare.keep();
+        spare.reserve();
         assertThat(file).hasSize(SpareSpace.BYTES);
     }
 
@@ -37,16 +37,16 @@ class SpareSpaceTest {
 
     @Test
     void onAFullDiskTheSpareFileIsDeletedAndTheStepRepeated() throws IOException {
-        spare.use(this::write);
+        spare.runWithReserve(this::write);
         assertThat(steps).hasValue(2);
         assertThat(file).doesNotExist();
-        spare.keep();
+        spare.reserve();
         assertThat(file).as("created again for the next time").hasSize(SpareSpace.BYTES);
     }
 
     @Test
     void anotherFailureDoesNotDeleteTheSpareFile() {
-        assertThatThrownBy(() -> spare.use(() -> {
+        assertThatThrownBy(() -> spare.runWithReserve(() -> {
                     throw new IOException("Input/output error");
                 }))
                 .hasMessage("Input/output error");

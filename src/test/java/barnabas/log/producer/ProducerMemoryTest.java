@@ -28,8 +28,8 @@ class ProducerMemoryTest {
 
     @Test
     void aLogWithManyProducersDoesNotDisplaceThoseOfALogWithFew() {
-        ProducerStates few = limits.of("few");
-        ProducerStates many = limits.of("many");
+        ProducerStates few = limits.createStates("few");
+        ProducerStates many = limits.createStates("many");
         send(many, 0, 2 * BYTES_MAX / EACH);
         send(few, 0, 100);
         send(many, 0, 2 * BYTES_MAX / EACH);
@@ -43,7 +43,7 @@ class ProducerMemoryTest {
     void allLogsTogetherStayWithinTheLimit() {
         List<ProducerStates> logs = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            logs.add(limits.of(i));
+            logs.add(limits.createStates(i));
         }
         for (int round = 0; round < 10; round++) {
             int first = round * 1_000;
@@ -57,8 +57,8 @@ class ProducerMemoryTest {
 
     @Test
     void aLogThatIsOpenedAgainIsCountedOnce() {
-        send(limits.of("orders-0"), 0, 1_000);
-        ProducerStates again = limits.of("orders-0");
+        send(limits.createStates("orders-0"), 0, 1_000);
+        ProducerStates again = limits.createStates("orders-0");
         send(again, 0, 10);
 
         assertThat(memory.bytes()).isEqualTo(10L * EACH);
@@ -66,9 +66,9 @@ class ProducerMemoryTest {
 
     @Test
     void aDeletedLogReleasesItsMemory() {
-        ProducerStates gone = limits.of("orders-0");
+        ProducerStates gone = limits.createStates("orders-0");
         send(gone, 0, 1_000);
-        memory.end("orders-0");
+        memory.release("orders-0");
         send(gone, 0, 2_000);
 
         assertThat(memory.bytes()).isZero();
@@ -76,7 +76,7 @@ class ProducerMemoryTest {
 
     @Test
     void expiredProducersReleaseTheirMemory() {
-        ProducerStates states = limits.of("orders-0");
+        ProducerStates states = limits.createStates("orders-0");
         send(states, 0, 1_000);
         states.expire(1_000 + Duration.ofDays(1).toMillis());
 

@@ -240,8 +240,8 @@ class ProducerStatesTest {
     /** If the log forgot a producer, it would append the producer's retries twice. */
     @Test
     void tensOfThousandsOfProducersAreRemembered() {
-        ProducerStates many =
-                new ProducerLimits(Integer.MAX_VALUE, Duration.ofDays(1), new ProducerMemory(16 << 20)).of("orders-0");
+        ProducerStates many = new ProducerLimits(Integer.MAX_VALUE, Duration.ofDays(1), new ProducerMemory(16 << 20))
+                .createStates("orders-0");
         for (int producer = 0; producer < 50_000; producer++) {
             many.replay(Headers.of(producer, 0, 0, 1, producer, 0));
         }
@@ -252,7 +252,8 @@ class ProducerStatesTest {
     @Test
     void whenTheMemoryIsUsedUpTheProducersThatAreSilentLongestAreForgotten() {
         ProducerMemory memory = new ProducerMemory(100_000);
-        ProducerStates many = new ProducerLimits(Integer.MAX_VALUE, Duration.ofDays(1), memory).of("orders-0");
+        ProducerStates many =
+                new ProducerLimits(Integer.MAX_VALUE, Duration.ofDays(1), memory).createStates("orders-0");
         for (int producer = 0; producer < 10_000; producer++) {
             many.replay(Headers.of(producer, 0, 0, 1, producer, 0));
         }

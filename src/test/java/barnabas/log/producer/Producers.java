@@ -13,6 +13,6 @@ public final class Producers {
     }
 
     public static ProducerStates remembered(int max, Duration age) {
-        return limits(max, age).of("log");
+        return limits(max, age).createStates("log");
     }
 }

@@ -56,8 +56,8 @@ class CertifiedVisitorsTest {
     static void start() throws Exception {
         authority = new Authority(dir.resolve("certs"));
         authority.create();
-        authority.user("alice");
-        Path broker = authority.broker(1, List.of("127.0.0.1"), BROKER);
+        authority.issueForUser("alice");
+        Path broker = authority.issueForBroker(1, List.of("127.0.0.1"), BROKER);
         LiveCertificates files = LiveCertificates.read(new CertificateFiles(
                 broker.resolve("certificate.pem"), broker.resolve("key.pem"), "", authority.certificate(), ""));
         Acls acls = Acls.NONE
@@ -162,7 +162,7 @@ class CertifiedVisitorsTest {
     void aCertificateOfAnotherCaIsRefused() throws Exception {
         Authority other = new Authority(dir.resolve("other"));
         other.create();
-        SSLContext stranger = with(other.user("stranger"));
+        SSLContext stranger = with(other.issueForUser("stranger"));
         HttpResponse<String> answer = get(stranger, "/alive");
         assertThat(answer.statusCode()).isEqualTo(401);
         assertThat(answer.body()).contains("The certificate of CN=stranger is not valid here");

@@ -89,6 +89,6 @@ class EventSummariesTest {
     @Test
     void aLostElectionIsNoFailure() {
         assertThat(EventSummaries.tone("election-lost")).isEqualTo("info");
-        assertThat(EventSummaries.OF_FAILOVERS).doesNotContain("election-lost");
+        assertThat(EventSummaries.FAILOVER_KINDS).doesNotContain("election-lost");
     }
 }

@@ -15,7 +15,7 @@ class RecordPreviewTest {
 
     @Test
     void jsonIsShownIndentedAsTextAndInHex() {
-        Map<String, Object> shown = RecordPreview.whole(text("{\"price\":1.10,\"tags\":[1]}"), MOST);
+        Map<String, Object> shown = RecordPreview.detailView(text("{\"price\":1.10,\"tags\":[1]}"), MOST);
 
         assertThat(shown.get("json")).isEqualTo("{\n  \"price\" : 1.10,\n  \"tags\" : [ 1 ]\n}");
         assertThat(shown.get("text")).isEqualTo("{\"price\":1.10,\"tags\":[1]}");
@@ -34,9 +34,9 @@ class RecordPreviewTest {
                 })));
         data.put("text", null);
 
-        assertThat(RecordPreview.whole(data, MOST).get("text")).isNull();
-        assertThat(RecordPreview.whole(data, MOST).get("json")).isNull();
-        assertThat(RecordPreview.whole(data, MOST).get("hex").toString()).contains("ff 00 41", "..A");
+        assertThat(RecordPreview.detailView(data, MOST).get("text")).isNull();
+        assertThat(RecordPreview.detailView(data, MOST).get("json")).isNull();
+        assertThat(RecordPreview.detailView(data, MOST).get("hex").toString()).contains("ff 00 41", "..A");
         assertThat(RecordPreview.preview(data)).isEqualTo("ff 00 41");
     }
 
@@ -45,17 +45,17 @@ class RecordPreviewTest {
         Map<String, Object> cut = text("{\"a\":1}");
         cut.put("cut", true);
 
-        assertThat(RecordPreview.whole(cut, MOST).get("json")).isNull();
-        assertThat(RecordPreview.whole(text("{\"a\":1} and more"), MOST).get("json"))
+        assertThat(RecordPreview.detailView(cut, MOST).get("json")).isNull();
+        assertThat(RecordPreview.detailView(text("{\"a\":1} and more"), MOST).get("json"))
                 .isNull();
-        assertThat(RecordPreview.whole(text("17"), MOST).get("json")).isNull();
+        assertThat(RecordPreview.detailView(text("17"), MOST).get("json")).isNull();
     }
 
     @Test
     void deeplyNestedJsonIsShownOnlyAsText() {
         for (String deep :
                 List.of("[".repeat(30_000), "[".repeat(20_000) + "]".repeat(20_000), "{\"a\":".repeat(9000))) {
-            Map<String, Object> shown = RecordPreview.whole(text(deep), MOST);
+            Map<String, Object> shown = RecordPreview.detailView(text(deep), MOST);
 
             assertThat(shown.get("json")).isNull();
             assertThat(shown.get("text")).isEqualTo(deep);
@@ -68,8 +68,9 @@ class RecordPreviewTest {
                 IntStream.range(0, 5000).mapToObj(i -> "\"b" + i + "\":1").collect(Collectors.joining(",", "{", "}"));
         String deepAndWide = "{\"a\":".repeat(900) + wide + "}".repeat(900);
 
-        assertThat(RecordPreview.whole(text(deepAndWide), MOST).get("json")).isNull();
-        assertThat(RecordPreview.whole(text("{\"a\":".repeat(100) + "1" + "}".repeat(100)), MOST)
+        assertThat(RecordPreview.detailView(text(deepAndWide), MOST).get("json"))
+                .isNull();
+        assertThat(RecordPreview.detailView(text("{\"a\":".repeat(100) + "1" + "}".repeat(100)), MOST)
                         .get("json"))
                 .asString()
                 .hasSizeLessThan(RecordPreview.JSON_CHARS_MAX);
@@ -77,12 +78,12 @@ class RecordPreviewTest {
 
     @Test
     void longDataIsTruncated() {
-        Map<String, Object> text = RecordPreview.whole(text("{\"😀\":" + "1".repeat(100) + "}"), 5);
+        Map<String, Object> text = RecordPreview.detailView(text("{\"😀\":" + "1".repeat(100) + "}"), 5);
         Map<String, Object> data = text("");
         data.put("text", null);
         data.put("size", 100);
         data.put("base64", Base64.getEncoder().encodeToString(new byte[100]));
-        Map<String, Object> bytes = RecordPreview.whole(data, 5);
+        Map<String, Object> bytes = RecordPreview.detailView(data, 5);
 
         assertThat(text)
                 .containsEntry("text", "{\"😀\":")

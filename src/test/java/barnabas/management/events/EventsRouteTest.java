@@ -58,9 +58,9 @@ class EventsRouteTest extends ManagementTestBase {
 
     @Test
     void eventsOfAllBrokersAreSortedByTime() {
-        one.tell(elected(2000, 2));
-        two.tell(elected(1000, 1));
-        one.tell(elected(3000, 1));
+        one.emit(elected(2000, 2));
+        two.emit(elected(1000, 1));
+        one.emit(elected(3000, 1));
         awaitEvents("/api/events", 3);
 
         assertThat(node.json(server, "/api/events").at("/events").findValuesAsText("time"))
@@ -82,7 +82,7 @@ class EventsRouteTest extends ManagementTestBase {
     @Test
     void anOfflineBrokerIsListedAsSilent() {
         node.leaders.offline(2);
-        one.tell(elected(1000, 1));
+        one.emit(elected(1000, 1));
         awaitEvents("/api/events", 1);
 
         assertThat(node.json(server, "/api/events").at("/silent").toString()).isEqualTo("[2]");
@@ -110,19 +110,19 @@ class EventsRouteTest extends ManagementTestBase {
 
     @Test
     void aStreamDeliversNewEventsAndResumesWhereItEnded() throws Exception {
-        one.tell(elected(1000, 1)); // before the stream begins
+        one.emit(elected(1000, 1)); // before the stream begins
         awaitEvents("/api/events", 1);
         String id;
         try (Stream stream = new Stream("/api/events?follow", null)) {
-            one.tell(elected(System.currentTimeMillis(), 5));
+            one.emit(elected(System.currentTimeMillis(), 5));
             JsonNode first = stream.next();
             assertThat(first.at("/partition").asInt()).isEqualTo(5);
-            two.tell(elected(System.currentTimeMillis(), 6));
+            two.emit(elected(System.currentTimeMillis(), 6));
             assertThat(stream.next().at("/broker").asInt()).isEqualTo(2);
             id = stream.id;
         }
-        two.tell(elected(System.currentTimeMillis(), 7));
-        one.tell(elected(System.currentTimeMillis(), 8));
+        two.emit(elected(System.currentTimeMillis(), 7));
+        one.emit(elected(System.currentTimeMillis(), 8));
         try (Stream stream = new Stream("/api/events/stream?topic=orders", id)) {
             assertThat(List.of(
                             stream.next().at("/partition").asInt(),

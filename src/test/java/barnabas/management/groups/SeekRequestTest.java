@@ -30,13 +30,13 @@ class SeekRequestTest {
 
     @Test
     void topicsAndPartitionsAreCombined() throws Exception {
-        SeekRequest order =
+        SeekRequest seek =
                 parse("{\"to\":0,\"topics\":[\"orders\"],\"partitions\":[{\"topic\":\"bills\",\"partition\":1}]}");
 
-        assertThat(order.isOf(new TopicPartition("orders", 7))).isTrue();
-        assertThat(order.isOf(new TopicPartition("bills", 1))).isTrue();
-        assertThat(order.isOf(new TopicPartition("bills", 0))).isFalse();
-        assertThat(parse("{\"to\":0}").isOf(new TopicPartition("bills", 0))).isTrue();
+        assertThat(seek.covers(new TopicPartition("orders", 7))).isTrue();
+        assertThat(seek.covers(new TopicPartition("bills", 1))).isTrue();
+        assertThat(seek.covers(new TopicPartition("bills", 0))).isFalse();
+        assertThat(parse("{\"to\":0}").covers(new TopicPartition("bills", 0))).isTrue();
     }
 
     @ParameterizedTest

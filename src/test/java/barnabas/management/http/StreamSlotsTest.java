@@ -29,7 +29,7 @@ class StreamSlotsTest {
     }
 
     private Optional<Source<Integer, NotUsed>> hold() {
-        return places.hold(() -> Source.<Integer>maybe().mapMaterializedValue(never -> NotUsed.getInstance()));
+        return places.tryReserve(() -> Source.<Integer>maybe().mapMaterializedValue(never -> NotUsed.getInstance()));
     }
 
     private void awaitAPlace() {
@@ -39,7 +39,7 @@ class StreamSlotsTest {
     @Test
     void aStreamOccupiesAPlaceFromItsRequestToItsEnd() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
-        Source<Integer, NotUsed> told = places.<Integer>hold(() -> {
+        Source<Integer, NotUsed> told = places.<Integer>tryReserve(() -> {
                     begun.countDown();
                     return Source.<Integer>maybe().mapMaterializedValue(never -> NotUsed.getInstance());
                 })
@@ -82,7 +82,7 @@ class StreamSlotsTest {
 
     @Test
     void aStreamThatCannotBeCreatedReleasesItsPlace() {
-        Source<Integer, NotUsed> broken = places.<Integer>hold(() -> {
+        Source<Integer, NotUsed> broken = places.<Integer>tryReserve(() -> {
                     throw new IllegalArgumentException("no such thing");
                 })
                 .orElseThrow();

@@ -62,7 +62,7 @@ class GatheringTest {
                     if (record != null && !gathering.add(record)) {
                         return gathering.result(List.of());
                     }
-                } while (!gathering.isReadTo(from.getKey(), offset));
+                } while (!gathering.advanceTo(from.getKey(), offset));
             }
         }
         return gathering.result(List.of());

@@ -304,7 +304,7 @@ class TransactionsRouteTest {
         TransactionsResponder.Open second = new TransactionsResponder.Open(
                 Errors.NONE, 11, 50, List.of(open.get(1), new OpenTransaction(HANGING_PRODUCER, 1, 45, 4_000)));
 
-        assertThat(second.within(first).transactions()).containsExactly(open.get(1));
+        assertThat(second.intersect(first).transactions()).containsExactly(open.get(1));
     }
 
     @Test

@@ -108,9 +108,9 @@ class ConfigFileTest {
 
     @Test
     void anAddressThatIsNotAssignedYetMayHeal() {
-        assertThatThrownBy(() -> Ports.requireFree(
-                        List.of(new Ports.Wanted("barnabas.kafka", new NodeConfig.Endpoint("203.0.113.77", 9092)))))
+        assertThatThrownBy(() -> Ports.requireFree(List.of(
+                        new Ports.BindAddress("barnabas.kafka", new NodeConfig.Endpoint("203.0.113.77", 9092)))))
                 .hasMessageContaining("does not have the address 203.0.113.77")
-                .matches(refusal -> ((ConfigException) refusal).mayHeal());
+                .matches(refusal -> ((ConfigException) refusal).isTemporary());
     }
 }

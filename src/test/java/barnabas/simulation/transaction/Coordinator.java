@@ -320,7 +320,7 @@ final class Coordinator implements Partition.Coordination, Server<TransactionReq
             if (!isAnswered[0] && epoch == now) {
                 isAnswered[0] = true;
                 if (flaw != Flaw.BEGINS_BEFORE_THE_MARKERS) {
-                    carryOut(serving().ended(end, result, nowMs()));
+                    carryOut(serving().onMarkerResult(end, result, nowMs()));
                 } else if (result != Errors.NONE) {
                     world.after(50, () -> {
                         if (epoch == now) {
@@ -339,7 +339,7 @@ final class Coordinator implements Partition.Coordination, Server<TransactionReq
             world.after(0, () -> then.accept(Errors.UNKNOWN_TOPIC_OR_PARTITION));
             return;
         }
-        EndRequest request = end.request().to(partition.log.leaderEpoch());
+        EndRequest request = end.request().withLeaderEpoch(partition.log.leaderEpoch());
         EndRequest sent = flaw == Flaw.TRANSACTIONS_HAVE_NO_NUMBER ? FlawedState.withoutNumber(request) : request;
         network.deliver(() -> partition.end(sent, result -> network.deliver(() -> then.accept(result))));
         if (network.isFaulty() && world.chance(0.05)) {
@@ -353,7 +353,7 @@ final class Coordinator implements Partition.Coordination, Server<TransactionReq
         if (flaw == Flaw.BEGINS_BEFORE_THE_MARKERS) {
             world.after(0, () -> {
                 if (epoch == now) {
-                    carryOut(serving().ended(end, Errors.NONE, nowMs()));
+                    carryOut(serving().onMarkerResult(end, Errors.NONE, nowMs()));
                 }
             });
         }

@@ -215,7 +215,7 @@ final class Partition implements SimulatedLeader.Host {
     private EndRequest flawed(EndRequest request) {
         Active known = producers().find(request.producerId());
         return switch (flaw) {
-            case ACCEPTS_MARKERS_FOR_EARLIER_LEADERS -> request.to(log.leaderEpoch());
+            case ACCEPTS_MARKERS_FOR_EARLIER_LEADERS -> request.withLeaderEpoch(log.leaderEpoch());
             case ACCEPTS_MARKERS_OF_EARLIER_COORDINATORS -> known == null
                     ? request
                     : with(request, request.producerEpoch(), Integer.MAX_VALUE, request.transaction());

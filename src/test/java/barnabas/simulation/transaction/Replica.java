@@ -47,7 +47,7 @@ final class Replica {
     }
 
     private static ProducerStates none() {
-        return Producers.limits(10_000, Duration.ofDays(1)).of("simulated");
+        return Producers.limits(10_000, Duration.ofDays(1)).createStates("simulated");
     }
 
     private static ByteBuffer encode(Position position, ProducerStates.Snapshot producers) {

@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Says once what an editor has added to lines that {@code produce} sends byte for byte. */
-final class SavedLines {
+final class EncodingWarnings {
     private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     private final PrintStream err;
     private boolean first = true;
     private boolean warned;
 
-    SavedLines(PrintStream err) {
+    EncodingWarnings(PrintStream err) {
         this.err = err;
     }
 

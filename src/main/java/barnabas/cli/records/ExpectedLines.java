@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * the file was sent to partition {@code i % partitions}. The file is read once for each partition, while the records
  * arrive, so it can have any size.
  */
-final class DealtLines implements Closeable {
+final class ExpectedLines implements Closeable {
     private static final int SHOWN_BYTES = 40;
 
     private final List<Lines> ofPartition = new ArrayList<>();
     private long seen;
 
-    DealtLines(InputFile input, int partitions) throws IOException {
+    ExpectedLines(InputFile input, int partitions) throws IOException {
         for (int partition = 0; partition < partitions; partition++) {
             Lines lines = input.open();
             ofPartition.add(lines);

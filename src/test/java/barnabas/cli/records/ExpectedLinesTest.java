@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DealtLinesTest {
+class ExpectedLinesTest {
     @TempDir
     private Path folder;
 
@@ -27,7 +27,7 @@ class DealtLinesTest {
 
     @Test
     void linesAreExpectedInTurn() throws IOException {
-        try (var expected = new DealtLines(InputFile.measure(file), 2)) {
+        try (var expected = new ExpectedLines(InputFile.measure(file), 2)) {
             expected.verifyNext(1, 0, new byte[0]);
             expected.verifyNext(0, 0, new byte[] {'a'});
             expected.verifyNext(0, 1, new byte[] {-1});
@@ -39,7 +39,7 @@ class DealtLinesTest {
 
     @Test
     void aWrongLineIsReportedWithItsNumberPartitionAndOffset() throws IOException {
-        try (var expected = new DealtLines(InputFile.measure(file), 2)) {
+        try (var expected = new ExpectedLines(InputFile.measure(file), 2)) {
             expected.verifyNext(0, 10, new byte[] {'a'});
             assertThatThrownBy(() -> expected.verifyNext(0, 11, new byte[] {'b', 0}))
                     .isInstanceOf(CommandFailure.class)
@@ -49,7 +49,7 @@ class DealtLinesTest {
 
     @Test
     void aDuplicatedLineIsReported() throws IOException {
-        try (var expected = new DealtLines(InputFile.measure(file), 5)) {
+        try (var expected = new ExpectedLines(InputFile.measure(file), 5)) {
             expected.verifyNext(4, 0, "last".getBytes(StandardCharsets.US_ASCII));
             assertThatThrownBy(() -> expected.verifyNext(4, 1, "last".getBytes(StandardCharsets.US_ASCII)))
                     .hasMessageContaining("a record is duplicated");
@@ -58,7 +58,7 @@ class DealtLinesTest {
 
     @Test
     void aRecordWithoutValueIsNotAnEmptyLine() throws IOException {
-        try (var expected = new DealtLines(InputFile.measure(file), 2)) {
+        try (var expected = new ExpectedLines(InputFile.measure(file), 2)) {
             assertThatThrownBy(() -> expected.verifyNext(1, 0, null))
                     .hasMessageContaining("no value instead of line 2");
         }

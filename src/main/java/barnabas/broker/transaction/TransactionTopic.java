@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * coordinator, as in Kafka. Most clusters never need its partitions. The repair of hanging transactions creates it
  * again if it was lost (rule X43). Thread-safe.
  */
-public final class StateTopic {
+public final class TransactionTopic {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ControllerApi controller;
@@ -21,7 +21,7 @@ public final class StateTopic {
     private final AtomicBoolean creating = new AtomicBoolean();
 
     /** @param replicationFactor limited by the number of brokers */
-    public StateTopic(ControllerApi controller, int partitions, int replicationFactor) {
+    public TransactionTopic(ControllerApi controller, int partitions, int replicationFactor) {
         this.controller = controller;
         this.partitions = partitions;
         this.replicationFactor = replicationFactor;

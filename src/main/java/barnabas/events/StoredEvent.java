@@ -6,4 +6,4 @@ package barnabas.events;
  * @param sequence number of the event in its data directory, from 1; a missing number means that the event was lost
  * @param broker where it happened
  */
-public record KeptEvent(long sequence, int broker, Event event) {}
+public record StoredEvent(long sequence, int broker, Event event) {}

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class SavedLinesTest {
+class EncodingWarningsTest {
     @Test
     void produceSaysOnceHowToDropCarriageReturns() {
         var err = new ByteArrayOutputStream();
-        SavedLines lines = new SavedLines(new PrintStream(err, true, StandardCharsets.UTF_8));
+        EncodingWarnings lines = new EncodingWarnings(new PrintStream(err, true, StandardCharsets.UTF_8));
         Stream.of("one", "two\r", "three\r").forEach(line -> lines.check(line.getBytes(StandardCharsets.UTF_8)));
         assertThat(err.toString(StandardCharsets.UTF_8).lines())
                 .singleElement()

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * epochs (rule L8). It reads every byte, so it needs a thread that may wait for the disk. Afterwards the batches are in
  * the page cache.
  */
-final class IntactReader {
+final class VerifyingReader {
     /** A range of bytes in a segment. It is empty if both ends are equal. */
     private record Range(int from, int to) {
         static final Range NONE = new Range(0, 0);
@@ -36,7 +36,7 @@ final class IntactReader {
      * @param chain a new one for this segment
      * @param forClients see {@link BatchReader}
      */
-    IntactReader(Segment segment, int limit, long maxOffset, long endOffset, BatchChain chain, boolean forClients) {
+    VerifyingReader(Segment segment, int limit, long maxOffset, long endOffset, BatchChain chain, boolean forClients) {
         this.segment = segment;
         this.limit = limit;
         this.maxOffset = maxOffset;
@@ -86,7 +86,7 @@ final class IntactReader {
         while (batches.next()) {
             BatchHeader header = batches.header();
             int position = batches.position();
-            if (!chain.take(header, position)) {
+            if (!chain.accept(header, position)) {
                 // One of two neighbouring batches has changed, and it is not known which, so neither is returned.
                 return upTo(last, from, header, position);
             }
