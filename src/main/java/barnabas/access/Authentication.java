@@ -13,9 +13,4 @@ import org.jspecify.annotations.Nullable;
  * @param tokens checks the tokens of {@code OAUTHBEARER}; null without it
  */
 public record Authentication(
-        List<String> mechanisms, KnownUsers users, Duration sessionMax, @Nullable BearerTokens tokens) {
-    /** Without {@code OAUTHBEARER}. */
-    public Authentication(List<String> mechanisms, KnownUsers users, Duration sessionMax) {
-        this(mechanisms, users, sessionMax, null);
-    }
-}
+        List<String> mechanisms, KnownUsers users, Duration sessionMax, @Nullable BearerTokens tokens) {}

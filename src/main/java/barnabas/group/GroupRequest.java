@@ -201,11 +201,6 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
      *     (KIP-447)
      */
     record FetchOffsets(OffsetFetchRequestGroup body, boolean requireStable) implements GroupRequest {
-        /** Does not wait for transactions. */
-        public FetchOffsets(OffsetFetchRequestGroup body) {
-            this(body, false);
-        }
-
         @Override
         public String group() {
             return body.groupId();

@@ -21,11 +21,6 @@ public record FetchResult(
         long lastStableOffset,
         long logStartOffset,
         @Nullable List<AbortedTransaction> abortedTransactions) {
-    public FetchResult(
-            Errors error, ByteBuffer records, long highWatermark, long lastStableOffset, long logStartOffset) {
-        this(error, new WireBytes.InMemory(records), highWatermark, lastStableOffset, logStartOffset, null);
-    }
-
     public static FetchResult refused(Errors error) {
         return new FetchResult(error, WireBytes.NOTHING, -1, -1, -1, null);
     }

@@ -294,11 +294,6 @@ public final class Transactions {
         return next == null ? expiryMs : Math.min(expiryMs, next.dueMs());
     }
 
-    /** Does what is due while the time of day is known. */
-    public Step onTime(long nowMs) {
-        return onTime(nowMs, true);
-    }
-
     /**
      * Aborts transactions that have timed out, sends markers again, refuses requests that have waited too long, and
      * forgets transactional ids that were idle for too long.

@@ -40,7 +40,7 @@ class LoginTest {
     }
 
     private Login login(KnownUsers users, String... mechanisms) {
-        return new Login(new Authentication(List.of(mechanisms), users, Duration.ofSeconds(60)), () -> nowNanos);
+        return new Login(new Authentication(List.of(mechanisms), users, Duration.ofSeconds(60), null), () -> nowNanos);
     }
 
     private static byte[] bytes(String text) {

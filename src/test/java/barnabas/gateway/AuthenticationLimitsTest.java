@@ -55,7 +55,7 @@ class AuthenticationLimitsTest {
 
     /** The port of a further listener, whose clients need a password. */
     private static int protectedPort(TestBroker broker) throws Exception {
-        Authentication needed = new Authentication(List.of("PLAIN"), USERS, Duration.ZERO);
+        Authentication needed = new Authentication(List.of("PLAIN"), USERS, Duration.ZERO, null);
         return broker.gateway()
                 .bindAdditional(
                         "protected",

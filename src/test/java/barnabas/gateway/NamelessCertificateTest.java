@@ -94,7 +94,7 @@ class NamelessCertificateTest {
         ScramMechanism scram = ScramMechanism.SCRAM_SHA_256;
         Users users = Users.NONE.with("anna", scram, Credentials.write(Credentials.create(scram, "pears")));
         Authentication sasl =
-                new Authentication(List.of("PLAIN"), new KnownUsers(users, () -> Users.NONE), Duration.ZERO);
+                new Authentication(List.of("PLAIN"), new KnownUsers(users, () -> Users.NONE), Duration.ZERO, null);
         try (TestBroker broker = new TestBroker();
                 RawClient client = connect(broker, sasl)) {
             new RawLogin("PLAIN", "anna", "pears").attempt(client);

@@ -223,11 +223,13 @@ class ConsumerRequestsTest {
     }
 
     private short fetch(String memberId, int epoch) {
-        return group.ask(new GroupRequest.FetchOffsets(new OffsetFetchRequestGroup()
-                        .setGroupId(GroupsFixture.GROUP)
-                        .setMemberId(memberId)
-                        .setMemberEpoch(epoch)
-                        .setTopics(List.of())))
+        return group.ask(new GroupRequest.FetchOffsets(
+                        new OffsetFetchRequestGroup()
+                                .setGroupId(GroupsFixture.GROUP)
+                                .setMemberId(memberId)
+                                .setMemberEpoch(epoch)
+                                .setTopics(List.of()),
+                        false))
                 .answer(OffsetFetchResponseGroup.class)
                 .errorCode();
     }

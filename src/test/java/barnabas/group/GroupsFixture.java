@@ -424,12 +424,14 @@ final class GroupsFixture {
 
     /** @param topicId zero to ask by name only */
     long committed(Uuid topicId) {
-        OffsetFetchResponseGroup answer = ask(new GroupRequest.FetchOffsets(new OffsetFetchRequestGroup()
-                        .setGroupId(GROUP)
-                        .setTopics(List.of(new OffsetFetchRequestTopics()
-                                .setName("orders")
-                                .setTopicId(topicId)
-                                .setPartitionIndexes(List.of(0))))))
+        OffsetFetchResponseGroup answer = ask(new GroupRequest.FetchOffsets(
+                        new OffsetFetchRequestGroup()
+                                .setGroupId(GROUP)
+                                .setTopics(List.of(new OffsetFetchRequestTopics()
+                                        .setName("orders")
+                                        .setTopicId(topicId)
+                                        .setPartitionIndexes(List.of(0)))),
+                        false))
                 .answer(OffsetFetchResponseGroup.class);
         assertThat(answer.errorCode()).isZero();
         return answer.topics().get(0).partitions().get(0).committedOffset();

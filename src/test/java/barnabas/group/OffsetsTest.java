@@ -300,9 +300,11 @@ class OffsetsTest {
                 .isEqualTo(5);
         group.pass(10_000);
         assertThat(group.committed()).isEqualTo(-1);
-        assertThat(group.ask(new GroupRequest.FetchOffsets(new OffsetFetchRequestGroup()
-                                .setGroupId(GroupsFixture.GROUP)
-                                .setTopics(null)))
+        assertThat(group.ask(new GroupRequest.FetchOffsets(
+                                new OffsetFetchRequestGroup()
+                                        .setGroupId(GroupsFixture.GROUP)
+                                        .setTopics(null),
+                                false))
                         .answer(OffsetFetchResponseGroup.class)
                         .topics())
                 .isEmpty();

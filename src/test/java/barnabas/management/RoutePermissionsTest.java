@@ -73,7 +73,8 @@ class RoutePermissionsTest {
                         (client, request, wanted, because, refused) -> {}),
                 CertificateNames.DEFAULT,
                 null,
-                Events.NONE);
+                Events.NONE,
+                null);
         server = node.start(new Access("admin", "no one knows", true), 0);
     }
 

@@ -162,7 +162,8 @@ public final class TestNode implements AutoCloseable {
             Authorizer.OFF,
             CertificateNames.DEFAULT,
             null,
-            refusals::add);
+            refusals::add,
+            null);
 
     public ManagementServer start(int port) throws Exception {
         return start(Access.OPEN, port);

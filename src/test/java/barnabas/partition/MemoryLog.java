@@ -1,6 +1,7 @@
 package barnabas.partition;
 
 import barnabas.records.BatchHeader;
+import barnabas.records.WireBytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -81,7 +82,13 @@ final class MemoryLog {
     }
 
     private FetchResult result(Errors error, byte[] records) {
-        return new FetchResult(error, ByteBuffer.wrap(records), highWatermark, highWatermark, startOffset);
+        return new FetchResult(
+                error,
+                new WireBytes.InMemory(ByteBuffer.wrap(records)),
+                highWatermark,
+                highWatermark,
+                startOffset,
+                null);
     }
 
     /** Finds the batch of an ordinary timestamp, or of the maximum timestamp. */

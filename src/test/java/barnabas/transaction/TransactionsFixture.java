@@ -223,7 +223,7 @@ final class TransactionsFixture {
         long until = nowMs + ms;
         while (transactions.dueMs() <= until) {
             nowMs = Math.max(nowMs, transactions.dueMs());
-            take(transactions.onTime(nowMs));
+            take(transactions.onTime(nowMs, true));
         }
         nowMs = until;
     }

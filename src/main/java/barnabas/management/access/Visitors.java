@@ -49,16 +49,6 @@ public record Visitors(
     private static final X509Certificate[] NO_CERTIFICATES = {};
     private static final String BEARER = "Bearer ";
 
-    /** Without tokens. */
-    public Visitors(
-            KnownUsers users,
-            Authorizer authorizer,
-            CertificateNames names,
-            @Nullable BrokerCertificates brokers,
-            Events events) {
-        this(users, authorizer, names, brokers, events, null);
-    }
-
     /** For who may do everything: the port's own user, and everybody if the port knows no users. */
     Visitor superUser() {
         return new Visitor(

@@ -124,7 +124,7 @@ class GroupCoordinatorTest {
 
     private OffsetFetchResponseGroup fetch() {
         return (OffsetFetchResponseGroup) ask(new GroupRequest.FetchOffsets(
-                        new OffsetFetchRequestGroup().setGroupId("castle").setTopics(null)))
+                        new OffsetFetchRequestGroup().setGroupId("castle").setTopics(null), false))
                 .join();
     }
 
@@ -183,7 +183,7 @@ class GroupCoordinatorTest {
     /** Java's consumers before 3.9 throw COORDINATOR_NOT_AVAILABLE to the application. */
     @Test
     void aRefusedFetchOfOffsetsSendsTheClientToLookForTheCoordinator() {
-        var fetch = new GroupRequest.FetchOffsets(new OffsetFetchRequestGroup().setGroupId("g"));
+        var fetch = new GroupRequest.FetchOffsets(new OffsetFetchRequestGroup().setGroupId("g"), false);
         assertThat(fetch.refused(Errors.COORDINATOR_NOT_AVAILABLE).errorCode())
                 .isEqualTo(Errors.NOT_COORDINATOR.code());
         assertThat(fetch.refused(Errors.COORDINATOR_LOAD_IN_PROGRESS).errorCode())

@@ -167,7 +167,7 @@ class GroupTransactionsTest {
 
     private OffsetFetchResponseGroup fetch() {
         return (OffsetFetchResponseGroup) ask(new GroupRequest.FetchOffsets(
-                        new OffsetFetchRequestGroup().setGroupId("castle").setTopics(null)))
+                        new OffsetFetchRequestGroup().setGroupId("castle").setTopics(null), false))
                 .join();
     }
 

@@ -10,6 +10,7 @@ import barnabas.partition.FetchResult;
 import barnabas.partition.MemoryReplica;
 import barnabas.records.BatchFields;
 import barnabas.records.RecordBatches;
+import barnabas.records.WireBytes;
 import barnabas.transaction.TransactionRecord;
 import barnabas.transaction.TransactionSettings;
 import barnabas.transaction.TransactionState;
@@ -69,7 +70,7 @@ final class StoredTransactions extends MemoryReplica {
     public synchronized FetchResult fetch(long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch) {
         int from = Math.toIntExact(offset) * batchBytes;
         int bytes = Math.min(log.limit() - from, maxBytes / batchBytes * batchBytes);
-        return new FetchResult(Errors.NONE, log.slice(from, bytes), ids, ids, 0);
+        return new FetchResult(Errors.NONE, new WireBytes.InMemory(log.slice(from, bytes)), ids, ids, 0, null);
     }
 
     /** Loads all transactional ids, and takes over as their coordinator. */

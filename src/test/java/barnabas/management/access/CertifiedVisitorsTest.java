@@ -74,7 +74,8 @@ class CertifiedVisitorsTest {
                         (client, request, wanted, because, refused) -> {}),
                 new CertificateNames("RULE:^CN=(alice)$/$1/"),
                 new BrokerCertificates(files, BROKER),
-                node.refusals::add);
+                node.refusals::add,
+                null);
         server = node.start(
                 new Access("admin", "no one knows", true, true),
                 new Tls(new PortCertificates(files, ClientCertificates.REQUESTED_UNVERIFIED), files, true),

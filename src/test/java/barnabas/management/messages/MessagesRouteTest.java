@@ -16,6 +16,7 @@ import barnabas.partition.Replica;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
+import barnabas.records.WireBytes;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -71,10 +72,12 @@ class MessagesRouteTest {
                 (proxy, method, arguments) -> method.getName().equals("fetch")
                         ? new FetchResult(
                                 Errors.NONE,
-                                (long) arguments[0] < 8 ? log.duplicate() : ByteBuffer.allocate(0),
+                                new WireBytes.InMemory(
+                                        (long) arguments[0] < 8 ? log.duplicate() : ByteBuffer.allocate(0)),
                                 8,
                                 8,
-                                5)
+                                5,
+                                null)
                         : method.invoke(state, arguments));
     }
 

@@ -3,6 +3,7 @@ package barnabas.simulation.transaction;
 import barnabas.log.SimulatedCompaction;
 import barnabas.partition.FetchResult;
 import barnabas.records.BatchHeader;
+import barnabas.records.WireBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ final class CompactedReplica extends OffsetsReplica {
                 records.put(batch.duplicate());
             }
         }
-        return new FetchResult(Errors.NONE, records.flip(), partition.highWatermark(), -1, 0);
+        return new FetchResult(
+                Errors.NONE, new WireBytes.InMemory(records.flip()), partition.highWatermark(), -1, 0, null);
     }
 }

@@ -305,7 +305,7 @@ final class Coordinator implements Partition.Coordination, Server<TransactionReq
             world.after(due - nowMs(), () -> {
                 if (epoch == now && timerMs == due) {
                     timerMs = Long.MAX_VALUE;
-                    carryOut(serving().onTime(nowMs()));
+                    carryOut(serving().onTime(nowMs(), true));
                 }
             });
         }

@@ -6,6 +6,7 @@ import barnabas.partition.ProduceResult;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
 import barnabas.records.RecordBatches;
+import barnabas.records.WireBytes;
 import barnabas.transaction.EndRequest;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +51,8 @@ class OffsetsReplica extends MemoryReplica {
         for (int index = from; index < to; index++) {
             records.put(read(log.entry(index)));
         }
-        return new FetchResult(Errors.NONE, records.flip(), partition.highWatermark(), -1, 0);
+        return new FetchResult(
+                Errors.NONE, new WireBytes.InMemory(records.flip()), partition.highWatermark(), -1, 0, null);
     }
 
     private ByteBuffer read(Entry entry) {
