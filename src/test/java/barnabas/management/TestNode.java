@@ -88,6 +88,8 @@ public final class TestNode implements AutoCloseable {
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 2
                 akka.management.http.hostname = "127.0.0.1"
+                # The client reuses connections that have not logged in. Their deadline would hit a later request.
+                barnabas.limits.authentication-timeout = 1h
                 """);
         this.system = ActorSystem.create(
                 Behaviors.empty(),
