@@ -80,14 +80,14 @@ public final class Transactional {
     public static <K, V, IN extends Envelope<K, V, ?>>
             Sink<Pair<IN, TransactionalOffset>, CompletionStage<Done>> sinkWithOffsetContext(
                     ProducerSettings<K, V> settings, String transactionalId) {
-        return Transactional.<K, V, IN>pairFlow(settings, () -> transactionalId).toMat(Sink.ignore(), Keep.right());
+        return Transactional.<K, V, IN>ofPairs(settings, () -> transactionalId).toMat(Sink.ignore(), Keep.right());
     }
 
     /** Like {@link #sink(ProducerSettings)}, with the offset as the stream's context. */
     public static <K, V, IN extends Envelope<K, V, ?>>
             Sink<Pair<IN, TransactionalOffset>, CompletionStage<Done>> sinkWithOffsetContext(
                     ProducerSettings<K, V> settings) {
-        return Transactional.<K, V, IN>pairFlow(settings, randomIds(settings)).toMat(Sink.ignore(), Keep.right());
+        return Transactional.<K, V, IN>ofPairs(settings, randomIds(settings)).toMat(Sink.ignore(), Keep.right());
     }
 
     /**
@@ -138,13 +138,12 @@ public final class Transactional {
                             TransactionalOffset,
                             NotUsed>
                     withContext(ProducerSettings<K, V> settings, Supplier<String> transactionalId) {
-        return FlowWithContext.fromPairs(
-                Transactional.<K, V, Envelope<K, V, NotUsed>>pairFlow(settings, transactionalId)
-                        .map(results -> Pair.create(results, results.passThrough())));
+        return FlowWithContext.fromPairs(Transactional.<K, V, Envelope<K, V, NotUsed>>ofPairs(settings, transactionalId)
+                .map(results -> Pair.create(results, results.passThrough())));
     }
 
     private static <K, V, IN extends Envelope<K, V, ?>>
-            Flow<Pair<IN, TransactionalOffset>, Results<K, V, TransactionalOffset>, NotUsed> pairFlow(
+            Flow<Pair<IN, TransactionalOffset>, Results<K, V, TransactionalOffset>, NotUsed> ofPairs(
                     ProducerSettings<K, V> settings, Supplier<String> transactionalId) {
         return Flow.<Pair<IN, TransactionalOffset>>create()
                 .map(pair -> pair.first().withPassThrough(pair.second()))

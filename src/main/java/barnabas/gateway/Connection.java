@@ -322,7 +322,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         requestBytes += frameBytes + parsedBytes;
         PendingRequest pending = new PendingRequest(call, this, frameBytes, frameBytes + parsedBytes);
         responses.add(pending);
-        hurryNewestRequest();
+        notifyNewestRequest();
         try {
             dispatcher.dispatch(call, pending);
         } catch (RuntimeException e) {
@@ -394,7 +394,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         finishing = true;
         throttle.endPause();
         input.end();
-        hurryNewestRequest();
+        notifyNewestRequest();
         deadlines.onWriteProgress();
     }
 
@@ -469,11 +469,11 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
      * Notifies the newest request that another one follows or that none will. Earlier requests were notified when the
      * next one arrived.
      */
-    private void hurryNewestRequest() {
+    private void notifyNewestRequest() {
         PendingRequest pending = waiting;
         waiting = null;
         if (pending != null) {
-            pending.hurry();
+            pending.notifyOfNext();
         }
     }
 

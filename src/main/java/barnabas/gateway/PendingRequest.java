@@ -157,7 +157,7 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
     }
 
     /** Another request waits for this one's response, or none will follow. Called on the connection's thread. */
-    void hurry() {
+    void notifyOfNext() {
         Runnable next = onNext;
         if (next != null && !claimed.get()) {
             next.run();

@@ -27,13 +27,13 @@ final class TopScreen {
     /** All brokers come first. Topics and groups share the remaining lines. */
     List<String> lines(TopFigures figures) {
         List<String> lines = new ArrayList<>(brokers(figures));
-        int room = Math.max(0, height - lines.size());
+        int rows = Math.max(0, height - lines.size());
         List<String> topics = topicLines(figures);
         List<String> groups = groups(figures);
-        int half = room / 2;
-        int forTopics = Math.min(topics.size(), Math.max(half, room - groups.size()));
+        int half = rows / 2;
+        int forTopics = Math.min(topics.size(), Math.max(half, rows - groups.size()));
         lines.addAll(topics.subList(0, forTopics));
-        lines.addAll(groups.subList(0, Math.min(groups.size(), room - forTopics)));
+        lines.addAll(groups.subList(0, Math.min(groups.size(), rows - forTopics)));
         return lines.stream()
                 .limit(height)
                 .map(line -> line.substring(0, Math.min(width, line.length())))

@@ -53,14 +53,14 @@ public record Access(String user, String password, boolean certificates, boolean
             return false;
         }
         String text = given.orElse("");
-        boolean rightUser = constantTimeEquals(text.substring(0, colon), user);
+        boolean rightUser = isSameSecret(text.substring(0, colon), user);
         return matches(text.substring(colon + 1)) && rightUser;
     }
 
     private boolean matches(String candidate) {
         return PasswordHash.isHash(password)
                 ? PasswordHash.parse(password).matches(candidate)
-                : constantTimeEquals(candidate, password);
+                : isSameSecret(candidate, password);
     }
 
     /** The user name and the password with a colon between them; empty if it is no basic authentication. */
@@ -78,7 +78,7 @@ public record Access(String user, String password, boolean certificates, boolean
     }
 
     /** Compares in constant time, so that the duration does not reveal how much of a guess is right. */
-    static boolean constantTimeEquals(String one, String other) {
+    static boolean isSameSecret(String one, String other) {
         return MessageDigest.isEqual(sha256(one), sha256(other));
     }
 

@@ -163,7 +163,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
     /** Null if the credentials have to be checked. */
     private @Nullable Visitor cachedVisitor(HttpRequest request, String given) {
         String right = lastValidHeader;
-        return right != null && Access.constantTimeEquals(given, right)
+        return right != null && Access.isSameSecret(given, right)
                 ? visitors.superUser()
                 : visitors.cachedVisitor(request, given);
     }
@@ -211,7 +211,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
         return access.asksForPassword()
                 && request.getHeader("User-Agent")
                         .map(HttpHeader::value)
-                        .filter(agent -> Access.constantTimeEquals(agent, access.brokersUserAgent()))
+                        .filter(agent -> Access.isSameSecret(agent, access.brokersUserAgent()))
                         .isPresent();
     }
 
