@@ -11,6 +11,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,11 @@ class FollowerFetchIT {
         cluster.start();
         cluster.createTopic(NEAR.topic(), 1, Map.of());
         Node leader = cluster.leader(NEAR.topic(), 0);
+        // A preferred leader that has lost the first election takes over some seconds later, and is no follower then.
+        TopicPartitionInfo first = cluster.describe(NEAR.topic()).partitions().get(0);
+        int preferredLeader = first.replicas().get(0).id();
         Node near = cluster.nodes().stream()
-                .filter(node -> node.id() != leader.id())
+                .filter(node -> node.id() != leader.id() && node.id() != preferredLeader)
                 .findFirst()
                 .orElseThrow();
         try (Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("acks", "all"));
