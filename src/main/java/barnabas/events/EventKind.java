@@ -96,6 +96,12 @@ public enum EventKind {
     /** A producer lost its transactional id to another one. */
     PRODUCER_FENCED(true),
 
+    /** Records were deleted from the log before a share group had finished them (rule Q20). */
+    SHARE_RECORDS_EXPIRED(true),
+    /** A share partition takes in no more records, because it has too many open or delayed ones (rules Q32, Q33). */
+    SHARE_PARTITION_FULL(true),
+    /** The dead letters of a share partition cannot be written (rule Q30). */
+    DEAD_LETTERS_BLOCKED(true),
     /** A new replica copies the log no faster than its throttle allows (KIP-73). */
     THROTTLED(true),
     /** A request of a client was refused. */

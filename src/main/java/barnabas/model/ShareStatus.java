@@ -1,0 +1,32 @@
+package barnabas.model;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the leader of a partition knows about a share group there (rules Q9, Q37).
+ *
+ * @param latestOffset where the partition ends for the group's isolation level
+ * @param oldestDueMs when the oldest unfinished record that is due became due, by its timestamp; -1 if there is none
+ * @param records null if the share partition is not open on the leader
+ * @param problem why the cursor waits, or why dead letters cannot be written; null if all is well
+ */
+public record ShareStatus(
+        long earliestOffset,
+        long latestOffset,
+        long oldestDueMs,
+        @Nullable Records records,
+        @Nullable String problem) {
+
+    /** The unfinished records below the cursor, by state. */
+    public record Records(
+            long startOffset, long cursor, long available, long locked, long waiting, long delayed, long dead) {
+        public long unfinished() {
+            return available + locked + waiting + delayed + dead;
+        }
+    }
+
+    /** The lag of a share partition with this cursor and so many unfinished records below it (rule Q9). */
+    public long lag(long cursor, long unfinished) {
+        return unfinished + Math.max(0, latestOffset - Math.max(cursor, earliestOffset));
+    }
+}
