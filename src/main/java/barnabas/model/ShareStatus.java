@@ -11,11 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the cursor waits, or why dead letters cannot be written; null if all is well
  */
 public record ShareStatus(
-        long earliestOffset,
-        long latestOffset,
-        long oldestDueMs,
-        @Nullable Records records,
-        @Nullable String problem) {
+        long earliestOffset, long latestOffset, long oldestDueMs, @Nullable Records records, @Nullable String problem) {
 
     /** The unfinished records below the cursor, by state. */
     public record Records(

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes dead letters (rules Q28 to Q30). Thread-safe. */
 public interface DeadLetters {
     /**
+     * What one batch has achieved.
+     *
      * @param count so many of the first records are written with {@code acks=all}
      * @param failure why the next record was not written, for operators; null if it only needs another batch
      */

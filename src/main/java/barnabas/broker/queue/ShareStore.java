@@ -18,6 +18,8 @@ public interface ShareStore {
     CompletionStage<OpenedShare> open(String group, TopicIdPartition partition, long initialOffset);
 
     /**
+     * Stores the state of a share partition (rule Q18).
+     *
      * @return NONE when the state is committed, and FENCED_STATE_EPOCH if the token is not the current one, also because
      *     the state or the group is deleted. After any other error, the save may have been committed or not
      */
