@@ -28,6 +28,7 @@ public final class Meters {
     private final LongAdder throttledMillis = new LongAdder();
 
     private final TransactionMeter transactions = new TransactionMeter(System::nanoTime);
+    private final QueueMeter queues = new QueueMeter();
 
     public Meters() {
         for (ApiKeys api : ApiKeys.values()) {
@@ -59,6 +60,7 @@ public final class Meters {
     /** Removes the counters of all other topics, because these were deleted. */
     public void retainTopics(Set<String> known) {
         topics.keySet().retainAll(known);
+        queues.retainTopics(known);
     }
 
     /** The counters by topic name. Contains {@link #OTHER_TOPICS} if there were too many topics. */
@@ -90,6 +92,10 @@ public final class Meters {
 
     public TransactionMeter transactions() {
         return transactions;
+    }
+
+    public QueueMeter queues() {
+        return queues;
     }
 
     public void connectionOpened() {
