@@ -72,7 +72,7 @@ public final class ConfigDescriptions {
     }
 
     /**
-     * For a consumer group, whether it exists or not.
+     * For a group, whether it exists or not.
      *
      * @param node the node's configuration file, by broker key
      */
@@ -80,7 +80,7 @@ public final class ConfigDescriptions {
         List<ConfigEntry> entries = new ArrayList<>();
         Settings.OF_GROUP.forEach((name, setting) -> {
             ConfigKey key = Objects.requireNonNull(setting.groupKey());
-            String brokerKey = Objects.requireNonNull(setting.brokerName());
+            String brokerKey = Objects.requireNonNullElse(setting.brokerName(), name);
             List<Synonym> synonyms = new ArrayList<>();
             addIfSet(synonyms, key, name, groupConfigs, Source.GROUP);
             addIfSet(synonyms, key, brokerKey, node, Source.NODE);

@@ -7,7 +7,7 @@ import java.util.Set;
  * Kafka. Names that neither Kafka nor Barnabas knows are stored.
  */
 final class FixedBrokerKeys {
-    /** The names in Kafka 4.3, except those that begin with one of the {@link #PREFIXES}. */
+    /** The names in Kafka 4.3, except those of {@link ShareRows} and those that begin with one of the {@link #PREFIXES}. */
     private static final Set<String> OF_KAFKA = words(
             """
             add.partitions.to.txn.retry.backoff.max.ms add.partitions.to.txn.retry.backoff.ms advertised.listeners
@@ -34,15 +34,9 @@ final class FixedBrokerKeys {
             group.coordinator.append.linger.ms group.coordinator.background.threads
             group.coordinator.rebalance.protocols group.coordinator.threads group.initial.rebalance.delay.ms
             group.max.session.timeout.ms group.max.size group.min.session.timeout.ms group.share.assignors
-            group.share.delivery.count.limit group.share.heartbeat.interval.ms group.share.initialize.retry.interval.ms
-            group.share.max.assignment.interval.ms group.share.max.delivery.count.limit
-            group.share.max.heartbeat.interval.ms group.share.max.partition.max.record.locks
-            group.share.max.record.lock.duration.ms group.share.max.session.timeout.ms group.share.max.share.sessions
-            group.share.max.size group.share.min.assignment.interval.ms group.share.min.delivery.count.limit
-            group.share.min.heartbeat.interval.ms group.share.min.partition.max.record.locks
-            group.share.min.record.lock.duration.ms group.share.min.session.timeout.ms
-            group.share.partition.max.record.locks group.share.persister.class.name group.share.record.lock.duration.ms
-            group.share.session.timeout.ms group.streams.heartbeat.interval.ms group.streams.initial.rebalance.delay.ms
+            group.share.initialize.retry.interval.ms group.share.max.assignment.interval.ms
+            group.share.min.assignment.interval.ms group.share.persister.class.name group.streams.heartbeat.interval.ms
+            group.streams.initial.rebalance.delay.ms
             group.streams.max.assignment.interval.ms group.streams.max.heartbeat.interval.ms
             group.streams.max.session.timeout.ms group.streams.max.size group.streams.max.standby.replicas
             group.streams.min.assignment.interval.ms group.streams.min.heartbeat.interval.ms

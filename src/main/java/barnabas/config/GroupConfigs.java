@@ -1,16 +1,37 @@
 package barnabas.config;
 
 import barnabas.model.Outcome;
+import com.typesafe.config.Config;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration keys of a consumer group (KIP-848). Names and defaults are Kafka's. */
+/** The configuration keys of a consumer group (KIP-848) or a share group (KIP-932). */
 public final class GroupConfigs {
+    private static final List<Bounded<?>> OF_CONSUMER_GROUPS = List.of(
+            new Bounded<>(
+                    GroupRows.CONSUMER_HEARTBEAT_INTERVAL,
+                    GroupRows.CONSUMER_HEARTBEAT_INTERVAL_MIN,
+                    GroupRows.CONSUMER_HEARTBEAT_INTERVAL_MAX),
+            new Bounded<>(
+                    GroupRows.CONSUMER_SESSION_TIMEOUT,
+                    GroupRows.CONSUMER_SESSION_TIMEOUT_MIN,
+                    GroupRows.CONSUMER_SESSION_TIMEOUT_MAX));
+
+    private static final List<Bounded<?>> OF_SHARE_GROUPS = List.of(
+            new Bounded<>(
+                    ShareRows.HEARTBEAT_INTERVAL, ShareRows.HEARTBEAT_INTERVAL_MIN, ShareRows.HEARTBEAT_INTERVAL_MAX),
+            new Bounded<>(ShareRows.SESSION_TIMEOUT, ShareRows.SESSION_TIMEOUT_MIN, ShareRows.SESSION_TIMEOUT_MAX),
+            new Bounded<>(ShareRows.LOCK_DURATION, ShareRows.LOCK_DURATION_MIN, ShareRows.LOCK_DURATION_MAX),
+            new Bounded<>(ShareRows.DELIVERY_LIMIT, ShareRows.DELIVERY_LIMIT_MIN, ShareRows.DELIVERY_LIMIT_MAX),
+            new Bounded<>(ShareRows.LOCKS, ShareRows.LOCKS_MIN, ShareRows.LOCKS_MAX));
+
     private GroupConfigs() {}
 
     /** The type, default and limits of a key; null if the key is unknown. */
@@ -30,6 +51,10 @@ public final class GroupConfigs {
             if (key == null) {
                 return invalid("Groups have no setting " + config.getKey());
             }
+            if (config.getValue().length() > TopicConfigs.VALUE_LENGTH_MAX) {
+                return invalid(
+                        "The value of " + key.name + " has more than " + TopicConfigs.VALUE_LENGTH_MAX + " characters");
+            }
             try {
                 KafkaValues.parse(key, config.getValue());
             } catch (ConfigException e) {
@@ -37,61 +62,75 @@ public final class GroupConfigs {
             }
         }
         BrokerConfigLayers broker = new BrokerConfigLayers(Map.of(), Map.of(), node);
-        return validateTimes(
-                new Time(
-                        GroupRows.CONSUMER_HEARTBEAT_INTERVAL,
-                        GroupRows.CONSUMER_HEARTBEAT_INTERVAL_MIN,
-                        GroupRows.CONSUMER_HEARTBEAT_INTERVAL_MAX),
-                new Time(
-                        GroupRows.CONSUMER_SESSION_TIMEOUT,
-                        GroupRows.CONSUMER_SESSION_TIMEOUT_MIN,
-                        GroupRows.CONSUMER_SESSION_TIMEOUT_MAX),
-                configs,
-                broker);
+        Stream<@Nullable String> bounds = Stream.concat(OF_CONSUMER_GROUPS.stream(), OF_SHARE_GROUPS.stream())
+                .map(bounded -> bounded.violation(configs, broker));
+        Stream<@Nullable String> others = Stream.of(
+                timesFault(GroupRows.CONSUMER_HEARTBEAT_INTERVAL, GroupRows.CONSUMER_SESSION_TIMEOUT, configs, broker),
+                timesFault(ShareRows.HEARTBEAT_INTERVAL, ShareRows.SESSION_TIMEOUT, configs, broker),
+                backoffFault(configs, broker),
+                deadLetterTopicFault(value(configs, ShareRows.DEAD_LETTER_TOPIC, broker), broker));
+        return Stream.concat(bounds, others)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(GroupConfigs::invalid)
+                .orElse(Outcome.DONE);
     }
 
-    private static Outcome validateTimes(
-            Time heartbeat, Time session, Map<String, String> configs, BrokerConfigLayers broker) {
-        Outcome outcome = heartbeat.validateBounds(configs, broker);
-        outcome = outcome.succeeded() ? session.validateBounds(configs, broker) : outcome;
-        if (!outcome.succeeded()) {
-            return outcome;
-        }
-        Duration interval = time(configs, heartbeat.setting(), broker.value(heartbeat.setting()));
-        Duration timeout = time(configs, session.setting(), broker.value(session.setting()));
-        return timeout.compareTo(interval) > 0
-                ? Outcome.DONE
-                : invalid(session.name() + " must be above " + heartbeat.name());
+    private static @Nullable String timesFault(
+            Setting<Duration> heartbeat,
+            Setting<Duration> session,
+            Map<String, String> configs,
+            BrokerConfigLayers broker) {
+        return value(configs, session, broker).compareTo(value(configs, heartbeat, broker)) > 0
+                ? null
+                : session.groupName() + " must be above " + heartbeat.groupName();
     }
 
-    /** A time of a group, and the broker's settings for its bounds. */
-    private record Time(Setting<Duration> setting, Setting<Duration> least, Setting<Duration> most) {
-        String name() {
-            return Objects.requireNonNull(setting.groupKey()).name;
-        }
+    private static @Nullable String backoffFault(Map<String, String> configs, BrokerConfigLayers broker) {
+        long most = value(configs, ShareRows.BACKOFF_MAX_MS, broker);
+        return value(configs, ShareRows.BACKOFF_MS, broker) <= most
+                ? null
+                : ShareRows.BACKOFF_MS.groupName() + " must not be above " + ShareRows.BACKOFF_MAX_MS.groupName() + " ("
+                        + most + ")";
+    }
 
-        Outcome validateBounds(Map<String, String> configs, BrokerConfigLayers broker) {
-            Duration own = configuredTime(configs, setting);
-            if (own != null && own.compareTo(broker.value(least)) < 0) {
-                return invalid(name() + " must not be below " + least.brokerName());
-            }
-            return own != null && own.compareTo(broker.value(most)) > 0
-                    ? invalid(name() + " must not be above " + most.brokerName())
-                    : Outcome.DONE;
+    /** Why a dead-letter topic cannot have this name (rule Q28). Null if it can, or if the name is empty. */
+    public static @Nullable String deadLetterTopicFault(String topic, BrokerConfigLayers broker) {
+        String key = ShareRows.DEAD_LETTER_TOPIC.groupName();
+        if (topic.startsWith("__")) {
+            return key + " must not begin with '__', as the names of internal topics do";
         }
+        String prefix = broker.value(ShareRows.DEAD_LETTER_PREFIX);
+        return topic.isEmpty() || topic.startsWith(prefix)
+                ? null
+                : key + " must begin with '" + prefix + "', the broker's " + ShareRows.DEAD_LETTER_PREFIX.brokerName();
     }
 
     private static Outcome invalid(String reason) {
         return Outcome.refused(Errors.INVALID_CONFIG, reason);
     }
 
-    /** A time that is set for a group. Returns {@code otherwise} if none is set, or if it cannot be read. */
-    public static Duration time(Map<String, String> configs, Setting<Duration> setting, Duration otherwise) {
-        return Objects.requireNonNullElse(configuredTime(configs, setting), otherwise);
+    /**
+     * Throws a {@link barnabas.config.ConfigException} if the defaults of share groups contradict each other.
+     *
+     * @param node the section {@code barnabas} of the configuration file
+     */
+    public static void requireShareDefaults(Config node) {
+        OF_SHARE_GROUPS.forEach(bounded -> bounded.requireDefault(node));
+        if (ShareRows.SESSION_TIMEOUT.read(node).compareTo(ShareRows.HEARTBEAT_INTERVAL.read(node)) <= 0) {
+            throw ShareRows.SESSION_TIMEOUT.invalidValue(
+                    node, "it must be above " + ShareRows.HEARTBEAT_INTERVAL.name());
+        }
     }
 
-    private static @Nullable Duration configuredTime(Map<String, String> configs, Setting<Duration> setting) {
-        ConfigKey key = Objects.requireNonNull(setting.groupKey());
-        return setting.parsed(key, configs.get(key.name));
+    /** What is set for a group. If nothing is, or if it cannot be read, this is the broker's value or the default. */
+    public static <T> T value(Map<String, String> configs, Setting<T> setting, BrokerConfigLayers broker) {
+        T own = setting.ofGroup(configs);
+        return own != null ? own : broker.value(setting);
+    }
+
+    /** A time that is set for a group. Returns {@code otherwise} if none is set, or if it cannot be read. */
+    public static Duration time(Map<String, String> configs, Setting<Duration> setting, Duration otherwise) {
+        return Objects.requireNonNullElse(setting.ofGroup(configs), otherwise);
     }
 }

@@ -14,10 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/**
- * The settings of consumer groups. There are none for share groups and streams groups, because there are no such
- * groups.
- */
+/** The settings of consumer groups. There are none for streams groups, because there are no such groups. */
 public final class GroupRows {
     private static final Section ROWS = new Section();
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param unusable Kafka's names that it cannot use, because HOCON would lose one of them
  * @param brokerKeys the names under which Kafka's tools see the setting of a broker, with type, default and limits
  * @param topicKey how Kafka's tools see the setting of a topic. The broker's value is the default
- * @param groupKey how Kafka's tools see the setting of a consumer group. The broker's value is the default
+ * @param groupKey how Kafka's tools see the setting of a group. The broker's value is the default
  * @param change whether Kafka's tools can change the broker's value
  * @param explanation one sentence for the manual
  */
@@ -114,8 +114,28 @@ public record Setting<T>(
     }
 
     /** The name of the broker's value in Kafka's tools; null if there is none. */
-    @Nullable String brokerName() {
+    public @Nullable String brokerName() {
         return brokerKeys.isEmpty() ? null : brokerKeys.keySet().iterator().next();
+    }
+
+    /** The name of the setting of a group in Kafka's tools. */
+    public String groupName() {
+        return Objects.requireNonNull(groupKey).name;
+    }
+
+    /** The name of the setting of a topic in Kafka's tools. */
+    public String topicName() {
+        return Objects.requireNonNull(topicKey).name;
+    }
+
+    /** The value among the {@code configs} of a group. Null if there is none, or if it cannot be read. */
+    public @Nullable T ofGroup(Map<String, String> configs) {
+        return parsed(Objects.requireNonNull(groupKey), configs.get(groupName()));
+    }
+
+    /** The same for the {@code configs} of a topic. */
+    public @Nullable T ofTopic(Map<String, String> configs) {
+        return parsed(Objects.requireNonNull(topicKey), configs.get(topicName()));
     }
 
     /** The value of a {@code text} that Kafka's tools have set. Null if there is none, or if {@code key} forbids it. */

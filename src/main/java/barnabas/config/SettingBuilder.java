@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -38,7 +39,7 @@ final class SettingBuilder<T> {
     private final List<Key> brokerKeys = new ArrayList<>();
     private @Nullable Key topicKey;
     private @Nullable Key groupKey;
-    private String groupDocumentation = "";
+    private @Nullable String groupDocumentation;
     private @Nullable String kafkaDocumentation;
     private Change change = Change.NEVER;
     private boolean sharesDefault = true;
@@ -96,18 +97,28 @@ final class SettingBuilder<T> {
 
     /** The name of the setting for a single topic. */
     SettingBuilder<T> topic(String topicName) {
-        topicKey = new Key(
-                topicName,
-                brokerKeys.isEmpty() ? type.ofKafka() : brokerKeys.get(0).type());
+        topicKey = key(topicName);
         change = Change.SINCE_FIRST_RELEASE;
         return this;
     }
 
-    /** The name of the setting for a single consumer group, and what Kafka's tools say of it. */
-    SettingBuilder<T> group(String groupName, String documentation) {
-        groupKey = new Key(groupName, ConfigDef.Type.INT);
-        groupDocumentation = documentation;
+    /** The name of the setting for a single group. */
+    SettingBuilder<T> group(String groupName) {
+        groupKey = key(groupName);
         return this;
+    }
+
+    /** The same, if Kafka's tools explain the group's setting in other words than the broker's. */
+    SettingBuilder<T> group(String groupName, String documentation) {
+        groupDocumentation = documentation;
+        return group(groupName);
+    }
+
+    /** The key of a topic or group has the type of the broker's key. */
+    private Key key(String keyName) {
+        return new Key(
+                keyName,
+                brokerKeys.isEmpty() ? type.ofKafka() : brokerKeys.get(0).type());
     }
 
     /** What Kafka's tools say, if that differs from the manual. */
@@ -152,7 +163,9 @@ final class SettingBuilder<T> {
                 List.copyOf(refusedInFile),
                 Collections.unmodifiableMap(definitions),
                 topicKey == null ? null : defined(topicKey, validator, documentation),
-                groupKey == null ? null : defined(groupKey, validator, groupDocumentation),
+                groupKey == null
+                        ? null
+                        : defined(groupKey, validator, Objects.requireNonNullElse(groupDocumentation, documentation)),
                 change,
                 explanation);
         section.add(setting);

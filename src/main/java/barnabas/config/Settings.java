@@ -21,6 +21,7 @@ public final class Settings {
                     LogRows.all(),
                     LimitRows.all(),
                     GroupRows.all(),
+                    ShareRows.all(),
                     TransactionRows.all(),
                     StoredRows.all())
             .flatMap(Collection::stream)
@@ -33,7 +34,7 @@ public final class Settings {
     /** The same for the settings of a topic. */
     static final Map<String, Setting<?>> OF_TOPIC = byName(setting -> name(setting.topicKey()));
 
-    /** The same for the settings of a consumer group. */
+    /** The same for the settings of a group. */
     static final Map<String, Setting<?>> OF_GROUP = byName(setting -> name(setting.groupKey()));
 
     private Settings() {}
@@ -41,6 +42,12 @@ public final class Settings {
     /** The settings that a configuration file can have. */
     public static Stream<Setting<?>> ofFile() {
         return ALL.stream().filter(setting -> !setting.name().isEmpty());
+    }
+
+    /** Whether this key of a group or a topic belongs to share groups, which need a feature level (rule Q1). */
+    public static boolean isOfShareGroups(String key) {
+        Setting<?> setting = OF_GROUP.getOrDefault(key, OF_TOPIC.get(key));
+        return setting != null && ShareRows.all().contains(setting);
     }
 
     private static Collection<String> name(@Nullable ConfigKey key) {

@@ -172,8 +172,7 @@ public final class TopicConfigs {
     /** What is set for a topic, and the layers below. */
     private record Layers(Map<String, String> topicConfigs, BrokerConfigLayers broker) {
         <T> T value(Setting<T> setting) {
-            ConfigKey key = Objects.requireNonNull(setting.topicKey());
-            T value = setting.parsed(key, topicConfigs.get(key.name));
+            T value = setting.ofTopic(topicConfigs);
             return value != null ? value : broker.value(setting);
         }
     }

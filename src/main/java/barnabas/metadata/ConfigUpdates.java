@@ -2,6 +2,8 @@ package barnabas.metadata;
 
 import barnabas.config.BrokerConfigs;
 import barnabas.config.GroupConfigs;
+import barnabas.config.Settings;
+import barnabas.config.ShareRows;
 import barnabas.config.TopicConfigs;
 import barnabas.metadata.ConfigChanges.Change;
 import barnabas.metadata.MetadataRecord.BrokerConfigChanged;
@@ -109,6 +111,7 @@ public final class ConfigUpdates {
         Outcome outcome = result.fault().succeeded() ? TopicConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(topic.configs(), result.after());
         outcome = outcome.succeeded() ? TopicConfigs.validateNew(difference) : outcome;
+        outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new TopicConfigChanged(topic.id(), difference));
         }
@@ -172,10 +175,42 @@ public final class ConfigUpdates {
         Result result = apply(changes, before, GroupConfigs::key);
         Outcome outcome = result.fault().succeeded() ? GroupConfigs.validate(result.after(), node) : result.fault();
         Map<String, @Nullable String> difference = difference(before, result.after());
+        outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
+        outcome = outcome.succeeded() ? validateDeadLetterTopic(result.after()) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new GroupConfigChanged(group, difference));
         }
         return outcome;
+    }
+
+    private static Outcome validateDeadLetterTopic(Map<String, String> configs) {
+        String topic = ShareRows.DEAD_LETTER_TOPIC.ofGroup(configs);
+        Outcome legal = topic == null || topic.isEmpty() ? Outcome.DONE : TopicNames.validateLegal(topic);
+        return legal.succeeded()
+                ? legal
+                : Outcome.refused(
+                        Errors.INVALID_CONFIG, ShareRows.DEAD_LETTER_TOPIC.groupName() + ": " + legal.message());
+    }
+
+    /**
+     * Refuses settings of share groups while the cluster has none (rule Q1). An older controller would refuse every other
+     * change of a group or topic that has one.
+     *
+     * @param changes a null value removes a setting
+     */
+    static Outcome validateLevel(MetadataImage image, Map<String, ? extends @Nullable String> changes) {
+        if (image.featureLevel() >= FeatureLevel.QUEUES) {
+            return Outcome.DONE;
+        }
+        return changes.keySet().stream()
+                .filter(key -> changes.get(key) != null && Settings.isOfShareGroups(key))
+                .findFirst()
+                .map(key -> Outcome.refused(
+                        Errors.INVALID_CONFIG,
+                        key + " needs feature level " + FeatureLevel.QUEUES + ", and the cluster has level "
+                                + image.featureLevel()
+                                + ": upgrade all brokers, then run 'barnabas cluster finalize'."))
+                .orElse(Outcome.DONE);
     }
 
     private static @Nullable Integer number(String name) {

@@ -18,6 +18,9 @@ public final class FeatureLevel {
     /** From this level on, brokers use the flush log, which older versions would ignore after a crash (rule B12). */
     public static final int FLUSH_LOG = 3;
 
+    /** From this level on, there are share groups (rule Q1). */
+    public static final int QUEUES = 3;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 3;
 

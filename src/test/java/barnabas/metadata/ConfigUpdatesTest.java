@@ -208,7 +208,7 @@ class ConfigUpdatesTest {
         "consumer.heartbeat.interval.ms, 4999, must not be below group.consumer.min.heartbeat.interval.ms",
         "consumer.heartbeat.interval.ms, 15001, must not be above group.consumer.max.heartbeat.interval.ms",
         "consumer.heartbeat.interval.ms, soon, Not a number of type INT",
-        "share.session.timeout.ms, 50000, Groups have no setting share.session.timeout.ms"
+        "streams.session.timeout.ms, 50000, Groups have no setting streams.session.timeout.ms"
     })
     void timeoutsOfAGroupMustBeWithinTheNodesLimits(String key, String value, String message) {
         Decision<List<Outcome>> decision = decide(group("billing", new Change(key, SET, value)));

@@ -86,6 +86,25 @@ class BrokerKeysTest {
                 group.consumer.max.heartbeat.interval.ms=20000
                 group.consumer.max.size=200
                 group.consumer.migration.policy=upgrade
+                group.share.session.timeout.ms=50000
+                group.share.min.session.timeout.ms=40000
+                group.share.max.session.timeout.ms=70000
+                group.share.heartbeat.interval.ms=6000
+                group.share.min.heartbeat.interval.ms=4000
+                group.share.max.heartbeat.interval.ms=20000
+                group.share.max.size=20
+                group.share.max.share.sessions=30
+                group.share.record.lock.duration.ms=2000
+                group.share.min.record.lock.duration.ms=1000
+                group.share.max.record.lock.duration.ms=90000
+                group.share.delivery.count.limit=4
+                group.share.min.delivery.count.limit=3
+                group.share.max.delivery.count.limit=20
+                group.share.partition.max.record.locks=300
+                group.share.min.partition.max.record.locks=200
+                group.share.max.partition.max.record.locks=5000
+                errors.deadletterqueue.topic.name.prefix=dead-
+                errors.deadletterqueue.auto.create.topics.enable=true
                 """;
         // A broker lists these settings under the names above.
         Set<String> otherNames =

@@ -117,10 +117,12 @@ public record NodeConfig(
 
     public record Topics(boolean autoCreate, int defaultPartitions, int defaultReplicationFactor) {}
 
+    /** The settings of groups. The share partitions of this broker may take {@code shareMemoryBytes} (rule Q33). */
     public record Groups(
             int offsetsPartitions,
             int offsetsReplicationFactor,
             Set<String> heartbeatWaitClients,
+            long shareMemoryBytes,
             GroupSettings settings) {}
 
     /**

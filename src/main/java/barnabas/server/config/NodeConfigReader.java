@@ -5,6 +5,7 @@ import barnabas.broker.transaction.TransactionRepair;
 import barnabas.config.AccessRows;
 import barnabas.config.ConfigException;
 import barnabas.config.DoubtfulTimes;
+import barnabas.config.GroupConfigs;
 import barnabas.config.GroupRows;
 import barnabas.config.KnownKeys;
 import barnabas.config.LimitRows;
@@ -12,6 +13,7 @@ import barnabas.config.LogRows;
 import barnabas.config.ManagementRows;
 import barnabas.config.NodeRows;
 import barnabas.config.Setting;
+import barnabas.config.ShareRows;
 import barnabas.config.TlsRows;
 import barnabas.config.TopicRows;
 import barnabas.config.TopicSettings.Flush;
@@ -272,10 +274,13 @@ record NodeConfigReader(Config node) {
     }
 
     private Groups groups() {
+        GroupConfigs.requireShareDefaults(node);
+        long shareMemory = read(ShareRows.MEMORY_BYTES);
         return new Groups(
                 read(GroupRows.OFFSETS_PARTITIONS),
                 read(GroupRows.OFFSETS_REPLICATION_FACTOR),
                 Set.copyOf(read(GroupRows.HEARTBEAT_WAIT_CLIENTS)),
+                shareMemory == 0 ? Runtime.getRuntime().maxMemory() / 16 : shareMemory,
                 new GroupSettings(
                         read(GroupRows.SESSION_TIMEOUT_MIN),
                         read(GroupRows.SESSION_TIMEOUT_MAX),
