@@ -20,7 +20,13 @@ import org.apache.kafka.common.Uuid;
  */
 public interface ReplicationLinks {
     /** Limit for the body of a request or a response, in bytes. */
-    int REQUEST_MAX = 64 << 10;
+    int REQUEST_MAX = 120 << 10;
+
+    /** Limit for the requests to one broker that wait for a response. */
+    int PENDING_REQUESTS_MAX = 10_000;
+
+    /** Limit for the bytes of these requests. */
+    int PENDING_BYTES_MAX = 2 << 20;
 
     /**
      * A leader that has announced itself on a link, and may answer clients as far as this broker knows (rule C1).

@@ -2,8 +2,8 @@ package barnabas.replication;
 
 /** Limits how many requests between two brokers wait for a response, and how many bytes they have. Thread-safe. */
 final class RequestBudget {
-    static final int COUNT_MAX = 10_000;
-    static final int BYTES_MAX = 2 << 20;
+    static final int COUNT_MAX = ReplicationLinks.PENDING_REQUESTS_MAX;
+    static final int BYTES_MAX = ReplicationLinks.PENDING_BYTES_MAX;
 
     private int count;
     private long bytes;

@@ -92,6 +92,7 @@ final class NodeParts {
     private final long incarnation = clock.millis();
     private final Meters meters = new Meters();
     private final NodeCoordinators coordinators;
+    private final NodeQueues queues;
     private final NodeMetadata metadata;
     private final NodeManagement management;
     private final Executor blocking;
@@ -128,6 +129,7 @@ final class NodeParts {
         this.blocking = AkkaSettings.blocking(system);
         this.coordinators =
                 new NodeCoordinators(config, cache, directory, leaders, links, clockWatch, storage.events(), meters);
+        this.queues = new NodeQueues(config, brokerKeys, cache, leaders, links, coordinators.groups());
         this.replicas = new ReplicaContext(
                 system,
                 config.brokerId(),
@@ -165,6 +167,10 @@ final class NodeParts {
                 settings,
                 clockWatch,
                 access);
+    }
+
+    NodeQueues queues() {
+        return queues;
     }
 
     /** Sends the last messages on the links, and closes them. */

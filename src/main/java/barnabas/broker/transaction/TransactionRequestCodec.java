@@ -1,5 +1,9 @@
 package barnabas.broker.transaction;
 
+import static barnabas.broker.LinkFields.putText;
+import static barnabas.broker.LinkFields.text;
+import static barnabas.broker.LinkFields.utf8;
+
 import barnabas.model.TopicPartition;
 import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinRequest;
@@ -7,14 +11,14 @@ import barnabas.transaction.JoinResult;
 import barnabas.transaction.OpenTransactionsRequest;
 import barnabas.transaction.OpenTransactionsResult;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Encodes and decodes what brokers ask each other about transactions. Numbers are big-endian:
+ * Encodes and decodes what brokers ask each other about transactions. {@link barnabas.broker.LinkFields} defines texts and
+ * errors. Numbers are big-endian:
  *
  * <pre>
  * join request   text transactional id · int64 producer id · int16 producer epoch · partition · int8 adds, 0 or 1
@@ -27,8 +31,6 @@ import org.apache.kafka.common.protocol.Errors;
  * open result    int32 count · so many int32 partitions of __transaction_state · producer ids
  * producer ids   int32 count · so many int64
  * partition      text topic · int32 number
- * text           int16 length, unsigned · UTF-8
- * error          its number in Kafka's protocol
  * </pre>
  *
  * <p>Later versions may add fields at the end, which this one ignores. Missing bytes cause an exception.
@@ -40,17 +42,15 @@ final class TransactionRequestCodec {
     private static final int COMMIT = 1;
     private static final int RAISES_EPOCH = 2;
 
-    private static final int TEXT_MAX = 0xffff;
-
     private TransactionRequestCodec() {}
 
     static ByteBuffer encode(JoinRequest request) {
-        byte[] id = bytes(request.transactionalId());
-        byte[] topic = bytes(request.partition().topic());
+        byte[] id = utf8(request.transactionalId());
+        byte[] topic = utf8(request.partition().topic());
         ByteBuffer out = ByteBuffer.allocate(35 + id.length + topic.length);
-        put(id, out);
+        putText(id, out);
         out.putLong(request.producerId()).putShort(request.producerEpoch());
-        put(topic, out);
+        putText(topic, out);
         return out.putInt(request.partition().partition())
                 .put((byte) (request.adds() ? 1 : 0))
                 .putLong(request.topicId().getMostSignificantBits())
@@ -81,9 +81,9 @@ final class TransactionRequestCodec {
 
     static ByteBuffer encode(End end) {
         EndRequest request = end.request();
-        byte[] topic = bytes(end.partition().topic());
+        byte[] topic = utf8(end.partition().topic());
         ByteBuffer out = ByteBuffer.allocate(33 + topic.length);
-        put(topic, out);
+        putText(topic, out);
         int flags = (request.commit() ? COMMIT : 0) | (request.raisesEpoch() ? RAISES_EPOCH : 0);
         return out.putInt(end.partition().partition())
                 .putLong(request.producerId())
@@ -112,19 +112,11 @@ final class TransactionRequestCodec {
                         in.getInt()));
     }
 
-    static ByteBuffer encode(Errors error) {
-        return ByteBuffer.allocate(Short.BYTES).putShort(error.code()).flip();
-    }
-
-    static Errors error(ByteBuffer in) {
-        return Errors.forCode(in.getShort());
-    }
-
     static ByteBuffer encode(OpenTransactionsRequest request) {
-        byte[] topic = bytes(request.partition().topic());
+        byte[] topic = utf8(request.partition().topic());
         ByteBuffer out =
                 ByteBuffer.allocate(10 + topic.length + request.producerIds().size() * Long.BYTES);
-        put(topic, out);
+        putText(topic, out);
         out.putInt(request.partition().partition());
         put(request.producerIds(), out);
         return out.flip();
@@ -165,28 +157,7 @@ final class TransactionRequestCodec {
         return producerIds;
     }
 
-    private static byte[] bytes(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length > TEXT_MAX) {
-            throw new IllegalArgumentException("a name is too long: bytes=" + bytes.length);
-        }
-        return bytes;
-    }
-
-    private static void put(byte[] text, ByteBuffer out) {
-        out.putShort((short) text.length).put(text);
-    }
-
     private static TopicPartition partition(ByteBuffer in) {
         return new TopicPartition(text(in), in.getInt());
-    }
-
-    private static String text(ByteBuffer in) {
-        int length = Short.toUnsignedInt(in.getShort());
-        String text = StandardCharsets.UTF_8
-                .decode(in.slice(in.position(), Math.min(length, in.remaining())))
-                .toString();
-        in.position(in.position() + length);
-        return text;
     }
 }

@@ -1,6 +1,8 @@
 package barnabas.broker.transaction;
 
 import barnabas.broker.Leaders;
+import barnabas.broker.LinkCalls;
+import barnabas.broker.LinkFields;
 import barnabas.broker.MetadataCache;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.metadata.TopicImage;
@@ -15,7 +17,6 @@ import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import barnabas.transaction.OpenTransactionsRequest;
 import barnabas.transaction.OpenTransactionsResult;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,19 +26,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes requests about transactions to the leader that is responsible. If the leader is on this broker, it is called
@@ -67,14 +64,10 @@ public final class TransactionRequests implements TransactionCoordination {
     /** Longer than a coordinator lets requests wait (rule X4). A broker that dies fails its requests at once. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(TransactionRequests.class);
-
-    private final BrokerId self;
     private final MetadataCache metadata;
     private final Leaders leaders;
-    private final ReplicationLinks links;
     private final Local local;
-    private final Duration timeout;
+    private final LinkCalls calls;
     /** Partitions whose leader did not get or accept the last request, until a leader announces itself. */
     private final ConcurrentMap<TopicIdPartition, TopicPartition> unreached = new ConcurrentHashMap<>();
 
@@ -90,18 +83,16 @@ public final class TransactionRequests implements TransactionCoordination {
             ReplicationLinks links,
             Local local,
             Duration timeout) {
-        this.self = self;
         this.metadata = metadata;
         this.leaders = leaders;
-        this.links = links;
         this.local = local;
-        this.timeout = timeout;
+        this.calls = new LinkCalls(self, links::ask, timeout);
         links.registerHandler(JOIN, body -> local.joins()
                 .apply(TransactionRequestCodec.joinRequest(body))
                 .thenApply(TransactionRequestCodec::encode));
         links.registerHandler(END, body -> {
             TransactionRequestCodec.End end = TransactionRequestCodec.end(body);
-            return local.ends().apply(end.partition(), end.request()).thenApply(TransactionRequestCodec::encode);
+            return local.ends().apply(end.partition(), end.request()).thenApply(LinkFields::encode);
         });
         links.registerHandler(FIND, body -> local.finds()
                 .apply(TransactionRequestCodec.openRequest(body))
@@ -117,8 +108,8 @@ public final class TransactionRequests implements TransactionCoordination {
         if (coordinator == null) {
             return CompletableFuture.completedFuture(unreachable);
         }
-        return send(
-                coordinator,
+        return calls.send(
+                coordinator.broker(),
                 () -> local.joins().apply(request),
                 JOIN,
                 () -> TransactionRequestCodec.encode(request),
@@ -150,8 +141,8 @@ public final class TransactionRequests implements TransactionCoordination {
         CompletionStage<List<OpenTransactionsResult>> all = CompletableFuture.completedFuture(List.of());
         for (Leaders.Leader coordinator : coordinators.values()) {
             all = all.thenCombine(
-                    send(
-                            coordinator,
+                    calls.send(
+                            coordinator.broker(),
                             () -> local.finds().apply(request),
                             FIND,
                             () -> TransactionRequestCodec.encode(request),
@@ -195,12 +186,12 @@ public final class TransactionRequests implements TransactionCoordination {
         }
         EndRequest addressed = request.withLeaderEpoch(leader.epoch());
         CompletableFuture<Errors> result = new CompletableFuture<>();
-        send(
-                        leader,
+        calls.send(
+                        leader.broker(),
                         () -> local.ends().apply(partition, addressed),
                         END,
                         () -> TransactionRequestCodec.encode(new TransactionRequestCodec.End(partition, addressed)),
-                        TransactionRequestCodec::error,
+                        LinkFields::error,
                         Errors.NOT_LEADER_OR_FOLLOWER)
                 .thenAccept(error -> {
                     // The caller gets the error BEFORE it may learn of the next leader. Otherwise, it would not know
@@ -212,31 +203,6 @@ public final class TransactionRequests implements TransactionCoordination {
                     }
                 });
         return result;
-    }
-
-    /** Never fails. */
-    private <R> CompletionStage<R> send(
-            Leaders.Leader to,
-            Supplier<CompletionStage<R>> here,
-            byte kind,
-            Supplier<ByteBuffer> body,
-            Function<ByteBuffer, R> decode,
-            R unreachable) {
-        CompletionStage<R> result;
-        try {
-            result = to.broker().equals(self)
-                    ? here.get()
-                            .thenApply(Function.identity())
-                            .toCompletableFuture()
-                            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    : links.ask(to.broker(), kind, body.get(), timeout).thenApply(decode);
-        } catch (RuntimeException e) {
-            result = CompletableFuture.failedFuture(e);
-        }
-        return result.exceptionally(failure -> {
-            LOG.debug("transaction request kind={} to broker-id={} failed", kind, to.broker(), failure);
-            return unreachable;
-        });
     }
 
     private void awaitLeader(TopicPartition partition, PartitionId id, int triedEpoch) {

@@ -3,6 +3,7 @@ package barnabas.broker.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.broker.LinkFields;
 import barnabas.broker.transaction.TransactionRequestCodec.End;
 import barnabas.model.TopicPartition;
 import barnabas.replication.ReplicationLinks;
@@ -86,9 +87,9 @@ class TransactionRequestCodecTest {
     @Test
     void anEndResultHasTheseBytes() {
         requireBytes(
-                TransactionRequestCodec.encode(Errors.TRANSACTION_COORDINATOR_FENCED),
+                LinkFields.encode(Errors.TRANSACTION_COORDINATOR_FENCED),
                 "0034",
-                TransactionRequestCodec::error,
+                LinkFields::error,
                 Errors.TRANSACTION_COORDINATOR_FENCED);
     }
 
