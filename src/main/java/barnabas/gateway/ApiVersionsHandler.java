@@ -29,6 +29,10 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
     private static final String GROUP_VERSION = "group.version";
     private static final short CONSUMER_GROUPS = 1;
 
+    private static final String SHARE_VERSION = "share.version";
+    /** Share groups with dead letters (KIP-1191). */
+    private static final short DEAD_LETTERS = 2;
+
     private static final String TRANSACTION_VERSION = "transaction.version";
 
     private static final String METADATA_VERSION = "metadata.version";
@@ -64,8 +68,9 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         } else if (request.version() >= SOFTWARE_SINCE && !hasValidSoftware(request.body())) {
             response.setErrorCode(Errors.INVALID_REQUEST.code());
         } else {
-            response.setApiKeys(served.advertised());
-            addFeatures(response);
+            Features now = features.get();
+            response.setApiKeys(served.advertised(now));
+            addFeatures(response, now);
             if (request.version() < LEVEL_ZERO_SINCE) {
                 removeLevelZero(response);
             }
@@ -74,16 +79,15 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
     }
 
     /** Admin tools check these features before they use the new consumer groups (KIP-848, KIP-584). */
-    private void addFeatures(ApiVersionsResponseData response) {
-        Features now = features.get();
+    private static void addFeatures(ApiVersionsResponseData response, Features now) {
         int level = now.level();
         addFeature(response, GROUP_VERSION, CONSUMER_GROUPS, CONSUMER_GROUPS, CONSUMER_GROUPS);
         addFeature(response, METADATA_VERSION, KAFKA_4_0, KAFKA_4_0, KAFKA_4_0);
         addFeature(response, TRANSACTION_VERSION, 0, Features.NEWEST_TRANSACTIONS, now.transactionVersion());
+        addFeature(response, SHARE_VERSION, 0, DEAD_LETTERS, now.hasShareGroups() ? DEAD_LETTERS : 0);
         addFeature(response, FeatureLevel.NAME, FeatureLevel.FIRST, FeatureLevel.NEWEST, level);
         // Clients keep the features with the highest epoch that they have seen (rule X1). The level never decreases,
-        // and
-        // the finalized features change only with it, so it is the epoch.
+        // and the finalized features change only with it, so it is the epoch.
         response.setFinalizedFeaturesEpoch(level);
     }
 

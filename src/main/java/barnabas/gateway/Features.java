@@ -1,5 +1,7 @@
 package barnabas.gateway;
 
+import barnabas.model.FeatureLevel;
+
 /**
  * The features that decide what ApiVersions reports.
  *
@@ -21,5 +23,9 @@ public record Features(int level, int transactions, boolean twoPhaseCommit) {
     /** Kafka's {@code transaction.version}. */
     int transactionVersion() {
         return level < TRANSACTIONS_SINCE ? 0 : transactions;
+    }
+
+    boolean hasShareGroups() {
+        return level >= FeatureLevel.QUEUES;
     }
 }

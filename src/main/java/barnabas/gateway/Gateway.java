@@ -71,7 +71,7 @@ public final class Gateway {
         List<ApiKeys> apis =
                 new ArrayList<>(List.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE));
         handlers.forEach(handler -> apis.add(handler.api()));
-        ServedApis served = ServedApis.of(apis, features.get());
+        ServedApis served = ServedApis.of(apis, features);
         List<ApiHandler<?, ?>> all = new ArrayList<>(handlers);
         all.add(new ApiVersionsHandler(served, features));
         all.add(new SaslHandshakeHandler());

@@ -3,8 +3,10 @@ package barnabas.gateway;
 import barnabas.model.FeatureLevel;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The APIs that this broker serves, with their versions. An API without a handler is neither served nor advertised.
- * Immutable.
+ * Thread-safe.
  */
 public final class ServedApis {
     /**
@@ -86,6 +88,11 @@ public final class ServedApis {
             range(ApiKeys.REMOVE_RAFT_VOTER, 0, 0),
             range(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 0, 1),
             range(ApiKeys.CONSUMER_GROUP_DESCRIBE, 0, 1),
+            range(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, 1),
+            range(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1),
+            range(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1),
+            range(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, 0, 0),
+            range(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, 0),
             range(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0, 0),
             range(ApiKeys.LIST_CONFIG_RESOURCES, 0, 1)));
 
@@ -99,9 +106,22 @@ public final class ServedApis {
     /** The highest version without two-phase commit. The next one is not final in Apache Kafka (rule X46). */
     private static final Map<ApiKeys, Short> BEFORE_TWO_PHASE_COMMIT = Map.of(ApiKeys.INIT_PRODUCER_ID, (short) 5);
 
-    private final Map<ApiKeys, Range> served = new EnumMap<>(ApiKeys.class);
+    /** Served and advertised from the moment when the cluster reaches their feature level (rule Q1). */
+    private static final Set<ApiKeys> OF_SHARE_GROUPS = EnumSet.of(
+            ApiKeys.SHARE_GROUP_HEARTBEAT,
+            ApiKeys.SHARE_GROUP_DESCRIBE,
+            ApiKeys.SHARE_FETCH,
+            ApiKeys.SHARE_ACKNOWLEDGE,
+            ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
+            ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+            ApiKeys.DELETE_SHARE_GROUP_OFFSETS);
 
-    private ServedApis(Collection<ApiKeys> apis, Features features) {
+    private final Map<ApiKeys, Range> served = new EnumMap<>(ApiKeys.class);
+    private final Supplier<Features> current;
+
+    private ServedApis(Collection<ApiKeys> apis, Supplier<Features> current) {
+        this.current = current;
+        Features features = current.get();
         Map<ApiKeys, Short> limits = new EnumMap<>(ApiKeys.class);
         if (features.transactions() < Features.NEWEST_TRANSACTIONS) {
             limits.putAll(BEFORE_NEWER_TRANSACTIONS);
@@ -124,11 +144,11 @@ public final class ServedApis {
      * in the table.
      */
     public static ServedApis of(Collection<ApiKeys> apis) {
-        return of(apis, Features.of(FeatureLevel.NEWEST));
+        return of(apis, () -> Features.of(FeatureLevel.NEWEST));
     }
 
-    /** The versions that are served with these features. */
-    static ServedApis of(Collection<ApiKeys> apis, Features features) {
+    /** The versions that are served with the current features, of which only the level can change. */
+    static ServedApis of(Collection<ApiKeys> apis, Supplier<Features> features) {
         return new ServedApis(apis, features);
     }
 
@@ -139,19 +159,23 @@ public final class ServedApis {
 
     /** The served versions, or null if the API is not served. */
     public @Nullable Range range(ApiKeys api) {
-        return served.get(api);
+        return OF_SHARE_GROUPS.contains(api) && !current.get().hasShareGroups() ? null : served.get(api);
     }
 
     /**
      * The content of an ApiVersions response. A new collection each time, because an element can only be in one
      * collection.
      */
-    public ApiVersionCollection advertised() {
+    ApiVersionCollection advertised(Features features) {
         ApiVersionCollection versions = new ApiVersionCollection(served.size());
-        served.forEach((api, range) -> versions.add(new ApiVersion()
-                .setApiKey(api.id)
-                .setMinVersion(range.advertisedMin())
-                .setMaxVersion(range.max())));
+        served.forEach((api, range) -> {
+            if (features.hasShareGroups() || !OF_SHARE_GROUPS.contains(api)) {
+                versions.add(new ApiVersion()
+                        .setApiKey(api.id)
+                        .setMinVersion(range.advertisedMin())
+                        .setMaxVersion(range.max()));
+            }
+        });
         return versions;
     }
 

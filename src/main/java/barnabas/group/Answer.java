@@ -1,7 +1,10 @@
 package barnabas.group;
 
 import barnabas.model.CoordinatorStep;
-import org.apache.kafka.common.protocol.Message;
 
-/** A response to the {@link Caller} with this ticket. */
-public record Answer(long ticket, Message response) implements CoordinatorStep.Response<Message> {}
+/**
+ * A response to the {@link Caller} with this ticket.
+ *
+ * @param response of the class that its {@link GroupInput} names, or a {@link SharesReplaced} around that
+ */
+public record Answer(long ticket, Object response) implements CoordinatorStep.Response<Object> {}

@@ -11,8 +11,9 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 
-/** Describes consumer groups, for ConsumerGroupDescribe and for {@link GroupView}. Deleted topics are left out. */
+/** Describes consumer groups and share groups, for their APIs and for {@link GroupView}. Deleted topics are left out. */
 final class ConsumerDescriptions {
     private static final byte CLASSIC = 0;
     private static final byte CONSUMER = 1;
@@ -24,10 +25,10 @@ final class ConsumerDescriptions {
         ConsumerState state = group.state();
         DescribedGroup description = new DescribedGroup()
                 .setGroupId(group.id)
-                .setGroupState(state.stateName())
+                .setGroupState(group.stateName())
                 .setGroupEpoch(state.epoch())
                 .setAssignmentEpoch(state.assignmentEpoch())
-                .setAssignorName(ServerAssignors.preferred(state.members(), settings.assignors()));
+                .setAssignorName(ServerAssignors.of(group.type, state.members(), settings.assignors()));
         for (ConsumerMember member : state.members()) {
             CurrentAssignment current = state.current(member.id());
             description
@@ -62,15 +63,49 @@ final class ConsumerDescriptions {
         }));
     }
 
+    /** For ShareGroupDescribe. */
+    static ShareGroupDescribeResponseData.DescribedGroup asShare(ConsumerGroup group, Topics topics) {
+        ConsumerState state = group.state();
+        ShareGroupDescribeResponseData.DescribedGroup description = new ShareGroupDescribeResponseData.DescribedGroup()
+                .setGroupId(group.id)
+                .setGroupState(group.stateName())
+                .setGroupEpoch(state.epoch())
+                .setAssignmentEpoch(state.assignmentEpoch())
+                .setAssignorName(ServerAssignors.SIMPLE);
+        for (ConsumerMember member : state.members()) {
+            CurrentAssignment current = state.current(member.id());
+            List<ShareGroupDescribeResponseData.TopicPartitions> assigned =
+                    assignment(current.assigned().keySet(), topics).topicPartitions().stream()
+                            .map(topic -> new ShareGroupDescribeResponseData.TopicPartitions()
+                                    .setTopicId(topic.topicId())
+                                    .setTopicName(topic.topicName())
+                                    .setPartitions(topic.partitions()))
+                            .toList();
+            description
+                    .members()
+                    .add(new ShareGroupDescribeResponseData.Member()
+                            .setMemberId(member.id())
+                            .setRackId(member.rackId())
+                            .setMemberEpoch(current.epoch())
+                            .setClientId(member.clientId())
+                            .setClientHost(member.clientHost())
+                            .setSubscribedTopicNames(
+                                    member.topics().stream().sorted().toList())
+                            .setAssignment(
+                                    new ShareGroupDescribeResponseData.Assignment().setTopicPartitions(assigned)));
+        }
+        return description;
+    }
+
     /** The same in the format for classic groups. Each member's assignment is encoded as in the classic protocol. */
     static DescribeGroupsResponseData.DescribedGroup asClassic(
             ConsumerGroup group, ConsumerSettings settings, Topics topics) {
         ConsumerState state = group.state();
         DescribeGroupsResponseData.DescribedGroup description = new DescribeGroupsResponseData.DescribedGroup()
                 .setGroupId(group.id)
-                .setGroupState(state.stateName())
+                .setGroupState(group.stateName())
                 .setProtocolType(Subscriptions.PROTOCOL_TYPE)
-                .setProtocolData(ServerAssignors.preferred(state.members(), settings.assignors()));
+                .setProtocolData(ServerAssignors.of(group.type, state.members(), settings.assignors()));
         for (ConsumerMember member : state.members()) {
             description
                     .members()

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.GroupType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,13 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerDraft {
     private final String group;
+    private final GroupType type;
     private final ConsumerState state;
     private final ConsumerSettings settings;
     private final Topics topics;
     private final long nowMs;
     private final List<GroupRecord> records = new ArrayList<>();
 
-    ConsumerDraft(String group, ConsumerState before, ConsumerSettings settings, Topics topics, long nowMs) {
+    ConsumerDraft(
+            String group, GroupType type, ConsumerState before, ConsumerSettings settings, Topics topics, long nowMs) {
+        this.type = type;
         this.group = group;
         this.state = before.copy();
         this.settings = settings;
@@ -41,6 +45,10 @@ final class ConsumerDraft {
 
     String group() {
         return group;
+    }
+
+    GroupType type() {
+        return type;
     }
 
     ConsumerState state() {
@@ -60,8 +68,14 @@ final class ConsumerDraft {
     }
 
     void add(GroupRecord record) {
-        records.add(record);
+        records.add(
+                type == GroupType.SHARE && record instanceof ConsumerGroupRecord of ? new ShareMembership(of) : record);
         state.replay(record);
+    }
+
+    /** Creates the group without a member. */
+    void create() {
+        bumpEpoch(true);
     }
 
     /**
@@ -97,7 +111,10 @@ final class ConsumerDraft {
         }
         String id = member.id();
         CurrentAssignment next = from.reconcile(
-                state.target(id), state.assignmentEpoch(), owned, partition -> state.isFreeFor(id, partition));
+                state.target(id),
+                state.assignmentEpoch(),
+                owned,
+                partition -> type == GroupType.SHARE || state.isFreeFor(id, partition));
         if (!next.equals(state.current(id))) {
             add(new MemberReconciled(group, id, next));
         }
@@ -170,7 +187,7 @@ final class ConsumerDraft {
     }
 
     private void assign() {
-        String assignor = ServerAssignors.preferred(state.members(), settings.assignors());
+        String assignor = ServerAssignors.of(type, state.members(), settings.assignors());
         for (Map.Entry<String, Set<TopicIdPartition>> target :
                 ServerAssignors.assign(assignor, state, topics).entrySet()) {
             if (!target.getValue().equals(state.target(target.getKey()))) {

@@ -10,13 +10,14 @@ import barnabas.model.TopicIdPartition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of the consumer protocol (KIP-848): its stored state, and its members' deadlines, which only the present
- * coordinator knows. A member has deadlines for its next heartbeat and for revoking partitions. If it uses the classic
- * protocol, it also has deadlines for joining and for fetching its assignment.
+ * A group of the consumer protocol (KIP-848), or a share group (rule Q5): its stored state, and its members' deadlines,
+ * which only the present coordinator knows. A member has deadlines for its next heartbeat and for revoking partitions.
+ * If it uses the classic protocol, it also has deadlines for joining and for fetching its assignment.
  */
 final class ConsumerGroup {
     private static final long NEVER = Long.MAX_VALUE;
@@ -39,6 +40,9 @@ final class ConsumerGroup {
     }
 
     final String id;
+    /** CONSUMER or SHARE. */
+    final GroupType type;
+
     final Rebalances rebalances = new Rebalances();
     private final ConsumerState state = new ConsumerState();
     private final Supplier<ConsumerSettings> settings;
@@ -58,8 +62,9 @@ final class ConsumerGroup {
     private String by = "";
     private long retryMs;
 
-    ConsumerGroup(String id, Supplier<ConsumerSettings> settings) {
+    ConsumerGroup(String id, GroupType type, Supplier<ConsumerSettings> settings) {
         this.id = id;
+        this.type = type;
         this.settings = settings;
     }
 
@@ -71,8 +76,13 @@ final class ConsumerGroup {
         return state.members().isEmpty();
     }
 
+    /** Kafka's name for the state. Clients know only two states of share groups. */
+    String stateName() {
+        return type == GroupType.SHARE && !isEmpty() ? "Stable" : state.stateName();
+    }
+
     ConsumerDraft draft(Topics topics, long nowMs) {
-        return new ConsumerDraft(id, state, settings.get(), topics, nowMs);
+        return new ConsumerDraft(id, type, state, settings.get(), topics, nowMs);
     }
 
     /**

@@ -4,6 +4,7 @@ import barnabas.model.TopicIdPartition;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -69,9 +70,15 @@ final class ConsumerHeartbeat {
         ConsumerGroupHeartbeatResponseData response = new ConsumerGroupHeartbeatResponseData()
                 .setMemberId(memberId)
                 .setMemberEpoch(now.epoch())
-                .setHeartbeatIntervalMs((int)
-                        group.consumerSettings.get().heartbeatInterval(members).toMillis());
-        if (HeartbeatValidation.isFullRequest(body) || !now.assigned().keySet().equals(hadBefore)) {
+                .setHeartbeatIntervalMs((int) group.consumerSettings
+                        .apply(draft.type())
+                        .heartbeatInterval(members)
+                        .toMillis());
+        // A member of a share group does not say what it has. An old epoch shows that it has missed a response.
+        boolean hasMissed = draft.type() == GroupType.SHARE && body.memberEpoch() != from.epoch();
+        if (HeartbeatValidation.isFullRequest(body)
+                || hasMissed
+                || !now.assigned().keySet().equals(hadBefore)) {
             response.setAssignment(new ConsumerGroupHeartbeatResponseData.Assignment()
                     .setTopicPartitions(TopicIdPartition.byTopic(
                             now.assigned().keySet(),
@@ -105,7 +112,7 @@ final class ConsumerHeartbeat {
      */
     static Refusal withoutGroup(ConsumerGroupHeartbeatRequestData body) {
         return body.memberEpoch() < HeartbeatValidation.JOIN_EPOCH
-                ? new Refusal(Errors.GROUP_ID_NOT_FOUND, "There is no consumer group " + body.groupId() + ".")
+                ? new Refusal(Errors.GROUP_ID_NOT_FOUND, "There is no group " + body.groupId() + ".")
                 : unknown(body);
     }
 
@@ -118,7 +125,7 @@ final class ConsumerHeartbeat {
 
     private @Nullable Refusal resolveMember() {
         ConsumerState state = draft.state();
-        int most = group.settings().consumer().maxSize();
+        int most = group.settings().of(draft.type()).maxSize();
         if (state.members().size() >= most && state.member(memberId) == null) {
             return new Refusal(Errors.GROUP_MAX_SIZE_REACHED, "The group is full: it may have " + most + " members.");
         }

@@ -37,6 +37,15 @@ public record ConsumerSettings(
             List.of("uniform", "range"),
             MigrationPolicy.BIDIRECTIONAL);
 
+    /** Kafka's defaults for share groups. */
+    public static final ConsumerSettings SHARE_DEFAULTS = ofShareGroups(
+            DEFAULTS.sessionTimeout,
+            DEFAULTS.sessionTimeouts,
+            DEFAULTS.heartbeatInterval,
+            DEFAULTS.heartbeatIntervals,
+            DEFAULTS.heartbeatIntervalLeast,
+            200);
+
     /** Both ends are part of the range. */
     public record Range(Duration least, Duration most) {
         boolean contains(Duration time) {
@@ -69,6 +78,25 @@ public record ConsumerSettings(
             throw new IllegalArgumentException(
                     "heartbeat-interval=" + heartbeatInterval + " must be less than session-timeout=" + sessionTimeout);
         }
+    }
+
+    /** Kafka's {@code group.share.*}. Members of share groups choose no assignor, and no group changes its kind. */
+    public static ConsumerSettings ofShareGroups(
+            Duration sessionTimeout,
+            Range sessionTimeouts,
+            Duration heartbeatInterval,
+            Range heartbeatIntervals,
+            Duration heartbeatIntervalLeast,
+            int maxSize) {
+        return new ConsumerSettings(
+                sessionTimeout,
+                sessionTimeouts,
+                heartbeatInterval,
+                heartbeatIntervals,
+                heartbeatIntervalLeast,
+                maxSize,
+                DEFAULTS.assignors,
+                MigrationPolicy.DISABLED);
     }
 
     /**

@@ -91,6 +91,11 @@ final class ConsumerState {
         return owner == null || owner.equals(memberId);
     }
 
+    /** Whether any member has a partition. */
+    boolean isAssigned(TopicIdPartition partition) {
+        return currents.values().stream().anyMatch(current -> current.has(partition));
+    }
+
     /** The names of all topics that a member subscribes to, whether they exist or not. */
     Set<String> topicsOf(ConsumerMember member) {
         Set<String> matching = member.regex() == null ? Set.of() : regexes.getOrDefault(member.regex(), Set.of());

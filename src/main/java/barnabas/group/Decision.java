@@ -86,8 +86,7 @@ final class Decision {
             new ConsumerRemoval(group, consumer, topics, nowMs, out).leave(caller, body);
             return;
         }
-        ConsumerDraft draft = (consumer == null ? new ConsumerGroup(group.id, group.consumerSettings) : consumer)
-                .draft(topics, nowMs);
+        ConsumerDraft draft = (consumer == null ? group.newMembers(heartbeat.type()) : consumer).draft(topics, nowMs);
         Refusal refusal = null;
         if (consumer == null && body.memberEpoch() != HeartbeatValidation.JOIN_EPOCH) {
             refusal = ConsumerHeartbeat.withoutGroup(body);

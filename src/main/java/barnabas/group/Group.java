@@ -8,13 +8,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.GroupType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of either protocol: its members, its committed offsets, its writes that are under way, and the requests that
- * wait for them.
+ * A group of any kind: its members, its committed offsets or share partitions, its writes that are under way, and the
+ * requests that wait for them.
  */
 final class Group {
     /** A request that waits for the end of a write. */
@@ -34,10 +35,16 @@ final class Group {
     boolean hadOffsets;
 
     ClassicGroup classic;
-    /** Null if the group uses only the classic protocol. Otherwise the classic group is empty. */
+    /**
+     * The members of a consumer group or a share group. Null if the group uses only the classic protocol. Otherwise the
+     * classic group is empty.
+     */
     @Nullable ConsumerGroup consumer;
 
-    /** The number of writes that are under way. */
+    /** Empty unless this is a share group. */
+    final ShareStates shares;
+
+    /** The number of writes that are under way, without those of the leaders of share partitions. */
     int writes;
     /** Whether one of them excludes other writes. */
     boolean exclusiveWrite;
@@ -55,13 +62,24 @@ final class Group {
     /** When the offsets are checked for expiry next. */
     long expiryMs = Long.MAX_VALUE;
 
-    /** The current settings of the group as a consumer group. */
-    final Supplier<ConsumerSettings> consumerSettings;
+    /** The current settings of the group as a consumer group or a share group. */
+    final Function<GroupType, ConsumerSettings> consumerSettings;
 
-    Group(String id, ClassicGroup classic, Supplier<ConsumerSettings> consumerSettings) {
+    Group(String id, ClassicGroup classic, Function<GroupType, ConsumerSettings> consumerSettings) {
         this.id = id;
+        this.shares = new ShareStates(id);
         this.consumerSettings = consumerSettings;
         this.classic = classic;
+    }
+
+    /** What {@link #consumer} is before the first record of a consumer group or a share group. */
+    ConsumerGroup newMembers(GroupType type) {
+        return new ConsumerGroup(id, type, () -> consumerSettings.apply(type));
+    }
+
+    /** Null unless this is a share group. */
+    @Nullable ConsumerGroup shareMembers() {
+        return consumer != null && consumer.type == GroupType.SHARE ? consumer : null;
     }
 
     /** Whether a request has to wait for writes that are under way. */
@@ -71,6 +89,10 @@ final class Group {
 
     /** Counts a write, so that requests which it excludes wait. */
     void onWriteBegan(Write write) {
+        shares.onWriteBegan(write);
+        if (write.isOfShareLeader()) {
+            return;
+        }
         writes++;
         exclusiveWrite |= write.exclusive();
         if (write.producer() != null) {
@@ -172,11 +194,15 @@ final class Group {
 
     /** Whether nothing is stored or known of the group. It can then be forgotten without a record. */
     boolean hasNoState() {
+        return isUnused() && writes == 0 && waiting.isEmpty();
+    }
+
+    /** Whether a group of any kind can get this name. */
+    boolean isUnused() {
         return consumer == null
                 && !hadOffsets
                 && pending.isEmpty()
-                && writes == 0
-                && waiting.isEmpty()
+                && shares.isEmpty()
                 && !hasMembers()
                 && classic.generation() == 0
                 && classic.state() == ClassicGroup.State.EMPTY;

@@ -64,6 +64,7 @@ final class GroupChecks {
                 || request instanceof GroupRequest.FetchOffsets
                 || request instanceof GroupRequest.Describe
                 || request instanceof GroupRequest.DescribeConsumer
+                || request instanceof GroupRequest.DescribeShare
                 || request instanceof GroupRequest.Delete
                 || request instanceof GroupRequest.DeleteOffsets
                 || request instanceof GroupRequest.ForgetTopic;
@@ -79,6 +80,9 @@ final class GroupChecks {
 
     /** Whether the request may create a group. */
     static boolean mayCreateGroup(GroupRequest request) {
+        if (request instanceof GroupRequest.AlterShareOffsets) {
+            return true;
+        }
         if (request instanceof GroupRequest.Join join) {
             return join.body().memberId().isEmpty();
         }
@@ -120,7 +124,13 @@ final class GroupChecks {
             return ConsumerHeartbeat.refused(
                     heartbeat.body().memberId(), ConsumerHeartbeat.withoutGroup(heartbeat.body()));
         }
-        if (request instanceof GroupRequest.Delete || request instanceof GroupRequest.DeleteOffsets) {
+        if (request instanceof GroupRequest.DescribeShare describe) {
+            return describe.refused(Errors.GROUP_ID_NOT_FOUND)
+                    .setErrorMessage("There is no share group " + describe.group() + ".");
+        }
+        if (request instanceof GroupRequest.Delete
+                || request instanceof GroupRequest.DeleteOffsets
+                || request instanceof GroupRequest.DeleteShareOffsets) {
             return request.refused(Errors.GROUP_ID_NOT_FOUND);
         }
         return request.refused(Errors.UNKNOWN_MEMBER_ID);

@@ -14,7 +14,9 @@ public sealed interface GroupRecord
                 GroupRecord.OffsetForgotten,
                 GroupRecord.ClassicGroupStored,
                 GroupRecord.ClassicGroupForgotten,
-                ConsumerGroupRecord {
+                ConsumerGroupRecord,
+                ShareMembership,
+                ShareStateRecord {
     String group();
 
     /** If the record belongs to a transaction, the offset is pending until the transaction ends. */

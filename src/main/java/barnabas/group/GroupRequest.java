@@ -1,11 +1,15 @@
 package barnabas.group;
 
-import barnabas.model.CoordinatorRequest;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -19,6 +23,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
@@ -29,8 +34,14 @@ import org.apache.kafka.common.protocol.Message;
  * A request about one group, with Kafka's own message. If a message is about several groups, each of them gets a
  * request.
  */
-public sealed interface GroupRequest extends CoordinatorRequest<Message> {
-    String group();
+public sealed interface GroupRequest extends GroupInput {
+    @Override
+    Message refused(Errors error);
+
+    /** Whether only a share group can be the subject of this request. */
+    default boolean isForShareGroup() {
+        return false;
+    }
 
     /**
      * Whether the request changes the stored state in a way that excludes other changes of the group at the same time.
@@ -117,8 +128,19 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
     /**
      * A member joins a consumer group, stays in it, or leaves it (KIP-848). The response is a
      * {@link ConsumerGroupHeartbeatResponseData}.
+     *
+     * @param type CONSUMER, or SHARE for what {@link ShareHeartbeats} has translated
      */
-    record ConsumerHeartbeat(ConsumerGroupHeartbeatRequestData body) implements GroupRequest {
+    record ConsumerHeartbeat(GroupType type, ConsumerGroupHeartbeatRequestData body) implements GroupRequest {
+        public ConsumerHeartbeat(ConsumerGroupHeartbeatRequestData body) {
+            this(GroupType.CONSUMER, body);
+        }
+
+        @Override
+        public boolean isForShareGroup() {
+            return type == GroupType.SHARE;
+        }
+
         @Override
         public String group() {
             return body.groupId();
@@ -269,6 +291,77 @@ public sealed interface GroupRequest extends CoordinatorRequest<Message> {
         @Override
         public OffsetDeleteResponseData refused(Errors error) {
             return new OffsetDeleteResponseData().setErrorCode(error.code());
+        }
+
+        @Override
+        public boolean isExclusive() {
+            return true;
+        }
+    }
+
+    /** The response is a {@link ShareGroupDescribeResponseData.DescribedGroup}. */
+    record DescribeShare(String group) implements GroupRequest {
+        @Override
+        public ShareGroupDescribeResponseData.DescribedGroup refused(Errors error) {
+            return new ShareGroupDescribeResponseData.DescribedGroup()
+                    .setGroupId(group)
+                    .setErrorCode(error.code())
+                    .setErrorMessage(error.message());
+        }
+
+        @Override
+        public boolean isForShareGroup() {
+            return true;
+        }
+
+        @Override
+        public boolean onlyReads() {
+            return true;
+        }
+    }
+
+    /** Sets start offsets, and creates the share group if there is none. The response is an {@link AlterShareGroupOffsetsResponseData}. */
+    record AlterShareOffsets(AlterShareGroupOffsetsRequestData body) implements GroupRequest {
+        @Override
+        public String group() {
+            return body.groupId();
+        }
+
+        @Override
+        public AlterShareGroupOffsetsResponseData refused(Errors error) {
+            return new AlterShareGroupOffsetsResponseData()
+                    .setErrorCode(error.code())
+                    .setErrorMessage(error.message());
+        }
+
+        @Override
+        public boolean isForShareGroup() {
+            return true;
+        }
+
+        @Override
+        public boolean isExclusive() {
+            return true;
+        }
+    }
+
+    /** Deletes the share partitions of topics. The response is a {@link DeleteShareGroupOffsetsResponseData}. */
+    record DeleteShareOffsets(DeleteShareGroupOffsetsRequestData body) implements GroupRequest {
+        @Override
+        public String group() {
+            return body.groupId();
+        }
+
+        @Override
+        public DeleteShareGroupOffsetsResponseData refused(Errors error) {
+            return new DeleteShareGroupOffsetsResponseData()
+                    .setErrorCode(error.code())
+                    .setErrorMessage(error.message());
+        }
+
+        @Override
+        public boolean isForShareGroup() {
+            return true;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package barnabas.group;
 
 import java.time.Duration;
+import org.apache.kafka.common.GroupType;
 
 /**
  * Limits and times of groups. The configuration has them under Kafka's names ({@code group.*},
@@ -19,7 +20,8 @@ public record GroupSettings(
         int maxSize,
         int offsetMetadataMax,
         Duration offsetsRetention,
-        ConsumerSettings consumer) {
+        ConsumerSettings consumer,
+        ConsumerSettings share) {
     public static final GroupSettings DEFAULTS = new GroupSettings(
             Duration.ofSeconds(6),
             Duration.ofMinutes(30),
@@ -28,5 +30,11 @@ public record GroupSettings(
             Integer.MAX_VALUE,
             4096,
             Duration.ofDays(7),
-            ConsumerSettings.DEFAULTS);
+            ConsumerSettings.DEFAULTS,
+            ConsumerSettings.SHARE_DEFAULTS);
+
+    /** The broker's settings for the members of consumer groups or share groups. */
+    public ConsumerSettings of(GroupType type) {
+        return type == GroupType.SHARE ? share : consumer;
+    }
 }

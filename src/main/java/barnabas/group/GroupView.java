@@ -1,5 +1,7 @@
 package barnabas.group;
 
+import barnabas.model.ShareState;
+import barnabas.model.TopicIdPartition;
 import barnabas.model.TopicPartition;
 import java.util.List;
 import java.util.Map;
@@ -8,10 +10,12 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 /**
  * A snapshot of a group, for ListGroups and the management port.
  *
- * @param type Kafka's name of the type: classic or consumer
+ * @param type Kafka's name of the type: classic, consumer or share
  * @param state Kafka's name of the state
- * @param generation for a consumer group, its epoch
+ * @param generation for a consumer group or a share group, its epoch
  * @param protocolType empty if the group has offsets but no members
+ * @param description has the members. In a share group, their assignments are encoded as those of consumers
+ * @param shares the committed state of each share partition whose topic exists. Empty for other types
  */
 public record GroupView(
         String id,
@@ -21,9 +25,18 @@ public record GroupView(
         int generation,
         DescribedGroup description,
         Map<TopicPartition, CommittedOffset> offsets,
+        Map<TopicIdPartition, ShareState> shares,
         List<Rebalance> rebalances) {
+    /** The type and the protocol type of a share group. */
+    public static final String SHARE = "share";
+
     public GroupView {
         offsets = Map.copyOf(offsets);
+        shares = Map.copyOf(shares);
+    }
+
+    public boolean isShare() {
+        return type.equals(SHARE);
     }
 
     static GroupView of(Group group, Topics topics) {
@@ -40,18 +53,21 @@ public record GroupView(
                 classic.generation(),
                 ClassicRequests.describe(classic),
                 group.offsets,
+                Map.of(),
                 classic.rebalances.all());
     }
 
     private static GroupView of(Group group, ConsumerGroup consumer, Topics topics) {
+        boolean isShare = group.shareMembers() != null;
         return new GroupView(
                 group.id,
-                "consumer",
-                consumer.state().stateName(),
-                Subscriptions.PROTOCOL_TYPE,
+                isShare ? SHARE : "consumer",
+                consumer.stateName(),
+                isShare ? SHARE : Subscriptions.PROTOCOL_TYPE,
                 consumer.state().epoch(),
                 ConsumerDescriptions.asClassic(consumer, group.settings().consumer(), topics),
                 group.offsets,
+                group.shares.committed(topics),
                 consumer.rebalances.all());
     }
 }

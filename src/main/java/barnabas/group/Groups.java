@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +34,9 @@ public final class Groups {
     private record Timer(long dueMs, String group) {}
 
     private final GroupSettings settings;
-    private final Function<String, ConsumerSettings> consumerSettings;
+    private final BiFunction<GroupType, String, ConsumerSettings> consumerSettings;
     private final Supplier<String> uniqueIds;
+    private final LongSupplier tokens;
     private final Supplier<Topics> topics;
     private final Map<String, Group> groups = new HashMap<>();
     /** For each producer with an open transaction, the groups whose offsets it commits. */
@@ -43,18 +46,21 @@ public final class Groups {
             new PriorityQueue<>((one, other) -> Long.compare(one.dueMs(), other.dueMs()));
 
     /**
-     * @param consumerSettings the current settings of a single group, by its id
+     * @param consumerSettings the current settings of a single consumer group or share group, by its type and id
      * @param uniqueIds the part of a member id that makes it unique
+     * @param tokens for the leaders of share partitions. No coordinator may ever draw the same one again (rule Q7)
      * @param topics the current topics. This must be the same object as long as they have not changed
      */
     public Groups(
             GroupSettings settings,
-            Function<String, ConsumerSettings> consumerSettings,
+            BiFunction<GroupType, String, ConsumerSettings> consumerSettings,
             Supplier<String> uniqueIds,
+            LongSupplier tokens,
             Supplier<Topics> topics) {
         this.settings = settings;
         this.consumerSettings = consumerSettings;
         this.uniqueIds = uniqueIds;
+        this.tokens = tokens;
         this.topics = topics;
     }
 
@@ -65,7 +71,11 @@ public final class Groups {
         if (record instanceof ClassicGroupStored stored) {
             getOrCreate(stored.group(), 0).classic = ClassicGroup.of(stored, settings);
         } else if (record instanceof ConsumerGroupRecord consumerRecord) {
-            load(getOrCreate(consumerRecord.group(), 0), consumerRecord);
+            load(getOrCreate(record.group(), 0), GroupType.CONSUMER, consumerRecord);
+        } else if (record instanceof ShareMembership membership) {
+            load(getOrCreate(record.group(), 0), GroupType.SHARE, membership.record());
+        } else if (record instanceof ShareStateRecord state) {
+            getOrCreate(record.group(), 0).shares.load(state);
         } else {
             apply(record);
         }
@@ -117,19 +127,21 @@ public final class Groups {
         }
     }
 
-    private void load(Group group, ConsumerGroupRecord record) {
-        // Compaction may have left only a tombstone of a group.
-        if (group.consumer != null || !(record instanceof ConsumerGroupRecord.Forgotten)) {
-            ensureConsumer(group).load(record);
+    private void load(Group group, GroupType type, ConsumerGroupRecord record) {
+        // Compaction may have left only tombstones of an earlier group with this name.
+        if (record instanceof ConsumerGroupRecord.Forgotten
+                && (group.consumer == null || group.consumer.type != type)) {
+            return;
         }
+        ensureConsumer(group, type).load(record);
         if (isGroupTombstone(record)) {
             group.consumerEnded();
         }
     }
 
-    private ConsumerGroup ensureConsumer(Group group) {
-        if (group.consumer == null) {
-            group.consumer = new ConsumerGroup(group.id, group.consumerSettings);
+    private static ConsumerGroup ensureConsumer(Group group, GroupType type) {
+        if (group.consumer == null || group.consumer.type != type) {
+            group.consumer = group.newMembers(type);
         }
         return group.consumer;
     }
@@ -143,7 +155,7 @@ public final class Groups {
         return groups.computeIfAbsent(
                 id,
                 named -> new Group(
-                        named, new ClassicGroup(named, settings, nowMs), () -> consumerSettings.apply(named)));
+                        named, new ClassicGroup(named, settings, nowMs), type -> consumerSettings.apply(type, named)));
     }
 
     /**
@@ -174,7 +186,7 @@ public final class Groups {
             return out.step();
         }
         if (request instanceof GroupRequest.ConsumerHeartbeat heartbeat) {
-            Refusal refusal = HeartbeatValidation.validate(heartbeat.body(), caller.version(), settings.consumer());
+            Refusal refusal = HeartbeatValidation.validate(heartbeat, caller.version(), settings.consumer());
             if (refusal != null) {
                 out.answer(
                         caller.ticket(),
@@ -197,6 +209,13 @@ public final class Groups {
         return step;
     }
 
+    /** The same for the leader of a share partition. */
+    public Step on(long ticket, ShareStateRequest request) {
+        StepBuilder out = new StepBuilder();
+        ShareDecision.on(groups.get(request.group()), ticket, request, topics, tokens, out);
+        return finishStep(out);
+    }
+
     /**
      * Whether a request keeps a session alive and seldom does more. After such a request, the group's timer may be due
      * too early, but never too late. So it need not be set again.
@@ -214,7 +233,10 @@ public final class Groups {
             return;
         }
         Group group = known != null ? known : getOrCreate(request.group(), nowMs);
-        new Decision(group, caller, topics.get(), nowMs, out).on(request, uniqueIds);
+        Topics current = topics.get();
+        if (!ShareDecision.tryHandle(group, caller, request, current, tokens, nowMs, out)) {
+            new Decision(group, caller, current, nowMs, out).on(request, uniqueIds);
+        }
     }
 
     /** Counts the new writes, so that requests which they exclude wait. */
@@ -229,11 +251,12 @@ public final class Groups {
         return step;
     }
 
-    /** A topic was deleted. Deletes its offsets, including those that are being written. */
+    /** A topic was deleted. Deletes its offsets and share partitions, including those that are being written. */
     public Step topicDeleted(Uuid topicId, long nowMs) {
         Step step = Step.NOTHING;
         for (Group group : List.copyOf(groups.values())) {
             boolean concerned = group.writes > 0
+                    || !group.shares.partitionsOf(topicId).isEmpty()
                     || group.partitions().stream().flatMap(group::offsetsOf).anyMatch(offset -> offset.topicId()
                             .equals(topicId));
             if (concerned) {
@@ -254,8 +277,11 @@ public final class Groups {
      * @param firstOffset where the first record is in the log. The others follow it
      */
     public Step committed(Write write, long firstOffset, long nowMs) {
-        StepBuilder out = new StepBuilder();
         Group group = groups.get(write.group());
+        if (endShareWrite(group, write, true)) {
+            return Step.NOTHING;
+        }
+        StepBuilder out = new StepBuilder();
         boolean converts = group != null
                 && group.consumer != null
                 && write.records().stream().anyMatch(ClassicGroupStored.class::isInstance);
@@ -270,7 +296,9 @@ public final class Groups {
                     group.classic.onCommitted(stored, nowMs, out);
                 }
             } else if (record instanceof ConsumerGroupRecord consumerRecord && group != null) {
-                replay(group, consumerRecord, nowMs);
+                replay(group, GroupType.CONSUMER, consumerRecord, nowMs);
+            } else if (record instanceof ShareMembership membership && group != null) {
+                replay(group, GroupType.SHARE, membership.record(), nowMs);
             } else {
                 if (record instanceof ClassicGroupForgotten && group != null) {
                     group.classic.refuseAll(Errors.REBALANCE_IN_PROGRESS, out);
@@ -285,6 +313,14 @@ public final class Groups {
         return afterWrite(write, group != null ? group : groups.get(write.group()), nowMs, out);
     }
 
+    /** Applies the result of a write to the share partitions. Returns whether nothing else follows from it. */
+    private static boolean endShareWrite(@Nullable Group group, Write write, boolean committed) {
+        if (group != null) {
+            group.shares.onWriteEnded(write, committed);
+        }
+        return write.isOfShareLeader();
+    }
+
     private void committed(OffsetCommitted offset, @Nullable TransactionalProducer producer) {
         if (producer != null) {
             replay(offset, producer);
@@ -293,8 +329,8 @@ public final class Groups {
         }
     }
 
-    private void replay(Group group, ConsumerGroupRecord record, long nowMs) {
-        ConsumerGroup consumer = ensureConsumer(group);
+    private void replay(Group group, GroupType type, ConsumerGroupRecord record, long nowMs) {
+        ConsumerGroup consumer = ensureConsumer(group, type);
         consumer.setRebalanceCause(group.nextCause, group.nextCausedBy);
         consumer.replay(record, nowMs);
         if (isGroupTombstone(record)) {
@@ -304,8 +340,11 @@ public final class Groups {
 
     /** Nothing of a write was appended. The caller refuses the requests whose responses were promised. */
     public Step failed(Write write, Errors error, long nowMs) {
-        StepBuilder out = new StepBuilder();
         Group group = groups.get(write.group());
+        if (endShareWrite(group, write, false)) {
+            return Step.NOTHING;
+        }
+        StepBuilder out = new StepBuilder();
         for (GroupRecord record : write.records()) {
             if (record instanceof ClassicGroupStored stored && group != null) {
                 group.classic.onWriteFailed(stored, error, nowMs, out);

@@ -15,12 +15,16 @@ final class HeartbeatValidation {
 
     private static final int NOT_SET = -1;
 
+    /** Share sessions accept no longer id (rule Q2). */
+    private static final int SHARE_MEMBER_ID_MAX = 36;
+
     private HeartbeatValidation() {}
 
     /** Null if the request is valid. */
     static @Nullable Refusal validate(
-            ConsumerGroupHeartbeatRequestData body, short version, ConsumerSettings settings) {
-        String problem = validate(body, version);
+            GroupRequest.ConsumerHeartbeat heartbeat, short version, ConsumerSettings settings) {
+        ConsumerGroupHeartbeatRequestData body = heartbeat.body();
+        String problem = heartbeat.isForShareGroup() ? validateShare(body) : validate(body, version);
         if (!problem.isEmpty()) {
             return new Refusal(Errors.INVALID_REQUEST, problem);
         }
@@ -56,6 +60,18 @@ final class HeartbeatValidation {
                     ? "A member cannot have the epoch " + epoch + "."
                     : "";
         };
+    }
+
+    private static String validateShare(ConsumerGroupHeartbeatRequestData body) {
+        List<String> topics = body.subscribedTopicNames();
+        if (body.memberId().length() > SHARE_MEMBER_ID_MAX) {
+            return "The member id is longer than " + SHARE_MEMBER_ID_MAX + " characters.";
+        } else if (body.memberEpoch() == CurrentAssignment.LEFT_TEMPORARILY_EPOCH) {
+            return "A member of a share group cannot leave for a while.";
+        } else if (body.memberEpoch() == JOIN_EPOCH && (topics == null || topics.isEmpty())) {
+            return "A member that joins must subscribe to topics.";
+        }
+        return validate(body, OWN_ID_SINCE);
     }
 
     private static String validateJoin(ConsumerGroupHeartbeatRequestData body) {

@@ -11,14 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.coordinator.group.api.assignor.ConsumerGroupPartitionAssignor;
 import org.apache.kafka.coordinator.group.api.assignor.GroupSpec;
 import org.apache.kafka.coordinator.group.api.assignor.MemberAssignment;
 import org.apache.kafka.coordinator.group.api.assignor.MemberSubscription;
+import org.apache.kafka.coordinator.group.api.assignor.PartitionAssignor;
 import org.apache.kafka.coordinator.group.api.assignor.SubscribedTopicDescriber;
 import org.apache.kafka.coordinator.group.api.assignor.SubscriptionType;
 import org.apache.kafka.coordinator.group.assignor.RangeAssignor;
+import org.apache.kafka.coordinator.group.assignor.SimpleAssignor;
 import org.apache.kafka.coordinator.group.assignor.UniformAssignor;
 import org.jspecify.annotations.Nullable;
 
@@ -29,14 +32,22 @@ final class ServerAssignors {
     private static final Map<String, ConsumerGroupPartitionAssignor> KNOWN =
             Map.of(UNIFORM, new UniformAssignor(), "range", new RangeAssignor());
 
+    /** The only assignor of share groups, which gives a partition to several members. */
+    static final String SIMPLE = "simple";
+
+    private static final PartitionAssignor SHARING = new SimpleAssignor();
+
     private ServerAssignors() {}
 
     static Set<String> known() {
         return KNOWN.keySet();
     }
 
-    /** The assignor that most members prefer, or the first one that is offered. */
-    static String preferred(Collection<ConsumerMember> members, List<String> offered) {
+    /** For a consumer group, the assignor that most members prefer, or the first one that is offered. */
+    static String of(GroupType type, Collection<ConsumerMember> members, List<String> offered) {
+        if (type == GroupType.SHARE) {
+            return SIMPLE;
+        }
         Map<String, Integer> votes = new TreeMap<>();
         for (ConsumerMember member : members) {
             String assignor = member.assignor();
@@ -52,7 +63,7 @@ final class ServerAssignors {
 
     /** The target assignment of each member. */
     static Map<String, Set<TopicIdPartition>> assign(String assignor, ConsumerState state, Topics topics) {
-        ConsumerGroupPartitionAssignor known = KNOWN.get(assignor);
+        PartitionAssignor known = assignor.equals(SIMPLE) ? SHARING : KNOWN.get(assignor);
         if (known == null) {
             throw new IllegalStateException("assignor=" + assignor + " is not known");
         }

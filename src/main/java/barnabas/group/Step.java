@@ -3,7 +3,6 @@ package barnabas.group;
 import barnabas.model.CoordinatorStep;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.protocol.Message;
 
 /**
  * What the coordinator has to do after one input to {@link Groups}: first send the answers, then append the writes. It
@@ -11,7 +10,7 @@ import org.apache.kafka.common.protocol.Message;
  * completed ones, which become events.
  */
 public record Step(List<Answer> answers, List<Write> writes, List<Rebalanced> rebalances)
-        implements CoordinatorStep<Message, Write> {
+        implements CoordinatorStep<Object, Write> {
     /** A group has completed a rebalance. */
     public record Rebalanced(String group, Rebalance rebalance) {}
 

@@ -2,7 +2,6 @@ package barnabas.group;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the parts of a {@link Step} while an input is handled. */
@@ -11,7 +10,7 @@ final class StepBuilder {
     private final List<Write> writes = new ArrayList<>();
     private final List<Step.Rebalanced> rebalances = new ArrayList<>();
 
-    void answer(long ticket, Message response) {
+    void answer(long ticket, Object response) {
         answers.add(new Answer(ticket, response));
     }
 

@@ -2,7 +2,6 @@ package barnabas.group;
 
 import barnabas.model.CoordinatorStep;
 import java.util.List;
-import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ public record Write(
         @Nullable TransactionalProducer producer,
         List<GroupRecord> records,
         List<Answer> answersOnCommit)
-        implements CoordinatorStep.Records<Message> {
+        implements CoordinatorStep.Records<Object> {
     public Write {
         records = List.copyOf(records);
         answersOnCommit = List.copyOf(answersOnCommit);
@@ -29,5 +28,10 @@ public record Write(
     /** A write that belongs to no transaction. */
     Write(String group, boolean exclusive, List<GroupRecord> records, List<Answer> answersOnCommit) {
         this(group, exclusive, null, records, answersOnCommit);
+    }
+
+    /** Whether a leader opens or saves a share partition. No request waits for such a write. */
+    boolean isOfShareLeader() {
+        return !exclusive && records.get(0) instanceof ShareStateRecord;
     }
 }

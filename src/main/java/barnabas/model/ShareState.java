@@ -35,6 +35,11 @@ public record ShareState(
         return new ShareState(newToken, 0, startOffset, cursor, unfinished, head, base);
     }
 
+    /** The same head with another base, or without one. */
+    public ShareState withBase(@Nullable ByteBuffer newBase) {
+        return new ShareState(token, sequence, startOffset, cursor, unfinished, head, newBase);
+    }
+
     /** The state after a save. */
     public ShareState after(ShareState save) {
         return save.base != null

@@ -79,7 +79,7 @@ final class KafkaListeners {
 
     /** Binds the listeners, beginning with {@code barnabas.kafka}. Fails if an address is not available. */
     CompletionStage<List<Gateway>> start(
-            AdminContext context, GroupCoordinators coordinators, TransactionContext transactions) {
+            AdminContext context, GroupCoordinators coordinators, NodeQueues queues, TransactionContext transactions) {
         return Gateway.start(
                         system.classicSystem(),
                         gateway(),
@@ -89,7 +89,7 @@ final class KafkaListeners {
                                 context.metadata().image().featureLevel(),
                                 config.transactions().version(),
                                 config.transactions().twoPhaseCommit()),
-                        handlers(context, coordinators, transactions),
+                        handlers(context, coordinators, queues, transactions),
                         PermissionTable.create(
                                 () -> context.metadata().image(),
                                 config.topics().autoCreate()))
@@ -175,7 +175,7 @@ final class KafkaListeners {
     }
 
     private List<ApiHandler<?, ?>> handlers(
-            AdminContext context, GroupCoordinators coordinators, TransactionContext transactions) {
+            AdminContext context, GroupCoordinators coordinators, NodeQueues queues, TransactionContext transactions) {
         PartitionLookup partitions = new PartitionLookup(context.metadata(), context.replicas(), context.leaders());
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(
                 AdminHandlers.create(context, config.security().users().names()));
@@ -183,6 +183,7 @@ final class KafkaListeners {
                 context.metadata(),
                 context.leaders(),
                 coordinators,
+                queues.leaders(),
                 new TransactionTopic(
                         context.controller(),
                         config.transactions().partitions(),

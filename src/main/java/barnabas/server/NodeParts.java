@@ -339,6 +339,7 @@ final class NodeParts {
                 .start(
                         adminContext(controller),
                         coordinators.groups(),
+                        queues,
                         new TransactionContext(cache, coordinators.transactions(), ids, coordinators.markers()))
                 .thenCompose(gateways -> {
                     runTimeSettings.setListeners(gateways);

@@ -11,14 +11,11 @@ import barnabas.broker.queue.ShareRequests;
 import barnabas.broker.queue.ShareStore;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.metadata.TopicImage;
-import barnabas.model.OpenedShare;
 import barnabas.model.TopicIdPartition;
 import barnabas.replication.ReplicationLinks;
 import barnabas.server.config.NodeConfig;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.protocol.Errors;
 
 /** The share partitions that a broker leads, and what connects them with coordinators and other brokers. */
 final class NodeQueues {
@@ -38,15 +35,10 @@ final class NodeQueues {
         this.cache = cache;
         this.configs = new QueueConfigs(brokerKeys, config.groups().shareMemoryBytes());
         ShareRequests requests = new ShareRequests(config.brokerId(), cache, links);
-        this.store = new ClusterShareStore(
-                requests,
-                cache,
-                leaders,
-                (offsets, group, partition, initial) ->
-                        CompletableFuture.completedFuture(OpenedShare.refused(Errors.NOT_COORDINATOR)),
-                (offsets, group, partition, state) -> CompletableFuture.completedFuture(Errors.NOT_COORDINATOR));
+        this.store = new ClusterShareStore(requests, cache, leaders, groups::openShare, groups::saveShare);
         this.queues = new Queues();
         this.shareLeaders = new ClusterShareLeaders(requests, cache, leaders, queues);
+        groups.dropSharesWith(shareLeaders::drop);
         links.addLeaderListener(this::onLeaderAnnounced);
     }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
@@ -163,7 +164,8 @@ class GatewayProtocolTest {
                 assertThat(response.finalizedFeatures())
                         .as("features that tools check before they list consumer groups")
                         .extracting(feature -> feature.name() + "=" + feature.maxVersionLevel())
-                        .filteredOn(feature -> !feature.equals("transaction.version=0"))
+                        .filteredOn(feature -> !Set.of("transaction.version=0", "share.version=0")
+                                .contains(feature))
                         .isEqualTo(
                                 version < 3
                                         ? List.of()

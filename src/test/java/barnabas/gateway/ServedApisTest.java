@@ -14,9 +14,9 @@ class ServedApisTest {
 
     private static Stream<Integer> newest(int transactions, boolean twoPhaseCommit) {
         ServedApis served =
-                ServedApis.of(OF_PRODUCERS, new Features(FeatureLevel.NEWEST, transactions, twoPhaseCommit));
-        return OF_PRODUCERS.stream()
-                .map(api -> (int) served.advertised().find(api.id).maxVersion());
+                ServedApis.of(OF_PRODUCERS, () -> new Features(FeatureLevel.NEWEST, transactions, twoPhaseCommit));
+        return OF_PRODUCERS.stream().map(api -> (int)
+                served.advertised(Features.of(FeatureLevel.NEWEST)).find(api.id).maxVersion());
     }
 
     /** Rule X2. */

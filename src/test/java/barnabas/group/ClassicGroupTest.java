@@ -276,7 +276,8 @@ class ClassicGroupTest {
                 2,
                 4096,
                 Duration.ofDays(7),
-                ConsumerSettings.DEFAULTS);
+                ConsumerSettings.DEFAULTS,
+                GroupSettings.DEFAULTS.share());
         GroupsFixture full = new GroupsFixture(two);
         full.stableGroup(2);
 
@@ -339,7 +340,8 @@ class ClassicGroupTest {
                 all.maxSize(),
                 all.offsetMetadataMax(),
                 all.offsetsRetention(),
-                all.consumer()));
+                all.consumer(),
+                GroupSettings.DEFAULTS.share()));
         Asked first = patient.join(patient.newId());
         patient.pass(2_000);
         patient.join(patient.newId());

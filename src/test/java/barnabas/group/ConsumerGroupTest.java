@@ -465,7 +465,8 @@ class ConsumerGroupTest {
                         all.maxSize(),
                         all.offsetMetadataMax(),
                         all.offsetsRetention(),
-                        small))
+                        small,
+                        GroupSettings.DEFAULTS.share()))
                 .version(1);
         full.topics = topics;
         List<Errors> errors = new ArrayList<>();

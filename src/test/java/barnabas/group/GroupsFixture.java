@@ -3,6 +3,7 @@ package barnabas.group;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.model.TopicIdPartition;
 import barnabas.model.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -38,7 +40,6 @@ import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssi
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,7 @@ final class GroupsFixture {
         }
 
         Errors error() {
-            Message answer = answers.get(ticket);
+            Object answer = answers.get(ticket);
             assertThat(answer).as("the request is answered").isNotNull();
             if (answer instanceof JoinGroupResponseData join) {
                 return Errors.forCode(join.errorCode());
@@ -115,7 +116,10 @@ final class GroupsFixture {
      */
     private record Held(long offset, long producerId, @Nullable Write write, boolean commit) {}
 
-    private final Map<Long, Message> answers = new HashMap<>();
+    private final Map<Long, Object> answers = new HashMap<>();
+    /** The share partitions that leaders were told to drop. */
+    final Set<TopicIdPartition> dropped = new HashSet<>();
+
     private final Deque<Held> held = new ArrayDeque<>();
     private final GroupLog log = new GroupLog();
     private final GroupSettings settings;
@@ -137,7 +141,12 @@ final class GroupsFixture {
     GroupsFixture(GroupSettings settings) {
         this.settings = settings;
         this.consumer = settings.consumer();
-        this.groups = new Groups(settings, group -> consumer, () -> Long.toString(++ids), () -> topics);
+        this.groups = new Groups(
+                settings,
+                (type, group) -> type == GroupType.SHARE ? settings.share() : consumer,
+                () -> Long.toString(++ids),
+                () -> ++ids,
+                () -> topics);
         groups.serve(nowMs);
     }
 
@@ -191,7 +200,7 @@ final class GroupsFixture {
         if (write == null) {
             take(groups.transactionEnded(done.producerId(), done.commit(), nowMs));
         } else {
-            write.answersOnCommit().forEach(promise -> answers.put(promise.ticket(), promise.response()));
+            write.answersOnCommit().forEach(this::answered);
             take(groups.committed(write, done.offset(), nowMs));
         }
     }
@@ -205,7 +214,7 @@ final class GroupsFixture {
     }
 
     private void take(Step step) {
-        step.answers().forEach(answer -> answers.put(answer.ticket(), answer.response()));
+        step.answers().forEach(this::answered);
         for (Write write : step.writes()) {
             TransactionalProducer producer = write.producer();
             long producerId = producer == null ? NO_PRODUCER : producer.id();
@@ -244,7 +253,12 @@ final class GroupsFixture {
     }
 
     private Groups loaded(GroupLog from) {
-        Groups loaded = new Groups(settings, group -> consumer, () -> Long.toString(++ids), () -> topics);
+        Groups loaded = new Groups(
+                settings,
+                (type, group) -> type == GroupType.SHARE ? settings.share() : consumer,
+                () -> Long.toString(++ids),
+                () -> ++ids,
+                () -> topics);
         from.replayTo(loaded);
         loaded.serve(nowMs);
         return loaded;
@@ -459,5 +473,14 @@ final class GroupsFixture {
         syncs.forEach(sync -> assertThat(sync.error()).isEqualTo(Errors.NONE));
         assertThat(state()).isEqualTo("Stable");
         return ids;
+    }
+
+    private void answered(Answer answer) {
+        if (answer.response() instanceof SharesReplaced replaced) {
+            dropped.addAll(replaced.partitions());
+            answers.put(answer.ticket(), replaced.response());
+        } else {
+            answers.put(answer.ticket(), answer.response());
+        }
     }
 }

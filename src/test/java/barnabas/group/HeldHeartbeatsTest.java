@@ -24,7 +24,8 @@ class HeldHeartbeatsTest {
                 all.maxSize(),
                 all.offsetMetadataMax(),
                 all.offsetsRetention(),
-                all.consumer());
+                all.consumer(),
+                GroupSettings.DEFAULTS.share());
     }
 
     @Test

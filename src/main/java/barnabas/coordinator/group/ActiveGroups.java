@@ -9,11 +9,13 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.group.Caller;
+import barnabas.group.GroupInput;
 import barnabas.group.GroupRecord;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
 import barnabas.group.Groups;
 import barnabas.group.Rebalance;
+import barnabas.group.ShareStateRequest;
 import barnabas.group.Step;
 import barnabas.group.TransactionalProducer;
 import barnabas.group.Write;
@@ -36,7 +38,7 @@ import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of one partition of {@code __consumer_offsets}. Carries out what {@link Groups} decides. */
-public final class ActiveGroups implements StateMachine<GroupRequest, Message, Write> {
+public final class ActiveGroups implements StateMachine<GroupInput, Object, Write> {
     /** KIP-890: since this version, TxnOffsetCommit adds the group's partition to the transaction. */
     private static final short JOINS_SINCE = 5;
 
@@ -62,7 +64,7 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
     private final GroupRefusals refusals;
     private final OffsetTransactions transactions;
     private final AppendQueue queue;
-    private final CoordinatorRuntime<GroupRequest, Message, Write> runtime;
+    private final CoordinatorRuntime<GroupInput, Object, Write> runtime;
     /** The ends of transactions that have no response yet. */
     private final Set<AppendQueue.End> pendingEnds = new LinkedHashSet<>();
 
@@ -70,8 +72,9 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
         this.lead = lead;
         this.groups = new Groups(
                 parts.settings(),
-                new GroupTimes(parts.settings().consumer(), parts.image()),
+                new GroupTimes(parts.settings(), parts.image()),
                 () -> UUID.randomUUID().toString(),
+                () -> UUID.randomUUID().getLeastSignificantBits(),
                 new ImageTopics.Latest(parts.image())::get);
         this.events = parts.events();
         this.refusals = new GroupRefusals(events);
@@ -81,7 +84,7 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
     }
 
     @Override
-    public CoordinatorRuntime<GroupRequest, Message, Write> runtime() {
+    public CoordinatorRuntime<GroupInput, Object, Write> runtime() {
         return runtime;
     }
 
@@ -115,7 +118,15 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
     // Requests
 
     @Override
-    public void decide(long ticket, GroupRequest request, Origin origin) {
+    public void decide(long ticket, GroupInput input, Origin origin) {
+        if (input instanceof ShareStateRequest request) {
+            carryOut(groups.on(ticket, request));
+        } else {
+            decideForClient(ticket, (GroupRequest) input, origin);
+        }
+    }
+
+    private void decideForClient(long ticket, GroupRequest request, Origin origin) {
         Caller caller = new Caller(ticket, origin.version(), origin.clientId(), origin.clientHost(), origin.mayKnow());
         if (request instanceof GroupRequest.CommitTransactionalOffsets commit) {
             transactions.join(joinRequest(commit, origin), error -> joined(caller, commit, error));
@@ -125,8 +136,10 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
     }
 
     @Override
-    public void responding(GroupRequest request, Origin origin, Message response) {
-        refusals.report(request, origin, response, runtime.nowMs());
+    public void responding(GroupInput input, Origin origin, Object response) {
+        if (input instanceof GroupRequest request && response instanceof Message message) {
+            refusals.report(request, origin, message, runtime.nowMs());
+        }
     }
 
     void topicDeleted(Uuid topicId) {
@@ -154,7 +167,7 @@ public final class ActiveGroups implements StateMachine<GroupRequest, Message, W
      * of their transactions has an epoch of its own.
      */
     void commit(
-            GroupRequest.CommitTransactionalOffsets commit, Origin origin, CompletableFuture<@Nullable Message> reply) {
+            GroupRequest.CommitTransactionalOffsets commit, Origin origin, CompletableFuture<@Nullable Object> reply) {
         if (origin.version() < JOINS_SINCE
                 && transactions.recordAndCheckStale(commit.producer(), origin.connection())) {
             reply.complete(null);

@@ -66,7 +66,7 @@ final class ConsumerGroupRecordCodec {
         return MessageUtil.toCoordinatorTypePrefixedByteBuffer(keyOf(record.group(), kind(record), name(record)));
     }
 
-    private static Kind kind(ConsumerGroupRecord record) {
+    static Kind kind(ConsumerGroupRecord record) {
         if (record instanceof EpochBumped) {
             return Kind.GROUP;
         } else if (record instanceof MemberSubscribed) {
@@ -85,7 +85,8 @@ final class ConsumerGroupRecordCodec {
         throw new IllegalStateException("record=" + record + " is not known");
     }
 
-    private static String name(ConsumerGroupRecord record) {
+    /** The member or the regular expression in the key. Empty if there is none. */
+    static String name(ConsumerGroupRecord record) {
         if (record instanceof MemberSubscribed subscribed) {
             return subscribed.member().id();
         } else if (record instanceof MemberTargeted targeted) {

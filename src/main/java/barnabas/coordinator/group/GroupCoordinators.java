@@ -3,13 +3,21 @@ package barnabas.coordinator.group;
 import barnabas.coordinator.CoordinatorRequests;
 import barnabas.coordinator.Origin;
 import barnabas.coordinator.RunningCoordinators;
+import barnabas.group.GroupInput;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupView;
+import barnabas.group.ShareStateRequest;
+import barnabas.group.SharesReplaced;
 import barnabas.metadata.MetadataImage;
+import barnabas.model.OpenedShare;
 import barnabas.model.PartitionId;
+import barnabas.model.ShareState;
+import barnabas.model.TopicIdPartition;
 import barnabas.partition.Replica;
 import barnabas.transaction.EndRequest;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -19,10 +27,24 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the group coordinators on this broker, and sends requests to them. Thread-safe. */
 public final class GroupCoordinators {
+
+    private static final Origin SHARE_LEADER = new Origin((short) 0, "", "");
+
+    /** Makes all leaders forget share partitions (rule Q8). The stage completes within a second, and never fails. */
+    public interface ShareDrops {
+        CompletionStage<Void> drop(String group, Set<TopicIdPartition> partitions);
+    }
+
     private final CoordinatorRequests<ActiveGroups> requests;
+    private volatile ShareDrops drops = (group, partitions) -> CompletableFuture.completedFuture(null);
 
     public GroupCoordinators(RunningCoordinators running) {
         this.requests = new CoordinatorRequests<>(running, Topic.GROUP_METADATA_TOPIC_NAME);
+    }
+
+    /** The way to the leaders is built later than this, because it also leads from them to the coordinators. */
+    public void dropSharesWith(ShareDrops leaders) {
+        drops = leaders;
     }
 
     /** The partition in which a group is stored. Null while {@code __consumer_offsets} does not exist. */
@@ -45,8 +67,43 @@ public final class GroupCoordinators {
      * the groups.
      */
     public CompletionStage<Message> ask(PartitionId partition, GroupRequest request, Origin origin) {
+        return send(partition, request, origin)
+                .thenCompose(answer -> answer instanceof SharesReplaced replaced
+                        ? afterDrop(request.group(), replaced)
+                        : CompletableFuture.completedFuture((Message) answer));
+    }
+
+    private CompletionStage<Object> send(PartitionId partition, GroupInput request, Origin origin) {
         return requests.ask(
                 partition, (groups, reply) -> groups.runtime().ask(request, origin, reply), request::refused);
+    }
+
+    private CompletionStage<Message> afterDrop(String group, SharesReplaced replaced) {
+        return drops.drop(group, replaced.partitions()).thenApply(dropped -> replaced.response());
+    }
+
+    /**
+     * Fences all earlier leaders of a share partition, and returns its state (rule Q7). The error is GROUP_ID_NOT_FOUND if
+     * there is no such share group, and UNKNOWN_MEMBER_ID if there is neither a state nor a member with this partition. Any
+     * other error is temporary.
+     *
+     * @param initialOffset where the share partition begins if it has no state
+     */
+    public CompletionStage<OpenedShare> openShare(
+            PartitionId offsetsPartition, String group, TopicIdPartition partition, long initialOffset) {
+        return send(offsetsPartition, new ShareStateRequest.Open(group, partition, initialOffset), SHARE_LEADER)
+                .thenApply(OpenedShare.class::cast);
+    }
+
+    /**
+     * Stores the state of a share partition. The result is NONE when it is committed, FENCED_STATE_EPOCH if its token is
+     * not the current one, and INVALID_REQUEST if its sequence number is not higher than an earlier one. After any other
+     * error, it may have been committed or not. The coordinator keeps the state's buffers.
+     */
+    public CompletionStage<Errors> saveShare(
+            PartitionId offsetsPartition, String group, TopicIdPartition partition, ShareState state) {
+        return send(offsetsPartition, new ShareStateRequest.Save(group, partition, state), SHARE_LEADER)
+                .thenApply(Errors.class::cast);
     }
 
     /**
@@ -56,7 +113,9 @@ public final class GroupCoordinators {
      */
     public CompletionStage<@Nullable Message> commit(
             PartitionId partition, GroupRequest.CommitTransactionalOffsets request, Origin origin) {
-        return requests.ask(partition, (groups, reply) -> groups.commit(request, origin, reply), request::refused);
+        return requests.<@Nullable Object>ask(
+                        partition, (groups, reply) -> groups.commit(request, origin, reply), request::refused)
+                .thenApply(Message.class::cast);
     }
 
     /**

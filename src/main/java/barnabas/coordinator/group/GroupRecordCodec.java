@@ -9,6 +9,8 @@ import barnabas.group.GroupRecord.ClassicGroupStored;
 import barnabas.group.GroupRecord.ClassicMemberStored;
 import barnabas.group.GroupRecord.OffsetCommitted;
 import barnabas.group.GroupRecord.OffsetForgotten;
+import barnabas.group.ShareMembership;
+import barnabas.group.ShareStateRecord;
 import barnabas.model.TopicPartition;
 import barnabas.records.LogRecord;
 import java.nio.ByteBuffer;
@@ -46,6 +48,12 @@ final class GroupRecordCodec {
     }
 
     private static ByteBuffer key(GroupRecord record) {
+        if (record instanceof ShareStateRecord state) {
+            return ShareStateCodec.key(state);
+        }
+        if (record instanceof ShareMembership membership) {
+            return ShareMembershipCodec.key(membership.record());
+        }
         if (record instanceof OffsetCommitted committed) {
             return offsetKey(committed.group(), committed.partition());
         }
@@ -66,6 +74,12 @@ final class GroupRecordCodec {
     }
 
     private static @Nullable ByteBuffer value(GroupRecord record) {
+        if (record instanceof ShareStateRecord state) {
+            return ShareStateCodec.value(state);
+        }
+        if (record instanceof ShareMembership membership) {
+            return ShareMembershipCodec.value(membership.record());
+        }
         if (record instanceof OffsetCommitted committed) {
             return offsetValue(committed.offset());
         }
@@ -134,7 +148,13 @@ final class GroupRecordCodec {
             if (type == CoordinatorRecordType.GROUP_METADATA.id()) {
                 return group(new GroupMetadataKey(new ByteBufferAccessor(rest), (short) 0).group(), record.value());
             }
-            return ConsumerGroupRecordCodec.decode(type, rest, record.value());
+            if (ShareStateCodec.decodes(type)) {
+                return ShareStateCodec.decode(type, rest, record.value());
+            }
+            ConsumerGroupRecord ofShare = ShareMembershipCodec.decode(type, rest, record.value());
+            return ofShare != null
+                    ? new ShareMembership(ofShare)
+                    : ConsumerGroupRecordCodec.decode(type, rest, record.value());
         } catch (RuntimeException broken) {
             // The generated readers throw RuntimeException itself.
             throw new IllegalStateException(

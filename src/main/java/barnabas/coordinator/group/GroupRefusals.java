@@ -8,8 +8,12 @@ import barnabas.group.GroupRequest;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponsePartition;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
@@ -64,7 +68,13 @@ public final class GroupRefusals {
             return "Heartbeat";
         }
         if (request instanceof GroupRequest.ConsumerHeartbeat) {
-            return "ConsumerGroupHeartbeat";
+            return request.isForShareGroup() ? "ShareGroupHeartbeat" : "ConsumerGroupHeartbeat";
+        }
+        if (request instanceof GroupRequest.AlterShareOffsets) {
+            return "AlterShareGroupOffsets";
+        }
+        if (request instanceof GroupRequest.DeleteShareOffsets) {
+            return "DeleteShareGroupOffsets";
         }
         if (request instanceof GroupRequest.CommitOffsets) {
             return "OffsetCommit";
@@ -121,6 +131,18 @@ public final class GroupRefusals {
                     delete.topics().stream()
                             .flatMap(topic -> topic.partitions().stream())
                             .map(OffsetDeleteResponsePartition::errorCode)));
+        }
+        if (answer instanceof AlterShareGroupOffsetsResponseData alter) {
+            return first(Stream.concat(
+                    Stream.of(alter.errorCode()),
+                    alter.responses().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .map(AlterShareGroupOffsetsResponsePartition::errorCode)));
+        }
+        if (answer instanceof DeleteShareGroupOffsetsResponseData delete) {
+            return first(Stream.concat(
+                    Stream.of(delete.errorCode()),
+                    delete.responses().stream().map(DeleteShareGroupOffsetsResponseTopic::errorCode)));
         }
         return answer instanceof DeletableGroupResult delete ? Errors.forCode(delete.errorCode()) : Errors.NONE;
     }

@@ -22,8 +22,8 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 /**
  * Answers FindCoordinator. A group's coordinator is the leader of its partition of {@code __consumer_offsets}, that of a
  * transactional id the leader of its partition of {@code __transaction_state}. Since version 4, a request can name
- * several. There are no coordinators for share groups yet. The error is UNSUPPORTED_VERSION, because clients report it
- * with its message.
+ * several. There are no share coordinators, because a group's coordinator stores its share partitions. The error is
+ * UNSUPPORTED_VERSION, because clients report it with its message.
  */
 final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestData, FindCoordinatorResponseData> {
     private static final short BATCHED_SINCE = 4;
@@ -109,7 +109,9 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
                     : Outcome.DONE;
         }
         if (keyType == CoordinatorType.SHARE.id()) {
-            return Outcome.refused(Errors.UNSUPPORTED_VERSION, "This version does not support share groups.");
+            return Outcome.refused(
+                    Errors.UNSUPPORTED_VERSION,
+                    "Barnabas has no share coordinators. The coordinator of a share group stores its state.");
         }
         return Outcome.refused(Errors.INVALID_REQUEST, "Unknown coordinator type: " + keyType);
     }

@@ -2,6 +2,7 @@ package barnabas.gateway.groups;
 
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
+import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.Origin;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.gateway.ApiRequest;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of this broker that the handlers of consumer-group APIs use.
  *
+ * @param shareLeaders those of the whole cluster
  * @param createsStateTopic creates {@code __transaction_state}, which does not exist yet
  * @param heartbeatWaitClients names of client software (KIP-511) whose members continue to consume while a heartbeat
  *     waits for its response
@@ -31,6 +33,7 @@ public record GroupContext(
         MetadataCache metadata,
         Leaders leaders,
         GroupCoordinators coordinators,
+        ShareLeaders shareLeaders,
         Consumer<MetadataImage> createsStateTopic,
         Set<String> heartbeatWaitClients) {
     public GroupContext {
@@ -55,6 +58,14 @@ public record GroupContext(
         return partition == null
                 ? CompletableFuture.completedFuture(request.refused(Errors.COORDINATOR_NOT_AVAILABLE))
                 : coordinators.commit(partition, request, origin(from));
+    }
+
+    /** What the group's coordinator on this broker knows of it. */
+    CompletionStage<GroupCoordinators.View> view(String group) {
+        PartitionId partition = GroupCoordinators.partitionOf(metadata.image(), group);
+        return partition == null
+                ? CompletableFuture.completedFuture(new GroupCoordinators.View(Errors.COORDINATOR_NOT_AVAILABLE, null))
+                : coordinators.view(partition, group);
     }
 
     private static Origin origin(ApiRequest<?> from) {

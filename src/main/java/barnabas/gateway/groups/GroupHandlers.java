@@ -22,6 +22,11 @@ public final class GroupHandlers {
                 new DescribeGroupsHandler(context),
                 new ConsumerGroupHeartbeatHandler(context),
                 new ConsumerGroupDescribeHandler(context),
+                new ShareGroupHeartbeatHandler(context),
+                new ShareGroupDescribeHandler(context),
+                new DescribeShareGroupOffsetsHandler(context),
+                new AlterShareGroupOffsetsHandler(context),
+                new DeleteShareGroupOffsetsHandler(context),
                 new DeleteGroupsHandler(context));
     }
 }

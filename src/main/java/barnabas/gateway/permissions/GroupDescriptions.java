@@ -25,8 +25,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** The rules for describing groups, whose members may read topics that the client may not know of. */
 final class GroupDescriptions {
-    private static final String HIDDEN_TOPICS =
-            "The group reads a topic for which the client has no DESCRIBE permission.";
+    static final String HIDDEN_TOPICS = "The group reads a topic for which the client has no DESCRIBE permission.";
 
     private static final PartsGuard<DescribeGroupsRequestData, DescribeGroupsResponseData, String, DescribedGroup>
             CLASSIC = new PartsGuard<>(
@@ -45,7 +44,7 @@ final class GroupDescriptions {
                 new Check<>(CONSUMER_GROUP_DESCRIBE, GroupDescriptions::consumer));
     }
 
-    private static Predicate<String> shownTo(Permissions may) {
+    static Predicate<String> shownTo(Permissions may) {
         return topic -> may.mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 

@@ -45,9 +45,12 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 
 /** The rules for requests about consumer groups that also concern topics, or several groups. */
 final class GroupGuards {
@@ -96,13 +99,16 @@ final class GroupGuards {
     private static Admission<ConsumerGroupHeartbeatResponseData> heartbeat(
             ApiRequest<ConsumerGroupHeartbeatRequestData> request) {
         ConsumerGroupHeartbeatRequestData body = request.body();
-        Errors error =
-                PermissionTable.authorizeGroup(request, CONSUMER_GROUP_HEARTBEAT, AclOperation.READ, body.groupId());
-        List<String> topics = body.subscribedTopicNames();
+        return member(request, CONSUMER_GROUP_HEARTBEAT, body.groupId(), body.subscribedTopicNames());
+    }
+
+    /** @param topics null if the member's subscription has not changed */
+    static <A extends ApiMessage> Admission<A> member(
+            ApiRequest<?> request, ApiKeys api, String group, @Nullable List<String> topics) {
+        Errors error = PermissionTable.authorizeGroup(request, api, AclOperation.READ, group);
         if (error == Errors.NONE && topics != null) {
             error = topics.stream()
-                    .map(topic -> PermissionTable.authorizeTopic(
-                            request, CONSUMER_GROUP_HEARTBEAT, AclOperation.DESCRIBE, topic))
+                    .map(topic -> PermissionTable.authorizeTopic(request, api, AclOperation.DESCRIBE, topic))
                     .filter(refused -> refused != Errors.NONE)
                     .findFirst()
                     .orElse(Errors.NONE);

@@ -87,7 +87,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What each API requires of a client, as in Apache Kafka. Rules that need more than a line are in {@link TopicGuards},
- * {@link GroupGuards}, {@link GroupDescriptions} and {@link TransactionGuards}.
+ * {@link GroupGuards}, {@link GroupDescriptions}, {@link ShareGroupGuards} and {@link TransactionGuards}.
  */
 public final class PermissionTable {
     private final Supplier<MetadataImage> image;
@@ -109,6 +109,7 @@ public final class PermissionTable {
         guards.addAll(table.ofGroups());
         guards.addAll(new GroupGuards(table).all());
         guards.addAll(GroupDescriptions.all());
+        guards.addAll(ShareGroupGuards.all());
         guards.addAll(TransactionGuards.all());
         guards.addAll(ofConfigs());
         guards.addAll(ofTheCluster());

@@ -289,7 +289,8 @@ record NodeConfigReader(Config node) {
                         read(GroupRows.MEMBERS),
                         read(GroupRows.OFFSET_METADATA_BYTES),
                         read(GroupRows.OFFSETS_RETENTION),
-                        consumerGroups()));
+                        consumerGroups(),
+                        shareMembers()));
     }
 
     private ConsumerSettings consumerGroups() {
@@ -309,6 +310,22 @@ record NodeConfigReader(Config node) {
                             read(GroupRows.CONSUMER_MIGRATION_POLICY).toUpperCase(Locale.ROOT)));
         } catch (IllegalArgumentException unknown) {
             throw new ConfigException("bad barnabas.groups.consumer: " + unknown.getMessage(), unknown);
+        }
+    }
+
+    private ConsumerSettings shareMembers() {
+        try {
+            return ConsumerSettings.ofShareGroups(
+                    read(ShareRows.SESSION_TIMEOUT),
+                    new ConsumerSettings.Range(
+                            read(ShareRows.SESSION_TIMEOUT_MIN), read(ShareRows.SESSION_TIMEOUT_MAX)),
+                    read(ShareRows.HEARTBEAT_INTERVAL),
+                    new ConsumerSettings.Range(
+                            read(ShareRows.HEARTBEAT_INTERVAL_MIN), read(ShareRows.HEARTBEAT_INTERVAL_MAX)),
+                    read(GroupRows.CONSUMER_HEARTBEAT_INTERVAL_OF_SMALL_GROUPS),
+                    read(ShareRows.MEMBERS));
+        } catch (IllegalArgumentException unfit) {
+            throw new ConfigException("bad barnabas.groups.share: " + unfit.getMessage(), unfit);
         }
     }
 

@@ -348,7 +348,8 @@ class GroupCoordinatorTest {
                 given.maxSize(),
                 100_000,
                 given.offsetsRetention(),
-                given.consumer()));
+                given.consumer(),
+                GroupSettings.DEFAULTS.share()));
         awaitServing();
         assertThat(error(commit(7))).isEqualTo(Errors.NONE);
 

@@ -137,8 +137,8 @@ public final class SimulatedGroups {
             return;
         }
         Origin origin = new Origin((short) version, "client", "/127.0.0.1", topic -> true, connection);
-        CompletableFuture<Message> response = new CompletableFuture<>();
-        response.thenAccept(reply);
+        CompletableFuture<Object> response = new CompletableFuture<>();
+        response.thenApply(Message.class::cast).thenAccept(reply);
         if (request instanceof GroupRequest.CommitTransactionalOffsets commit) {
             groups.commit(commit, origin, response);
         } else {

@@ -94,8 +94,13 @@ class GroupProtocolTest {
                 .until(() -> !running.partitions().isEmpty());
         broker = new TestBroker(
                 TestBroker.LIMITS,
-                GroupHandlers.create(
-                        new GroupContext(cache, new FakeLeaders(SELF, replicas), coordinators, image -> {}, Set.of())));
+                GroupHandlers.create(new GroupContext(
+                        cache,
+                        new FakeLeaders(SELF, replicas),
+                        coordinators,
+                        new NoShareLeaders(),
+                        image -> {},
+                        Set.of())));
     }
 
     @AfterAll

@@ -74,14 +74,20 @@ class HeldHeartbeatProtocolTest {
                 all.maxSize(),
                 all.offsetMetadataMax(),
                 all.offsetsRetention(),
-                all.consumer());
+                all.consumer(),
+                GroupSettings.DEFAULTS.share());
         KIT.spawn(MemoryCoordinator.create(partition, patient, running, cache, replicas));
         Awaitility.await("the coordinator is ready")
                 .until(() -> !running.partitions().isEmpty());
         broker = new TestBroker(
                 TestBroker.LIMITS,
                 GroupHandlers.create(new GroupContext(
-                        cache, new FakeLeaders(SELF, replicas), coordinators, image -> {}, Set.of("patient"))));
+                        cache,
+                        new FakeLeaders(SELF, replicas),
+                        coordinators,
+                        new NoShareLeaders(),
+                        image -> {},
+                        Set.of("patient"))));
     }
 
     @AfterAll

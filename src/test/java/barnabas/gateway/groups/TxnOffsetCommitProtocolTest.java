@@ -67,8 +67,8 @@ class TxnOffsetCommitProtocolTest {
                 PARTITION, GroupSettings.DEFAULTS, RUNNING, cache, replicas, TxnOffsetCommitProtocolTest::join));
         Awaitility.await("the coordinator is ready")
                 .until(() -> !RUNNING.partitions().isEmpty());
-        GroupContext context =
-                new GroupContext(cache, new FakeLeaders(SELF, replicas), COORDINATORS, image -> {}, Set.of());
+        GroupContext context = new GroupContext(
+                cache, new FakeLeaders(SELF, replicas), COORDINATORS, new NoShareLeaders(), image -> {}, Set.of());
         broker = new TestBroker(
                 TestBroker.LIMITS, List.of(new TxnOffsetCommitHandler(context), new OffsetFetchHandler(context)));
     }
