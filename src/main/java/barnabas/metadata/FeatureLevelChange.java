@@ -4,6 +4,7 @@ import barnabas.metadata.MetadataRecord.FeatureLevelRaised;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -47,7 +48,9 @@ public final class FeatureLevelChange {
                         + " or move its replicas to other brokers, before you raise the level to " + level + ".");
             }
         }
-        return new Decision<>(List.of(new FeatureLevelRaised(level)), Outcome.DONE);
+        List<MetadataRecord> records = new ArrayList<>(List.of(new FeatureLevelRaised(level)));
+        records.addAll(InternalTopics.changesAt(level, image));
+        return new Decision<>(records, Outcome.DONE);
     }
 
     /**

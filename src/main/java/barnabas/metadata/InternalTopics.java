@@ -1,5 +1,7 @@
 package barnabas.metadata;
 
+import barnabas.model.FeatureLevel;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
@@ -23,14 +25,11 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
             TopicConfig.SEGMENT_BYTES_CONFIG,
             Integer.toString(100 * 1024 * 1024));
 
-    /** Kafka's settings for {@code __consumer_offsets}. A coordinator reads its segments when it takes over. */
-    private static final Map<String, String> OFFSETS_CONFIGS = Map.of(
-            TopicConfig.CLEANUP_POLICY_CONFIG,
-            TopicConfig.CLEANUP_POLICY_COMPACT,
-            TopicConfig.COMPRESSION_TYPE_CONFIG,
-            "producer",
-            TopicConfig.SEGMENT_BYTES_CONFIG,
-            Integer.toString(100 * 1024 * 1024));
+    /** Kafka's size for the segments of {@code __consumer_offsets}. */
+    private static final String OFFSETS_SEGMENT_BYTES = Integer.toString(100 * 1024 * 1024);
+
+    /** A new coordinator reads all that is not compacted, and acknowledgements of queues wait for it (rule Q10). */
+    private static final String SHORT_OFFSETS_SEGMENT_BYTES = Integer.toString(8 * 1024 * 1024);
 
     /** The topic {@code __transaction_state}. Its number of partitions must never change. */
     public static NewTopic transactionState(int partitions, int replicationFactor) {
@@ -54,6 +53,27 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
                 offsetsPartitions,
                 Math.min(offsetsReplicationFactor, brokers),
                 Map.of(),
-                OFFSETS_CONFIGS));
+                Map.of(
+                        TopicConfig.CLEANUP_POLICY_CONFIG,
+                        TopicConfig.CLEANUP_POLICY_COMPACT,
+                        TopicConfig.COMPRESSION_TYPE_CONFIG,
+                        "producer",
+                        TopicConfig.SEGMENT_BYTES_CONFIG,
+                        image.featureLevel() < FeatureLevel.QUEUES
+                                ? OFFSETS_SEGMENT_BYTES
+                                : SHORT_OFFSETS_SEGMENT_BYTES)));
+    }
+
+    /** What changes when the cluster rises to a level. A size that an operator has set stays. */
+    static List<MetadataRecord> changesAt(int level, MetadataImage before) {
+        TopicImage offsets = before.topic(Topic.GROUP_METADATA_TOPIC_NAME);
+        if (before.featureLevel() >= FeatureLevel.QUEUES
+                || level < FeatureLevel.QUEUES
+                || offsets == null
+                || !OFFSETS_SEGMENT_BYTES.equals(offsets.configs().get(TopicConfig.SEGMENT_BYTES_CONFIG))) {
+            return List.of();
+        }
+        return List.of(new MetadataRecord.TopicConfigChanged(
+                offsets.id(), Map.of(TopicConfig.SEGMENT_BYTES_CONFIG, SHORT_OFFSETS_SEGMENT_BYTES)));
     }
 }
