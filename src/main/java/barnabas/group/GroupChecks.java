@@ -24,6 +24,9 @@ final class GroupChecks {
     /** Length of the suffix that makes a member id unique: a dash and a UUID. */
     private static final int UNIQUE_BYTES = 37;
 
+    /** The name of a share group has to fit into a request between brokers, beside the largest save (rule Q34). */
+    static final int SHARE_NAME_BYTES_MAX = 1024;
+
     private GroupChecks() {}
 
     /** Checks the request itself, without its group. */
@@ -33,6 +36,9 @@ final class GroupChecks {
             return named ? Errors.NONE : Errors.INVALID_REQUEST;
         }
         if (isTooLong(request.group()) || (request.group().isEmpty() && !mayBeNameless(request))) {
+            return Errors.INVALID_GROUP_ID;
+        }
+        if (request instanceof GroupRequest.AlterShareOffsets && isTooLongForShareGroup(request.group())) {
             return Errors.INVALID_GROUP_ID;
         }
         if (request instanceof GroupRequest.Join join) {
@@ -72,6 +78,10 @@ final class GroupChecks {
 
     static boolean isTooLong(@Nullable String text) {
         return text != null && isLonger(text, STRING_BYTES_MAX);
+    }
+
+    static boolean isTooLongForShareGroup(String name) {
+        return isLonger(name, SHARE_NAME_BYTES_MAX);
     }
 
     private static boolean isLonger(String text, int bytes) {

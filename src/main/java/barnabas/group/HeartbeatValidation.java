@@ -64,7 +64,9 @@ final class HeartbeatValidation {
 
     private static String validateShare(ConsumerGroupHeartbeatRequestData body) {
         List<String> topics = body.subscribedTopicNames();
-        if (body.memberId().length() > SHARE_MEMBER_ID_MAX) {
+        if (GroupChecks.isTooLongForShareGroup(body.groupId())) {
+            return "The name of a share group may have " + GroupChecks.SHARE_NAME_BYTES_MAX + " bytes at most.";
+        } else if (body.memberId().length() > SHARE_MEMBER_ID_MAX) {
             return "The member id is longer than " + SHARE_MEMBER_ID_MAX + " characters.";
         } else if (body.memberEpoch() == CurrentAssignment.LEFT_TEMPORARILY_EPOCH) {
             return "A member of a share group cannot leave for a while.";

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * the retention time. Those of a consumer group without members, or of a group that never had any, expire that long
  * after their commit. The group is deleted with its last offset. A group with members keeps the offsets of the topics
  * that it subscribes to. Its other offsets expire that long after their commit. While a transaction commits an offset of
- * a partition, neither that partition's offset nor the group expires (rule X41). Share groups never expire (rule Q5).
+ * a partition, neither that partition's offset nor the group expires (rule X41). Share groups never expire (rule Q5), and
+ * neither do the offsets of {@link RedeliveryGroups}.
  */
 final class OffsetExpiry {
     static final long CHECK_INTERVAL_MS = 10 * 60 * 1000;
@@ -19,7 +20,8 @@ final class OffsetExpiry {
     private OffsetExpiry() {}
 
     static void expire(Group group, Topics topics, long nowMs, StepBuilder out) {
-        if (group.writes > 0 || group.shareMembers() != null) {
+        boolean stays = group.shareMembers() != null || (RedeliveryGroups.isOne(group.id) && !group.offsets.isEmpty());
+        if (group.writes > 0 || stays) {
             return;
         }
         long retentionMs = group.settings().offsetsRetention().toMillis();

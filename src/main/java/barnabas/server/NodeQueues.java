@@ -6,6 +6,7 @@ import barnabas.broker.queue.ClusterShareLeaders;
 import barnabas.broker.queue.ClusterShareStore;
 import barnabas.broker.queue.QueueConfigs;
 import barnabas.broker.queue.Queues;
+import barnabas.broker.queue.RedeliveryCleanup;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.broker.queue.ShareRequests;
 import barnabas.broker.queue.ShareStore;
@@ -38,7 +39,7 @@ final class NodeQueues {
         this.store = new ClusterShareStore(requests, cache, leaders, groups::openShare, groups::saveShare);
         this.queues = new Queues();
         this.shareLeaders = new ClusterShareLeaders(requests, cache, leaders, queues);
-        groups.dropSharesWith(shareLeaders::drop);
+        groups.afterShareResets(shareLeaders::drop, new RedeliveryCleanup(requests, cache, leaders, groups)::onDeleted);
         links.addLeaderListener(this::onLeaderAnnounced);
     }
 

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * drop request       text group · int32 count · so many partitions
  * status request     text group · int32 count · so many of: partition · int64 start offset
  * status result      int32 count · so many of: partition · status
+ * group deleted      text group; the result is an error
  * redeliver request  text group · partition · int32 count · so many int64 offsets
  * redeliver result   error · int32 sent · int32 gone
  * state              int64 each: token, sequence, start offset, cursor, unfinished · bytes head · bytes base
@@ -117,6 +118,10 @@ final class ShareRequestCodec {
             partitions.add(partition(in));
         }
         return new Drop(group, partitions);
+    }
+
+    static ByteBuffer groupDeleted(String group) {
+        return request(group, 0).flip();
     }
 
     static ByteBuffer encode(Status status) {

@@ -25,6 +25,7 @@ public final class ShareRequests {
     static final byte DROP = 6;
     static final byte STATUS = 7;
     static final byte REDELIVER = 8;
+    static final byte GROUP_DELETED = 9;
 
     private final BrokerId self;
     private final MetadataCache metadata;

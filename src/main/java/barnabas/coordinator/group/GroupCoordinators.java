@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -37,14 +38,22 @@ public final class GroupCoordinators {
 
     private final CoordinatorRequests<ActiveGroups> requests;
     private volatile ShareDrops drops = (group, partitions) -> CompletableFuture.completedFuture(null);
+    private volatile Function<String, CompletionStage<Void>> shareGroupDeleted =
+            group -> CompletableFuture.completedFuture(null);
 
     public GroupCoordinators(RunningCoordinators running) {
         this.requests = new CoordinatorRequests<>(running, Topic.GROUP_METADATA_TOPIC_NAME);
     }
 
-    /** The way to the leaders is built later than this, because it also leads from them to the coordinators. */
-    public void dropSharesWith(ShareDrops leaders) {
+    /**
+     * Sets what happens BEFORE a reset or a deletion in a share group is answered. The way to other brokers is built later
+     * than this object, because it also leads here.
+     *
+     * @param groupDeleted deletes what belongs to a share group at other coordinators. The stage never fails
+     */
+    public void afterShareResets(ShareDrops leaders, Function<String, CompletionStage<Void>> groupDeleted) {
         drops = leaders;
+        shareGroupDeleted = groupDeleted;
     }
 
     /** The partition in which a group is stored. Null while {@code __consumer_offsets} does not exist. */
@@ -69,7 +78,7 @@ public final class GroupCoordinators {
     public CompletionStage<Message> ask(PartitionId partition, GroupRequest request, Origin origin) {
         return send(partition, request, origin)
                 .thenCompose(answer -> answer instanceof SharesReplaced replaced
-                        ? afterDrop(request.group(), replaced)
+                        ? afterReset(request, replaced)
                         : CompletableFuture.completedFuture((Message) answer));
     }
 
@@ -78,8 +87,12 @@ public final class GroupCoordinators {
                 partition, (groups, reply) -> groups.runtime().ask(request, origin, reply), request::refused);
     }
 
-    private CompletionStage<Message> afterDrop(String group, SharesReplaced replaced) {
-        return drops.drop(group, replaced.partitions()).thenApply(dropped -> replaced.response());
+    private CompletionStage<Message> afterReset(GroupRequest request, SharesReplaced replaced) {
+        CompletionStage<Message> response =
+                drops.drop(request.group(), replaced.partitions()).thenApply(dropped -> replaced.response());
+        return request instanceof GroupRequest.Delete
+                ? response.thenCombine(shareGroupDeleted.apply(request.group()), (message, deleted) -> message)
+                : response;
     }
 
     /**

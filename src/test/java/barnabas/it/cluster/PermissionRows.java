@@ -28,6 +28,10 @@ import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopicCollection;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -37,6 +41,8 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
@@ -45,6 +51,9 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
@@ -68,6 +77,8 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
@@ -109,6 +120,7 @@ final class PermissionRows {
     private PermissionRows() {
         topics();
         groups();
+        shareGroups();
         transactions();
         configs();
         cluster();
@@ -390,6 +402,48 @@ final class PermissionRows {
                 2,
                 () -> new DeleteGroupsRequestData().setGroupsNames(List.of(GROUP)),
                 group(DELETE));
+    }
+
+    private void shareGroups() {
+        Supplier<ApiMessage> leaving = () -> new ShareGroupHeartbeatRequestData()
+                .setGroupId(GROUP)
+                .setMemberId("m")
+                .setMemberEpoch(-1)
+                .setSubscribedTopicNames(List.of(TOPIC));
+        row(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, leaving, group(READ));
+        row(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, leaving, group(READ), topic(DESCRIBE));
+        row(
+                ApiKeys.SHARE_GROUP_DESCRIBE,
+                1,
+                () -> new ShareGroupDescribeRequestData().setGroupIds(List.of(GROUP)),
+                group(DESCRIBE));
+        Supplier<ApiMessage> describing = () -> new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId(GROUP)
+                        .setTopics(List.of(new DescribeShareGroupOffsetsRequestTopic()
+                                .setTopicName(TOPIC)
+                                .setPartitions(List.of(0))))));
+        row(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 1, describing, group(DESCRIBE), topic(DESCRIBE));
+        row(
+                ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                0,
+                () -> new AlterShareGroupOffsetsRequestData()
+                        .setGroupId(GROUP)
+                        .setTopics(new AlterShareGroupOffsetsRequestTopicCollection(
+                                List.of(new AlterShareGroupOffsetsRequestTopic()
+                                                .setTopicName(TOPIC)
+                                                .setPartitions(List.of(new AlterShareGroupOffsetsRequestPartition())))
+                                        .iterator())),
+                group(READ),
+                topic(READ));
+        row(
+                ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                0,
+                () -> new DeleteShareGroupOffsetsRequestData()
+                        .setGroupId(GROUP)
+                        .setTopics(List.of(new DeleteShareGroupOffsetsRequestTopic().setTopicName(TOPIC))),
+                group(DELETE),
+                topic(READ));
     }
 
     private static InitProducerIdRequestData twoPhaseCommit() {
