@@ -34,7 +34,7 @@ public final class Bout {
     private final Duration load;
     private final Path scratch;
     private final Map<String, Double> remembered = new HashMap<>();
-    private int topics;
+    private int names;
 
     /**
      * Before the first turn.
@@ -98,9 +98,14 @@ public final class Bout {
      * name.
      */
     String createTopic(int partitions) throws Exception {
-        String topic = row.name() + "-" + topics++;
+        String topic = newName();
         createTopic(topic, partitions);
         return topic;
+    }
+
+    /** A name for a topic or a group that no turn has used. */
+    String newName() {
+        return row.name() + "-" + names++;
     }
 
     void createTopic(String name, int partitions) throws Exception {

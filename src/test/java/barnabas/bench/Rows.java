@@ -30,6 +30,7 @@ public final class Rows {
         rows.addAll(threeBrokers());
         rows.addAll(encrypted());
         rows.addAll(transactions());
+        rows.addAll(QueueRows.all());
         rows.addAll(latency());
         rows.addAll(flushed());
         rows.addAll(newBrokers());

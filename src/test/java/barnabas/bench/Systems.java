@@ -89,11 +89,28 @@ public record Systems(int brokers, String heap, Flush flush, Map<String, String>
                     : Cluster.barnabas(brokers, heap, barnabas());
         }
         Map<String, String> settings = new HashMap<>(KAFKA_ALWAYS);
+        settings.putAll(shareGroups());
         settings.putAll(kafka);
         if (contender == Contender.KAFKA_TUNED) {
             settings.putAll(TUNED);
         }
         return encrypted ? Cluster.encryptedKafka(brokers, heap, settings) : Cluster.kafka(brokers, heap, settings);
+    }
+
+    /**
+     * Apache Kafka's defaults for the state of share groups need three brokers. With its default heartbeats, each turn
+     * would wait ten seconds for assignments before it measures.
+     */
+    private Map<String, String> shareGroups() {
+        return Map.of(
+                "share.coordinator.state.topic.replication.factor",
+                Integer.toString(brokers),
+                "share.coordinator.state.topic.min.isr",
+                Integer.toString(brokers / 2 + 1),
+                "group.share.heartbeat.interval.ms",
+                "1000",
+                "group.share.min.heartbeat.interval.ms",
+                "1000");
     }
 
     private List<String> barnabas() {

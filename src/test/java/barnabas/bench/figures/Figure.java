@@ -5,10 +5,18 @@ public enum Figure {
     THROUGHPUT("throughput", "MB/s", true),
     /** The CPU time of all brokers from {@code /proc/PID/stat}, for 10^9 bytes of records. */
     CPU_PER_GB("broker CPU", "CPU-s/GB", false),
+    /** The same for each confirmed record of a share group. */
+    CPU_PER_RECORD("broker CPU", "µs/record", false),
     TRANSACTIONS("transactions", "/s", true),
     RECORDS("records", "/s", true),
     /** The speed with transactions, divided by the speed without them. */
     WITH_TRANSACTIONS("speed with transactions beside that without", "", true),
+    /** The speed with order per key, divided by the speed without it. */
+    WITH_ORDER("speed with order beside that without", "", true),
+    /** The longest time between two confirmations. */
+    GAP("longest gap", "ms", false),
+    /** From the kill of a leader until the next one delivers delayed records. */
+    REBUILT("kill to first delayed record", "ms", false),
     P50("p50", "ms", false),
     P99("p99", "ms", false),
     P999("p99.9", "ms", false),

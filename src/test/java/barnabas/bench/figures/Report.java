@@ -29,8 +29,8 @@ public record Report(Map<Entry, List<Trial>> trials) {
 
             A ratio is Barnabas's figure divided by Apache Kafka's in the same pair. The brackets contain its 95 % interval
             (bootstrap of the median). A goal is reached if the worse end of the interval reaches it. In the rows
-            `defaults-…` and for the p99 of `produce`, the median decides. Each trial is a line in the file of its row, beside this
-            page.
+            `defaults-…`, for the ratios of `queue-…` and for the p99 of `produce`, the median decides. Each trial is a line in the
+            file of its row, beside this page.
             """;
 
     private static final String GOALS =

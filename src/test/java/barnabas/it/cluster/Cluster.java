@@ -15,8 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** A cluster of Barnabas or Apache Kafka brokers, with an admin client. */
 public final class Cluster implements AutoCloseable {
@@ -201,6 +204,17 @@ public final class Cluster implements AutoCloseable {
         awaitInSync(name, START_MAX);
     }
 
+    /** Changes settings of a group, which need not exist. */
+    public void configureGroup(String group, Map<String, String> settings) throws Exception {
+        List<AlterConfigOp> changes = settings.entrySet().stream()
+                .map(setting -> new AlterConfigOp(
+                        new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        admin().incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes))
+                .all()
+                .get(15, TimeUnit.SECONDS);
+    }
+
     public TopicDescription describe(String topic) throws Exception {
         return admin().describeTopics(List.of(topic))
                 .allTopicNames()
@@ -209,7 +223,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The leader of a partition. Waits until the cluster reports one. */
-    Node leader(String topic, int partition) {
+    public Node leader(String topic, int partition) {
         AtomicInteger tries = new AtomicInteger();
         return node(await("partition " + partition + " has a leader")
                 .atMost(START_MAX)
