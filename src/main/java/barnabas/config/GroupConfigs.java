@@ -43,9 +43,9 @@ public final class GroupConfigs {
     /**
      * Validates what is set for a group. Returns INVALID_CONFIG with the reason, or {@link Outcome#DONE}.
      *
-     * @param node the node's configuration file, by broker key
+     * @param broker what applies to all brokers
      */
-    public static Outcome validate(Map<String, String> configs, Map<String, String> node) {
+    public static Outcome validate(Map<String, String> configs, BrokerConfigLayers broker) {
         for (Map.Entry<String, String> config : configs.entrySet()) {
             ConfigKey key = key(config.getKey());
             if (key == null) {
@@ -61,7 +61,6 @@ public final class GroupConfigs {
                 return invalid(Objects.requireNonNullElse(e.getMessage(), key.name));
             }
         }
-        BrokerConfigLayers broker = new BrokerConfigLayers(Map.of(), Map.of(), node);
         Stream<@Nullable String> bounds = Stream.concat(OF_CONSUMER_GROUPS.stream(), OF_SHARE_GROUPS.stream())
                 .map(bounded -> bounded.violation(configs, broker));
         Stream<@Nullable String> others = Stream.of(

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -44,10 +45,12 @@ public final class Settings {
         return ALL.stream().filter(setting -> !setting.name().isEmpty());
     }
 
-    /** Whether this key of a group or a topic belongs to share groups, which need a feature level (rule Q1). */
+    /** Whether this key of a broker, topic or group belongs to share groups, which need a feature level (rule Q1). */
     public static boolean isOfShareGroups(String key) {
-        Setting<?> setting = OF_GROUP.getOrDefault(key, OF_TOPIC.get(key));
-        return setting != null && ShareRows.all().contains(setting);
+        return Stream.of(OF_BROKER, OF_TOPIC, OF_GROUP)
+                .map(names -> names.get(key))
+                .filter(Objects::nonNull)
+                .anyMatch(ShareRows.all()::contains);
     }
 
     private static Collection<String> name(@Nullable ConfigKey key) {

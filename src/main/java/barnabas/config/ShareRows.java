@@ -9,6 +9,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 
+import barnabas.config.Setting.Change;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -114,11 +115,13 @@ public final class ShareRows {
 
     public static final Setting<String> DEAD_LETTER_PREFIX = ROWS.text("groups.share.dead-letter-prefix", "dlq.")
             .kafka("errors.deadletterqueue.topic.name.prefix")
+            .changeable(Change.SINCE_LEVEL_2)
             .doc("The names of dead-letter topics must begin with this.");
 
     public static final Setting<Boolean> DEAD_LETTER_AUTO_CREATE = ROWS.bool(
                     "groups.share.dead-letter-auto-create", false)
             .kafka("errors.deadletterqueue.auto.create.topics.enable")
+            .changeable(Change.SINCE_LEVEL_2)
             .doc("Whether the first dead letter creates its topic.");
 
     // The configuration file does not have the settings below.

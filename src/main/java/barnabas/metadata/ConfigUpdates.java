@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import barnabas.config.BrokerConfigLayers;
 import barnabas.config.BrokerConfigs;
 import barnabas.config.GroupConfigs;
 import barnabas.config.Settings;
@@ -138,6 +139,7 @@ public final class ConfigUpdates {
         Outcome outcome = result.fault().succeeded() ? BrokerConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(before, result.after());
         outcome = outcome.succeeded() ? validateForOlderBrokers(difference) : outcome;
+        outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new BrokerConfigChanged(broker, difference));
         }
@@ -173,7 +175,8 @@ public final class ConfigUpdates {
         }
         Map<String, String> before = image.groupConfigs(group);
         Result result = apply(changes, before, GroupConfigs::key);
-        Outcome outcome = result.fault().succeeded() ? GroupConfigs.validate(result.after(), node) : result.fault();
+        BrokerConfigLayers brokers = new BrokerConfigLayers(Map.of(), image.clusterConfigs(), node);
+        Outcome outcome = result.fault().succeeded() ? GroupConfigs.validate(result.after(), brokers) : result.fault();
         Map<String, @Nullable String> difference = difference(before, result.after());
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
         outcome = outcome.succeeded() ? validateDeadLetterTopic(result.after()) : outcome;

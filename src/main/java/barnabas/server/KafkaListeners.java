@@ -44,23 +44,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 
 /** What Kafka clients use on a broker: a handler for each API, and the configured listeners. */
 final class KafkaListeners {
-    /** Disks serve several reads at the same time faster than one after the other. */
-    private static final int COLD_READERS = 8;
-
     private final ActorSystem<?> system;
     private final NodeConfig config;
     private final ProduceGate produceGate;
     private final Meters meters;
     private final Events events;
     private final ClientAccess access;
+    private final Executor coldReads;
 
     KafkaListeners(
             ActorSystem<?> system,
@@ -68,13 +62,15 @@ final class KafkaListeners {
             ProduceGate produceGate,
             Meters meters,
             Events events,
-            ClientAccess access) {
+            ClientAccess access,
+            Executor coldReads) {
         this.system = system;
         this.config = config;
         this.produceGate = produceGate;
         this.meters = meters;
         this.events = events;
         this.access = access;
+        this.coldReads = coldReads;
     }
 
     /** Binds the listeners, beginning with {@code barnabas.kafka}. Fails if an address is not available. */
@@ -158,22 +154,6 @@ final class KafkaListeners {
                         limits.requestTimeout()));
     }
 
-    /**
-     * A separate pool, because many consumers of old records would hold up other blocking work. Idle threads end by
-     * themselves.
-     */
-    private static Executor coldReads() {
-        AtomicInteger number = new AtomicInteger();
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                COLD_READERS, COLD_READERS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread thread = new Thread(work, "barnabas-cold-reads-" + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
-    }
-
     private List<ApiHandler<?, ?>> handlers(
             AdminContext context, GroupCoordinators coordinators, NodeQueues queues, TransactionContext transactions) {
         PartitionLookup partitions = new PartitionLookup(context.metadata(), context.replicas(), context.leaders());
@@ -205,7 +185,7 @@ final class KafkaListeners {
                 new FetchSessions(),
                 system.classicSystem().scheduler(),
                 system.executionContext(),
-                coldReads(),
+                coldReads,
                 access.usage()));
         handlers.add(new ListOffsetsHandler(partitions));
         handlers.add(new OffsetForLeaderEpochHandler(partitions));

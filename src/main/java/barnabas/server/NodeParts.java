@@ -96,6 +96,7 @@ final class NodeParts {
     private final NodeMetadata metadata;
     private final NodeManagement management;
     private final Executor blocking;
+    private final Executor coldReads = ColdReads.pool();
     private final TcpReplicationLinks links;
     private final ReplicaContext replicas;
     private final MemberFeatures features;
@@ -129,7 +130,8 @@ final class NodeParts {
         this.blocking = AkkaSettings.blocking(system);
         this.coordinators =
                 new NodeCoordinators(config, cache, directory, leaders, links, clockWatch, storage.events(), meters);
-        this.queues = new NodeQueues(config, brokerKeys, cache, leaders, links, coordinators.groups());
+        this.queues = new NodeQueues(
+                config, brokerKeys, cluster, directory, links, coordinators.groups(), metadata::controller, coldReads);
         this.replicas = new ReplicaContext(
                 system,
                 config.brokerId(),
@@ -335,7 +337,7 @@ final class NodeParts {
         coordinators.takeProducerIdsFrom(ids);
         coordinators.setController(controller);
         // Kafka first, because HTTP takes longer to start.
-        return new KafkaListeners(system, config, produceGate, meters, storage.events(), access)
+        return new KafkaListeners(system, config, produceGate, meters, storage.events(), access, coldReads)
                 .start(
                         adminContext(controller),
                         coordinators.groups(),

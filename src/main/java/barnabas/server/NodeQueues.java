@@ -1,42 +1,63 @@
 package barnabas.server;
 
+import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
+import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.queue.ClusterShareLeaders;
 import barnabas.broker.queue.ClusterShareStore;
+import barnabas.broker.queue.DeadLetterTopics;
+import barnabas.broker.queue.DeadLetterWriter;
+import barnabas.broker.queue.DeadLetters;
 import barnabas.broker.queue.QueueConfigs;
 import barnabas.broker.queue.Queues;
 import barnabas.broker.queue.RedeliveryCleanup;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.broker.queue.ShareRequests;
 import barnabas.broker.queue.ShareStore;
+import barnabas.controller.ControllerApi;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.management.messages.TopicRecords;
 import barnabas.metadata.TopicImage;
 import barnabas.model.TopicIdPartition;
 import barnabas.replication.ReplicationLinks;
 import barnabas.server.config.NodeConfig;
+import java.time.Clock;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
 
 /** The share partitions that a broker leads, and what connects them with coordinators and other brokers. */
 final class NodeQueues {
     private final MetadataCache cache;
     private final QueueConfigs configs;
     private final ShareStore store;
+    private final DeadLetters deadLetters;
     private final Queues queues;
     private final ShareLeaders shareLeaders;
 
     NodeQueues(
             NodeConfig config,
             Map<String, String> brokerKeys,
-            MetadataCache cache,
-            Leaders leaders,
+            ClusterView cluster,
+            ReplicaDirectory replicas,
             ReplicationLinks links,
-            GroupCoordinators groups) {
-        this.cache = cache;
+            GroupCoordinators groups,
+            Supplier<@Nullable ControllerApi> controller,
+            Executor coldReads) {
+        Leaders leaders = cluster.leaders();
+        this.cache = cluster.metadata();
         this.configs = new QueueConfigs(brokerKeys, config.groups().shareMemoryBytes());
         ShareRequests requests = new ShareRequests(config.brokerId(), cache, links);
         this.store = new ClusterShareStore(requests, cache, leaders, groups::openShare, groups::saveShare);
+        this.deadLetters = new DeadLetterWriter(
+                new DeadLetterTopics(config.brokerId(), brokerKeys, cache, leaders, controller),
+                replicas::find,
+                new TopicRecords(cluster)::append,
+                coldReads,
+                Clock.systemUTC());
         this.queues = new Queues();
         this.shareLeaders = new ClusterShareLeaders(requests, cache, leaders, queues);
         groups.afterShareResets(shareLeaders::drop, new RedeliveryCleanup(requests, cache, leaders, groups)::onDeleted);
@@ -55,6 +76,10 @@ final class NodeQueues {
 
     QueueConfigs configs() {
         return configs;
+    }
+
+    DeadLetters deadLetters() {
+        return deadLetters;
     }
 
     ShareStore store() {

@@ -9,7 +9,6 @@ import barnabas.metadata.MetadataImage;
 import barnabas.queue.QueueSettings;
 import barnabas.queue.QueueSettings.Start;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The settings that the leaders of share partitions use on this broker. Immutable. */
 public final class QueueConfigs {
@@ -32,16 +31,6 @@ public final class QueueConfigs {
     /** The limit for open records, delayed records and opened batches (rule Q33). */
     public long memoryBytesMax() {
         return memoryBytesMax;
-    }
-
-    /** Whether a dead letter creates its topic (rule Q28). */
-    boolean createsDeadLetterTopics() {
-        return broker.value(ShareRows.DEAD_LETTER_AUTO_CREATE);
-    }
-
-    /** Why this broker writes no dead letters into a topic of this name; null if it does (rule Q28). */
-    @Nullable String deadLetterTopicFault(String topic) {
-        return GroupConfigs.deadLetterTopicFault(topic, broker);
     }
 
     /** The settings of a group, whether it exists or not. Each call parses them. */

@@ -161,12 +161,7 @@ final class MessageReader {
         for (Part part : parts) {
             long before = from.getOrDefault(part.partition(), 0L);
             next.remove(part.partition());
-            // What was deleted meanwhile is passed over.
-            next.put(
-                    part.partition(),
-                    part.error() == Errors.OFFSET_OUT_OF_RANGE
-                            ? Math.max(before, part.start())
-                            : PartRecords.end(part, before));
+            next.put(part.partition(), PartRecords.next(part, before));
         }
         return next;
     }

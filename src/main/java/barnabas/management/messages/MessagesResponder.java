@@ -12,6 +12,7 @@ import barnabas.metrics.Meters;
 import barnabas.partition.FetchResult;
 import barnabas.partition.ProduceResult;
 import barnabas.partition.Replica;
+import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessagesResponder {
     /**
-     * The actor's name, directly under the guardian. Answers may be large, so it is among the
+     * The actor's name, directly under the guardian. Batches may be large, so it is among the
      * {@code large-message-destinations}.
      */
     public static final String NAME = "messages";
@@ -188,7 +189,11 @@ public final class MessagesResponder {
 
     private static void count(Parts parts, Write write, ProduceResult produced) {
         if (produced.error() == Errors.NONE) {
-            parts.meters().topic(write.topic()).produced(1, write.batch().remaining());
+            parts.meters()
+                    .topic(write.topic())
+                    .produced(
+                            RecordBatches.recordCount(write.batch()),
+                            write.batch().remaining());
         } else {
             parts.meters().topic(write.topic()).produceFailed();
         }

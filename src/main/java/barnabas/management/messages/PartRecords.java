@@ -15,6 +15,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,11 @@ final class PartRecords implements Iterator<ReadRecord> {
         this.cursor = new RecordCursor(part.bytes().duplicate(), from, List.of(), true, RequestLimits.DECOMPRESSED_MAX);
     }
 
-    /** The offset after the last batch; {@code from} if there is none. */
-    static long end(Part part, long from) {
+    /** The offset after the last batch; {@code from} if there is none. What was deleted meanwhile is passed over. */
+    static long next(Part part, long from) {
+        if (part.error() == Errors.OFFSET_OUT_OF_RANGE) {
+            return Math.max(from, part.start());
+        }
         long[] end = {from};
         RecordBatches.forEachHeader(part.bytes().duplicate(), (header, at) -> end[0] = header.nextOffset());
         return end[0];
