@@ -1,11 +1,13 @@
 package barnabas.client;
 
 import barnabas.client.net.Failure;
+import barnabas.records.CorruptBatchException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +82,11 @@ public sealed class ClientException extends KafkaException permits CommitTimeout
 
     static ClientException giveUp(String message, TopicPartition partition, long offset, @Nullable Throwable cause) {
         return new ClientException(Advice.GIVE_UP, message, partition, offset, cause);
+    }
+
+    static ClientException damaged(TopicPartition partition, long offset, CorruptBatchException corrupt) {
+        String message = "partition=" + partition + " offset=" + offset + " is damaged: " + corrupt.getMessage();
+        return giveUp(message, partition, offset, new CorruptRecordException(message, corrupt));
     }
 
     static ClientException retry(String message) {

@@ -30,6 +30,7 @@ import org.apache.kafka.common.TopicPartition;
  * <li>{@link #atMostOnceSource} commits each offset before it emits the record. After a failure, a record can be
  *     missing.
  * <li>{@link #plainSource} commits nothing.
+ * <li>{@link #shareSource} has no offsets. The stream acknowledges each record by itself.
  * </ul>
  *
  * <p>Partitioned sources emit a source for each partition, so that a slow partition does not hold up the others.
@@ -218,6 +219,25 @@ public final class Consumer {
     public static <K, V> Source<ConsumerRecord<K, V>, Control> atMostOnceSource(
             ConsumerSettings<K, V> settings, Subscription subscription) {
         return committableSource(settings, subscription).via(committedFirst());
+    }
+
+    /**
+     * Reads topics as a queue: {@code group.id} names a share group (KIP-932), whose members all get records of the same
+     * partitions. The stream accepts, releases or rejects each {@link ShareMessage}, in any order. A record comes again
+     * until it is accepted, rejected, or out of attempts: at least once.
+     *
+     * <p>The source renews the locks of its records, for {@code max-processing-time} at most, also while the stream
+     * blocks. When it ends, it waits for acknowledgements as other sources wait for commits, and releases the rest.
+     *
+     * <p>A record that cannot be deserialized is released, and the supervision strategy decides whether the source
+     * fails. The settings of the group, not those of the client, say where it begins ({@code share.auto.offset.reset},
+     * by default {@code latest}) and whether it reads only committed records.
+     *
+     * @param subscription {@link Subscriptions#topics}, without further options
+     */
+    public static <K, V> Source<ShareMessage<K, V>, Control> shareSource(
+            ConsumerSettings<K, V> settings, AutoSubscription subscription) {
+        return Source.fromGraph(new ShareSourceStage<>(settings, subscription));
     }
 
     /** Commits the offset of each record, and then emits the record. Drops records whose offset is not committed. */

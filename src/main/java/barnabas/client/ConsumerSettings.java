@@ -4,6 +4,7 @@ import akka.actor.ClassicActorSystemProvider;
 import barnabas.client.consume.ClusterReader;
 import barnabas.client.consume.ConsumeOptions;
 import barnabas.client.consume.GroupOptions;
+import barnabas.client.consume.ShareOptions;
 import barnabas.client.net.ClientActor;
 import barnabas.client.net.ConnectionOptions;
 import barnabas.client.net.Failure;
@@ -68,7 +69,8 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
             Duration commitRefreshInterval,
             boolean waitsForTopics,
             ConnectionCheckerSettings connectionChecker,
-            OffsetResetProtectionSettings resetProtection) {
+            OffsetResetProtectionSettings resetProtection,
+            ShareOptions share) {
         static Own of(Config consumer) {
             boolean never = Set.of("infinite", "off").contains(consumer.getString("commit-refresh-interval"));
             return new Own(
@@ -79,7 +81,16 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
                     consumer.getBoolean("wait-for-topics"),
                     ConnectionCheckerSettings.create(consumer.getConfig(ConnectionCheckerSettings.configPath())),
                     OffsetResetProtectionSettings.create(
-                            consumer.getConfig(OffsetResetProtectionSettings.configPath())));
+                            consumer.getConfig(OffsetResetProtectionSettings.configPath())),
+                    share(consumer));
+        }
+
+        private static ShareOptions share(Config consumer) {
+            int records = consumer.getInt("share-buffer-size");
+            if (records < 0) {
+                throw new IllegalArgumentException("share-buffer-size=" + records + " is negative");
+            }
+            return new ShareOptions(records, notNegative(consumer, "max-processing-time"));
         }
 
         private static Duration notNegative(Config consumer, String name) {
@@ -227,6 +238,16 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
         return with("commit-refresh-interval", newCommitRefreshInterval);
     }
 
+    /** How long a share source renews the lock of a record that the stream has not acknowledged. */
+    public ConsumerSettings<K, V> withMaxProcessingTime(Duration newMaxProcessingTime) {
+        return with("max-processing-time", newMaxProcessingTime);
+    }
+
+    /** How many records a share source fetches ahead of demand, at most. With 0, it fetches only on demand. */
+    public ConsumerSettings<K, V> withShareBufferSize(int records) {
+        return with("share-buffer-size", records);
+    }
+
     /** Whether and when a source fails because no broker responds any more. */
     public ConsumerSettings<K, V> withConnectionChecker(ConnectionCheckerSettings checker) {
         return with(
@@ -307,6 +328,10 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
     /** Null means never. */
     @Nullable Duration commitRefreshInterval() {
         return own.commitRefreshInterval.isZero() ? null : own.commitRefreshInterval;
+    }
+
+    ShareOptions shareOptions() {
+        return own.share;
     }
 
     boolean waitsForTopics() {

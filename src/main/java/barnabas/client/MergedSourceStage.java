@@ -7,6 +7,7 @@ import akka.stream.SourceShape;
 import akka.stream.stage.AbstractGraphStageWithMaterializedValue;
 import akka.stream.stage.GraphStageLogic;
 import barnabas.client.PartitionFeed.Fetched;
+import barnabas.client.net.ClientRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,15 +43,20 @@ final class MergedSourceStage<K, V, M>
         private @Nullable Runnable firstDemand;
 
         Logic(Inbox<Fetched> inbox, Supervised supervised) {
-            super(shape, spec, new Outlets.Merged(inbox));
+            super(shape, spec.settings(), inbox);
             this.inbox = inbox;
             this.supervised = supervised;
         }
 
         @Override
-        void onStarted(SourceActor source, ConsumerPlugins<K, V> plugins) {
+        RunningSource create(ClientRuntime runtime, ConsumerSettings<K, V> enriched) {
+            ConsumerSettings.Resolved resolved = spec.resolve(enriched);
+            ConsumerPlugins<K, V> plugins = enriched.openPlugins();
+            SourceActor source =
+                    new SourceActor(runtime, spec.with(enriched), resolved, plugins, new Outlets.Merged(inbox));
             reader = new RecordReader<>(inbox, plugins, elements, supervised, source::onChunkFinished);
             firstDemand = source::onDemand;
+            return source;
         }
 
         @Override

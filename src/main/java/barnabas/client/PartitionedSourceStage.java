@@ -8,6 +8,7 @@ import akka.stream.SourceShape;
 import akka.stream.javadsl.Source;
 import akka.stream.stage.AbstractGraphStageWithMaterializedValue;
 import akka.stream.stage.GraphStageLogic;
+import barnabas.client.net.ClientRuntime;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -46,16 +47,21 @@ final class PartitionedSourceStage<K, V, M>
         private @Nullable Function<PartitionFeed, Source<M, NotUsed>> sources;
 
         Logic(Inbox<PartitionFeed> feeds) {
-            super(shape, spec, new Outlets.Partitioned(feeds));
+            super(shape, spec.settings(), feeds);
             this.feeds = feeds;
         }
 
         @Override
-        void onStarted(SourceActor source, ConsumerPlugins<K, V> plugins) {
+        RunningSource create(ClientRuntime runtime, ConsumerSettings<K, V> enriched) {
             if (spec.subscribed().until() != null) {
                 throw ClientException.giveUp("partitioned sources do not support until(...)", null);
             }
+            ConsumerSettings.Resolved resolved = spec.resolve(enriched);
+            ConsumerPlugins<K, V> plugins = enriched.openPlugins();
+            SourceActor source =
+                    new SourceActor(runtime, spec.with(enriched), resolved, plugins, new Outlets.Partitioned(feeds));
             sources = feed -> Source.fromGraph(new PartitionSourceStage<>(source, feed, plugins, elements));
+            return source;
         }
 
         @Override

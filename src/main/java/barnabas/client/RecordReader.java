@@ -4,19 +4,12 @@ import barnabas.client.PartitionFeed.Fetched;
 import barnabas.client.consume.Chunk;
 import barnabas.records.CorruptBatchException;
 import barnabas.records.LogRecord;
-import java.nio.ByteBuffer;
+import barnabas.records.RecordCursor;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.CorruptRecordException;
-import org.apache.kafka.common.errors.SerializationException;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.serialization.Deserializer;
-import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the chunks in a stage's inbox into the elements that the stage emits, one by one. Runs in the stage. */
@@ -83,7 +76,13 @@ final class RecordReader<K, V, M> {
                     return null;
                 }
                 offset = stored.offset();
-                ConsumerRecord<K, V> record = deserialize(stored, fetched.chunk());
+                RecordCursor from = fetched.chunk().records();
+                ConsumerRecord<K, V> record = plugins.deserialize(
+                        fetched.chunk().partition(),
+                        stored,
+                        from.isLogAppendTime(),
+                        from.leaderEpoch(),
+                        Optional.empty());
                 if (plugins.interceptors().isEmpty()) {
                     return record;
                 }
@@ -104,47 +103,7 @@ final class RecordReader<K, V, M> {
         try {
             return chunk.records().next();
         } catch (CorruptBatchException corrupt) {
-            long at = chunk.records().nextOffset();
-            String message =
-                    "partition=" + chunk.partition() + " offset=" + at + " is damaged: " + corrupt.getMessage();
-            throw ClientException.giveUp(message, chunk.partition(), at, new CorruptRecordException(message, corrupt));
-        }
-    }
-
-    private ConsumerRecord<K, V> deserialize(LogRecord record, Chunk from) {
-        TopicPartition partition = from.partition();
-        RecordHeaders headers = new RecordHeaders(record.headers());
-        try {
-            ByteBuffer key = record.key();
-            ByteBuffer value = record.value();
-            return new ConsumerRecord<>(
-                    partition.topic(),
-                    partition.partition(),
-                    record.offset(),
-                    record.timestamp(),
-                    from.records().isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
-                    key == null ? ConsumerRecord.NULL_SIZE : key.remaining(),
-                    value == null ? ConsumerRecord.NULL_SIZE : value.remaining(),
-                    deserializeField(plugins.keyDeserializer(), partition.topic(), headers, key),
-                    deserializeField(plugins.valueDeserializer(), partition.topic(), headers, value),
-                    headers,
-                    Optional.of(from.records().leaderEpoch()));
-        } catch (Exception bad) { // Scala and Kotlin throw checked exceptions without declaring them
-            String message =
-                    "record partition=" + partition + " offset=" + record.offset() + " cannot be deserialized: " + bad;
-            throw ClientException.giveUp(message, partition, record.offset(), new SerializationException(message, bad));
-        }
-    }
-
-    /** A deserializer may have state, and the streams of several partitions share it. */
-    @NullUnmarked
-    private static <T> T deserializeField(
-            Deserializer<T> deserializer, String topic, RecordHeaders headers, ByteBuffer bytes) {
-        if (bytes == null) {
-            return null;
-        }
-        synchronized (deserializer) {
-            return deserializer.deserialize(topic, headers, bytes);
+            throw ClientException.damaged(chunk.partition(), chunk.records().nextOffset(), corrupt);
         }
     }
 }

@@ -12,12 +12,12 @@ import org.apache.kafka.common.MetricName;
 /** The control of a source. The application has it before the source's actor exists. Thread-safe. */
 final class SourceControl implements Consumer.Control {
     private final CallbackQueue results = CallbackQueue.forResults();
-    private final CompletableFuture<SourceActor> source = new CompletableFuture<>();
+    private final CompletableFuture<RunningSource> source = new CompletableFuture<>();
     private final CompletableFuture<Done> stopRequested = new CompletableFuture<>();
     private final CompletableFuture<Done> stopped = new CompletableFuture<>();
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
 
-    void connect(SourceActor started) {
+    void connect(RunningSource started) {
         started.stopped().thenAcceptAsync(stopped::complete, results);
         started.ended().thenAcceptAsync(ended::complete, results);
         source.complete(started);
@@ -41,7 +41,7 @@ final class SourceControl implements Consumer.Control {
     @Override
     public CompletionStage<Done> stop() {
         stopRequested.complete(Done.getInstance());
-        source.thenAccept(SourceActor::stop);
+        source.thenAccept(RunningSource::stop);
         return stopped;
     }
 
@@ -80,6 +80,6 @@ final class SourceControl implements Consumer.Control {
 
     @Override
     public CompletionStage<Map<MetricName, Metric>> getMetrics() {
-        return results.relay(source.thenCompose(SourceActor::metrics));
+        return results.relay(source.thenCompose(RunningSource::metrics));
     }
 }

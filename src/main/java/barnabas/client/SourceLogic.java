@@ -7,19 +7,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The logic of the stage that an application materializes. It starts the source's actor, and reports its own end. */
 abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
-    private final SourceSpec<K, V> spec;
-    private final Outlets outlets;
+    private final ConsumerSettings<K, V> settings;
+    private final Inbox<?> inbox;
     private final SourceControl control = new SourceControl();
-    private @Nullable SourceActor source;
+    private @Nullable RunningSource source;
 
-    SourceLogic(SourceShape<M> shape, SourceSpec<K, V> spec, Outlets outlets) {
-        super(shape, outlets.main());
-        this.spec = spec;
-        this.outlets = outlets;
+    SourceLogic(SourceShape<M> shape, ConsumerSettings<K, V> settings, Inbox<?> inbox) {
+        super(shape, inbox);
+        this.settings = settings;
+        this.inbox = inbox;
     }
 
-    /** Called before the first element. */
-    abstract void onStarted(SourceActor started, ConsumerPlugins<K, V> plugins);
+    /**
+     * Creates the source's actor, and does not start it. Called before the first element.
+     *
+     * @throws ClientException if a setting is invalid, or is missing for this source
+     */
+    abstract RunningSource create(ClientRuntime runtime, ConsumerSettings<K, V> enriched);
 
     final Consumer.Control control() {
         return control;
@@ -30,32 +34,27 @@ abstract class SourceLogic<K, V, M> extends InboxLogic<M> {
         // The stage stays as long as the actor, because only a stage notices the end of its materializer.
         setKeepGoing(true);
         attach();
-        CompletableFuture<ConsumerSettings<K, V>> enriched =
-                spec.settings().enriched().toCompletableFuture();
+        CompletableFuture<ConsumerSettings<K, V>> enriched = settings.enriched().toCompletableFuture();
         if (enriched.isDone()) {
             start(enriched);
         } else {
             Wakeup later = new Wakeup(this, () -> start(enriched));
-            enriched.whenComplete((settings, failure) -> later.run());
-            control.onEarlyStop(() -> outlets.end(null));
+            enriched.whenComplete((completed, failure) -> later.run());
+            control.onEarlyStop(() -> inbox.end(null));
         }
     }
 
     private void start(CompletableFuture<ConsumerSettings<K, V>> enriched) {
         try {
-            ConsumerSettings<K, V> settings = enriched.join();
-            ConsumerSettings.Resolved resolved = spec.resolve(settings);
             ClientRuntime runtime = ClientRuntime.of(materializer().system());
             if (runtime.isTerminating()) {
-                throw SourceActor.terminatingError();
+                throw RunningSource.terminatingError();
             }
-            ConsumerPlugins<K, V> plugins = settings.openPlugins();
-            SourceActor started = new SourceActor(runtime, spec.with(settings), resolved, plugins, outlets);
+            RunningSource started = create(runtime, enriched.join());
             source = started;
             started.start();
             control.connect(started);
             started.ended().thenRun(new Wakeup(this, this::onActorEnded));
-            onStarted(started, plugins);
             emit();
         } catch (RuntimeException refused) {
             failStage(ClientException.unwrapped(refused));

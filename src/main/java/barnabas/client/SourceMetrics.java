@@ -62,6 +62,16 @@ final class SourceMetrics {
         return Map.copyOf(all);
     }
 
+    /** A share source knows no lag, and commits nothing. */
+    Map<MetricName, Metric> ofShareSource(long records, long fetchedBytes, int partitions) {
+        Map<MetricName, Metric> all = new HashMap<>();
+        Map<String, String> client = Map.of("client-id", clientId);
+        put(all, new MetricName("records-consumed-total", FETCHING, "Records emitted", client), records);
+        put(all, new MetricName("bytes-consumed-total", FETCHING, "Bytes of fetched batches", client), fetchedBytes);
+        put(all, new MetricName("assigned-partitions", GROUP, "Partitions assigned", client), partitions);
+        return Map.copyOf(all);
+    }
+
     private static void put(Map<MetricName, Metric> all, MetricName name, long value) {
         all.put(name, new Value(name, (double) value));
     }

@@ -114,7 +114,7 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
     @Override
     public CompletionStage<Done> finish() {
         return drain().thenCompose(drained -> {
-            onStreamFailure(SourceActor.terminatingError());
+            onStreamFailure(RunningSource.terminatingError());
             return stopped().thenApply(reason -> drained);
         });
     }

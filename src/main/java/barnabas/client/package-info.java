@@ -66,6 +66,9 @@
  * its records. It waits until the emitted ones are committed, up to a time limit. Then it tells the coordinator that it
  * has released the partition.
  *
+ * <p><b>Share groups</b> have the same membership. {@code consume.ShareSession} fetches and acknowledges at one leader,
+ * {@code consume.HeldLocks} decides about its locks, and {@code consume.Prefetch} about the number of records.
+ *
  * <p><b>Transactions</b> contain the results of records and the records' offsets. {@code transaction.TransactionCycle}
  * decides when a transaction ends. {@code TransactionWriter} gets the producer's identity, sends the records and ends
  * the transaction. The source commits the offsets, because only its membership in the group proves that it still owns

@@ -343,4 +343,15 @@ final class ClientExamples {
         // end
         return values;
     }
+
+    void shareSource() {
+        // begin
+        Consumer.DrainingControl<Done> control = Consumer.shareSource(
+                        consumerSettings.withGroupId("mailers"), Subscriptions.topics("mails"))
+                .mapAsyncUnordered(8, message -> handle(message.record())
+                        .handle((done, failure) -> failure == null ? message.accept() : message.release()))
+                .toMat(Sink.ignore(), Consumer::createDrainingControl)
+                .run(system);
+        // end
+    }
 }

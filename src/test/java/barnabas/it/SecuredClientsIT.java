@@ -3,9 +3,11 @@ package barnabas.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.Done;
 import akka.actor.ActorSystem;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import barnabas.client.ClientException;
 import barnabas.client.ConsumerSettings;
 import barnabas.client.ProducerSettings;
 import barnabas.client.Subscriptions;
@@ -23,7 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -31,6 +35,8 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -351,5 +357,50 @@ class SecuredClientsIT {
                         .toCompletableFuture()
                         .get(20, TimeUnit.SECONDS))
                 .isEqualTo(VALUES);
+    }
+
+    private static ConsumerSettings<String, String> shareSettings(Jobs jobs, Login login) {
+        Map<String, String> settings = new HashMap<>();
+        broker.settings(login).forEach((name, value) -> settings.put(name, value.toString()));
+        return jobs.settings().withProperties(settings);
+    }
+
+    @Test
+    void aShareSourceKeepsItsLockWhileItAuthenticatesAgain() throws Exception {
+        Login login = new Login("SASL_SSL", "SCRAM-SHA-512");
+        Jobs jobs = new Jobs(broker.clients(login), system, topic("share", login));
+        Jobs.configure(broker.admin(), List.of(jobs.name()), Map.of());
+        write(login, jobs.name());
+
+        CompletionStage<Done> confirmed = jobs.source(shareSettings(jobs, login))
+                .take(1)
+                .mapAsync(1, message -> {
+                    Thread.sleep(3500); // longer than security.session-max
+                    return message.accept();
+                })
+                .runWith(Sink.head(), system);
+
+        assertThat(Jobs.got(confirmed)).isEqualTo(Done.getInstance());
+    }
+
+    @Test
+    void aShareSourceFailsWithThePermissionThatItLacks() throws Exception {
+        Login login = new Login("SASL_SSL", "PLAIN");
+        broker.admin()
+                .createTopics(List.of(new NewTopic("described", 1, (short) 1)))
+                .all()
+                .get(20, TimeUnit.SECONDS);
+        broker.allow(ResourceType.TOPIC, "described", AclOperation.DESCRIBE);
+        BiFunction<String, String, ClientException> refusal = (topic, group) -> {
+            Jobs jobs = new Jobs(broker.clients(login), system, topic);
+            return Jobs.failure(
+                    jobs.source(shareSettings(jobs, login).withGroupId(group)).runWith(Sink.ignore(), system));
+        };
+
+        assertThat(refusal.apply("described", "foreign")).hasCauseInstanceOf(GroupAuthorizationException.class);
+        assertThat(refusal.apply("hidden", TOPICS + "hidden")).hasCauseInstanceOf(TopicAuthorizationException.class);
+        assertThat(refusal.apply("described", TOPICS + "described"))
+                .hasCauseInstanceOf(TopicAuthorizationException.class)
+                .hasMessageContaining("partition=described-0");
     }
 }

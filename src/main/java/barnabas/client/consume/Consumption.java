@@ -134,7 +134,8 @@ public final class Consumption {
                     connection.requestTimeout().toMillis(),
                     connection::newRetryBackoff);
             this.session = subscribed.isGroupManaged()
-                    ? new GroupSession(loop, brokers, coordinator, memberConfig(options), new GroupListener())
+                    ? new GroupSession(
+                            loop, brokers, coordinator, Heartbeats.CONSUMER, memberConfig(options), new GroupListener())
                     : null;
             GroupSession member = session;
             Supplier<GroupOffsets.Identity> identity =

@@ -16,7 +16,6 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +47,7 @@ final class GroupSession {
     private final Loop loop;
     private final Brokers brokers;
     private final Coordinator coordinator;
+    private final Heartbeats heartbeats;
     private final GroupMember member;
     private final Owner owner;
     private final Map<TopicPartition, GroupMember.PartitionKey> parts = new HashMap<>();
@@ -62,10 +62,17 @@ final class GroupSession {
     private int leaveAttempts;
     private Runnable onLeft = () -> {};
 
-    GroupSession(Loop loop, Brokers brokers, Coordinator coordinator, GroupMember.MemberConfig config, Owner owner) {
+    GroupSession(
+            Loop loop,
+            Brokers brokers,
+            Coordinator coordinator,
+            Heartbeats heartbeats,
+            GroupMember.MemberConfig config,
+            Owner owner) {
         this.loop = loop;
         this.brokers = brokers;
         this.coordinator = coordinator;
+        this.heartbeats = heartbeats;
         this.member = new GroupMember(config, Uuid.randomUuid().toString());
         this.owner = owner;
         this.retries = coordinator.newRetryBackoff();
@@ -138,11 +145,14 @@ final class GroupSession {
         boolean leaving = member.epoch() < 0;
         // The heartbeat is composed when it is sent, because finding the coordinator may take a while.
         coordinator.send(
-                ApiKeys.CONSUMER_GROUP_HEARTBEAT, VERSION_MAX, version -> member.heartbeat(), new Coordinator.Reply() {
+                heartbeats.api,
+                VERSION_MAX,
+                version -> heartbeats.request(member.heartbeat()),
+                new Coordinator.Reply() {
                     @Override
                     public void on(ApiMessage response, short version) {
                         requestPending = false;
-                        onAnswer((ConsumerGroupHeartbeatResponseData) response, leaving);
+                        onAnswer(heartbeats.response(response), leaving);
                     }
 
                     @Override

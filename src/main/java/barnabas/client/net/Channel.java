@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -355,6 +356,9 @@ public final class Channel implements Link.Listener {
     private static int throttleMs(ApiMessage response) {
         if (response instanceof ProduceResponseData produced) {
             return produced.throttleTimeMs();
+        }
+        if (response instanceof ShareFetchResponseData shared) {
+            return shared.throttleTimeMs();
         }
         return response instanceof FetchResponseData fetched ? fetched.throttleTimeMs() : 0;
     }

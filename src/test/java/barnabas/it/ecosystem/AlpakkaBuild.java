@@ -70,6 +70,8 @@ public final class AlpakkaBuild {
     static List<Path> sources() throws IOException {
         return files(PORTABLE).stream()
                 .filter(file -> file.toString().endsWith(".java"))
+                // Alpakka Kafka has no share source.
+                .filter(file -> !file.getFileName().toString().startsWith("Share"))
                 .toList();
     }
 

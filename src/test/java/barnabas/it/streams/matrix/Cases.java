@@ -113,8 +113,10 @@ final class Cases {
     }
 
     private static List<Case> selected(List<Case> cases) {
-        return cases.stream()
-                .filter(each -> SELECTED == null || each.name().matches(".*(" + SELECTED + ").*"))
-                .toList();
+        return cases.stream().filter(each -> isSelected(each.name())).toList();
+    }
+
+    static boolean isSelected(String name) {
+        return SELECTED == null || name.matches(".*(" + SELECTED + ").*");
     }
 }

@@ -46,7 +46,7 @@ final class Matrix implements AutoCloseable {
 
     private final List<DynamicTest> tests = new ArrayList<>();
     private final Clients clients;
-    private final ActorSystem system;
+    final ActorSystem system;
 
     Matrix(Clients clients, int replicas, List<Case> cases) throws Exception {
         System.out.println("The matrix runs " + cases.size() + " cases with -Dstreams.seed=" + Cases.SEED);

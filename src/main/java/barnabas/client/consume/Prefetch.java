@@ -1,0 +1,52 @@
+package barnabas.client.consume;
+
+/**
+ * Decides how many records a share source fetches (rule Q35). No other member can get a record in the buffer, and it
+ * loses one of its attempts if the stream ends. So the buffer has half of what the stream has taken in the last second,
+ * and a slow stream gets a record only when it asks for one. No clock, no I/O.
+ */
+final class Prefetch {
+    private static final long PERIOD_MS = 500;
+
+    private final int recordsMax;
+    private long period;
+    private int taken;
+    private int takenBefore;
+    private boolean demanded;
+
+    Prefetch(int recordsMax) {
+        this.recordsMax = recordsMax;
+    }
+
+    /** The stream waits for a record. */
+    void onDemand() {
+        demanded = true;
+    }
+
+    void onTaken(long nowMs) {
+        advance(nowMs);
+        taken++;
+        demanded = false;
+    }
+
+    /**
+     * How many records of each broker the buffer should have. Any broker may have the next record, so a stream that
+     * waits asks each for one at least.
+     *
+     * @param buffered the records of all brokers
+     */
+    int perBroker(int brokers, int buffered, long nowMs) {
+        advance(nowMs);
+        int ahead = Math.min(recordsMax, (taken + takenBefore) / 2) / Math.max(1, brokers);
+        return ahead == 0 && demanded && buffered == 0 ? 1 : ahead;
+    }
+
+    private void advance(long nowMs) {
+        long current = Math.floorDiv(nowMs, PERIOD_MS);
+        if (current != period) {
+            takenBefore = current == period + 1 ? taken : 0;
+            taken = 0;
+            period = current;
+        }
+    }
+}
