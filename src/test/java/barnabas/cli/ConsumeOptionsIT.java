@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code barnabas consume} with the {@code client.properties} of an application. */
 class ConsumeOptionsIT {
@@ -46,5 +48,34 @@ class ConsumeOptionsIT {
     void withoutAGroupEverythingIsReadAndTheGroupOfTheFileIsLeftAlone() {
         assertThat(run("consume orders --exit-at-end")).isEqualTo("pears\n");
         assertThat(run("group list")).doesNotContain("application");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--from beginning, --set share.auto.offset.reset=earliest",
+        "--group mine, leave out --group",
+        "--partition 0, --partition",
+        "--exit-at-end, --max ends"
+    })
+    void aQueueRefusesOptionsThatChoosePartitionsOrOffsets(String option, String advice) {
+        CommandRun run = CommandRun.of("consume orders --queue workers " + option + withFile);
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("With --queue", advice);
+    }
+
+    @Test
+    void aDelayBecomesAHeaderThatOtherReadersSeeAtOnce() {
+        run("topic create reminders -p 1");
+
+        CommandRun.withInput("call\n", "produce reminders --delay 2h" + withFile)
+                .succeeded();
+        CommandRun refused = CommandRun.withInput("call\n", "produce reminders --delay 2" + withFile);
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("--delay '2' is no duration");
+        assertThat(run("consume reminders --exit-at-end --format json"))
+                .hasLineCount(1)
+                .contains("[{\"key\":\"barnabas.deliver.after\",\"value\":\"7200000\"}]");
     }
 }

@@ -40,6 +40,7 @@ import picocli.CommandLine.TypeConversionException;
             "  barnabas consume orders --exit-at-end",
             "  barnabas consume orders --from end",
             "  barnabas consume orders --group billing",
+            "  barnabas consume mails --queue mailers --max 1",
             "  barnabas consume orders --from @2026-01-31T12:00:00Z --max 10 --format json"
         })
 public final class ConsumeCommand extends KafkaCommand {
@@ -70,6 +71,13 @@ public final class ConsumeCommand extends KafkaCommand {
                     + " to partitions without a committed offset")
     private @Nullable String group;
 
+    @Option(
+            names = "--queue",
+            paramLabel = "GROUP",
+            description =
+                    "Read as a member of this share group, and accept each record when it is written. A new group begins at the end, unless its share.auto.offset.reset says otherwise")
+    private @Nullable String queue;
+
     @Option(names = "--exit-at-end", description = "End after the records that exist when the command starts")
     private boolean exitAtEnd;
 
@@ -92,6 +100,9 @@ public final class ConsumeCommand extends KafkaCommand {
         }
         if (max != null && max < 0) {
             throw CommandFailure.usage("--max " + max + " is negative: give the number of records to read.");
+        }
+        if (queue != null) {
+            return readQueue(queue);
         }
         if (group != null) {
             return readInGroup();
@@ -147,6 +158,29 @@ public final class ConsumeCommand extends KafkaCommand {
                         streams,
                         exitAtEnd ? all.until(metadata.ends(partitions)) : all,
                         new Printing(terminal.out(), progress));
+            }
+            return 0;
+        }
+    }
+
+    private int readQueue(String shareGroup) throws InterruptedException {
+        if (from != null) {
+            throw CommandFailure.usage(
+                    "With --queue, the group determines where to start: leave out --from. A new group begins at the first record after `barnabas group config "
+                            + shareGroup + " --set share.auto.offset.reset=earliest`.");
+        }
+        if (group != null || partition != null || exitAtEnd) {
+            throw CommandFailure.usage(
+                    "With --queue, all members share the records of all partitions: leave out --group, --partition and --exit-at-end. --max ends the command.");
+        }
+        // A share source warns of any other reset policy, and that of commands is earliest.
+        Map<String, String> settings =
+                Map.of(ConsumerConfig.GROUP_ID_CONFIG, shareGroup, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest");
+        try (Streams streams = connection.streams(settings);
+                var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
+            streams.metadata(Map.of()).require(topic, null);
+            if (max == null || max > 0) {
+                QueueReader.read(streams, topic, new Printing(terminal.out(), progress), terminal.err());
             }
             return 0;
         }

@@ -32,12 +32,17 @@ final class GroupReader {
      * @param streams with the group in their settings
      */
     static void read(Streams streams, AutoSubscription subscription, RecordSink sink) throws InterruptedException {
-        Consumer.DrainingControl<Done> control = Consumer.committableSource(
-                        streams.consumerSettings(Map.of()), subscription)
-                .via(sink.flow(CommittableMessage::record))
-                .mapAsync(1, GroupReader::commit)
-                .toMat(Sink.<Done>ignore(), Consumer::createDrainingControl)
-                .run(streams.system());
+        awaitEnd(
+                streams,
+                Consumer.committableSource(streams.consumerSettings(Map.of()), subscription)
+                        .via(sink.flow(CommittableMessage::record))
+                        .mapAsync(1, GroupReader::commit)
+                        .toMat(Sink.<Done>ignore(), Consumer::createDrainingControl)
+                        .run(streams.system()));
+    }
+
+    /** Waits until the stream has completed and its source has left the group. Ctrl-C drains the stream. */
+    static void awaitEnd(Streams streams, Consumer.DrainingControl<Done> control) throws InterruptedException {
         var leaving = new Thread(() -> awaitLeft(
                 control.drainAndShutdown(streams.system().dispatcher()).thenCompose(done -> control.isShutdown())));
         Runtime.getRuntime().addShutdownHook(leaving);

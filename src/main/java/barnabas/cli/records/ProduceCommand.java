@@ -1,5 +1,6 @@
 package barnabas.cli.records;
 
+import barnabas.cli.common.Ago;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Lines;
@@ -10,13 +11,19 @@ import barnabas.cli.common.TopicMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -37,9 +44,13 @@ import picocli.CommandLine.TypeConversionException;
             "",
             "Examples:",
             "  barnabas produce orders < orders.txt",
+            "  echo 'call anna' | barnabas produce reminders --delay 2h",
             "  printf 'anna:2 pears\\nbert:1 plum\\n' | barnabas produce orders --key-separator : --verbose"
         })
 public final class ProduceCommand extends KafkaCommand {
+    /** Milliseconds after the timestamp of the record (rule Q25). */
+    private static final String DELIVER_AFTER = "barnabas.deliver.after";
+
     /** Options for the partition of each line. They exclude each other. */
     static final class Placement {
         @Option(
@@ -67,6 +78,13 @@ public final class ProduceCommand extends KafkaCommand {
     @ArgGroup
     private Placement placement = new Placement();
 
+    @Option(
+            names = "--delay",
+            paramLabel = "DURATION",
+            description =
+                    "Share groups with barnabas.share.delay.headers=true get each line this much later, such as 90s, 10m, 2h or 1d. Other readers get it at once")
+    private @Nullable String delay;
+
     @Option(names = "--verbose", description = "Print TOPIC-PARTITION@OFFSET for each line, in the order of the lines")
     private boolean verbose;
 
@@ -77,6 +95,7 @@ public final class ProduceCommand extends KafkaCommand {
     @Override
     public Integer call() throws Exception {
         byte[] separator = separator(keySeparator);
+        List<Header> headers = headers(delay);
         Integer partition = placement.partition;
         if (partition != null && partition < 0) {
             throw CommandFailure.usage("--partition " + partition + " is negative: partitions count from 0.");
@@ -85,7 +104,10 @@ public final class ProduceCommand extends KafkaCommand {
         try (Streams streams = connection.streams();
                 var progress = new Progress(terminal, "Sending", -1, !terminal.inIsTerminal() && !verbose)) {
             var sender = new LineSender(
-                    streams.sender(), topic, acknowledgements, verbose ? orderedPrinter() : (written, line) -> {});
+                    withHeaders(streams.sender(), headers),
+                    topic,
+                    acknowledgements,
+                    verbose ? orderedPrinter() : (written, line) -> {});
             var chosen = new ChosenPartition(streams);
             var lines = new Lines(terminal.in());
             var saved = new EncodingWarnings(terminal.err());
@@ -106,6 +128,27 @@ public final class ProduceCommand extends KafkaCommand {
         } finally {
             acknowledgements.shutdown();
         }
+    }
+
+    /** @throws CommandFailure (usage) if the delay is no duration */
+    private static List<Header> headers(@Nullable String delay) {
+        if (delay == null) {
+            return List.of();
+        }
+        Duration duration = Ago.parse(delay);
+        if (duration == null) {
+            throw CommandFailure.usage("--delay '" + delay + "' is no duration: give one such as 90s, 10m, 2h or 1d.");
+        }
+        byte[] millis = Long.toString(duration.toMillis()).getBytes(StandardCharsets.US_ASCII);
+        return List.of(new RecordHeader(DELIVER_AFTER, millis));
+    }
+
+    private static <R> Function<ProducerRecord<byte[], byte[]>, R> withHeaders(
+            Function<ProducerRecord<byte[], byte[]>, R> send, List<Header> headers) {
+        return record -> {
+            headers.forEach(record.headers()::add);
+            return send.apply(record);
+        };
     }
 
     /** A daemon thread, so that it does not keep the process alive. */

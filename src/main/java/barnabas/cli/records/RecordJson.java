@@ -25,6 +25,7 @@ final class RecordJson {
         json.put("partition", record.partition());
         json.put("offset", record.offset());
         json.put("timestamp", record.timestamp());
+        record.deliveryCount().ifPresent(count -> json.put("deliveryCount", count));
         putBytes(json, "key", record.key());
         putBytes(json, "value", record.value());
         List<Map<String, Object>> headers = new ArrayList<>();
