@@ -60,6 +60,7 @@ public final class TestBroker implements AutoCloseable {
     private final MetadataCache metadata = new MetadataCache();
     private final ReplicaDirectory replicas = new ReplicaDirectory();
     private final FakeLeaders leaders = new FakeLeaders(FakeController.SELF, replicas);
+    public volatile int featureLevel = FeatureLevel.FIRST;
     private final Meters meters = new Meters();
     private final List<Event> happened = new CopyOnWriteArrayList<>();
     private final List<String> logLines = new CopyOnWriteArrayList<>();
@@ -128,7 +129,7 @@ public final class TestBroker implements AutoCloseable {
                             new GatewayConfig("127.0.0.1", 0, ListenerSecurity.OPEN, "pool", limits),
                             meters,
                             happened::add,
-                            () -> Features.of(FeatureLevel.FIRST),
+                            () -> Features.of(featureLevel),
                             handlers,
                             List.of())
                     .toCompletableFuture()

@@ -1,5 +1,7 @@
 package barnabas.group;
 
+import barnabas.group.ConsumerGroupRecord.Forgotten;
+import barnabas.group.ConsumerGroupRecord.Kind;
 import barnabas.group.GroupRecord.OffsetCommitted;
 import barnabas.group.GroupRecord.OffsetForgotten;
 import java.util.ArrayList;
@@ -136,7 +138,12 @@ final class GroupLog {
     }
 
     private static boolean isTombstone(GroupRecord record) {
-        return record instanceof OffsetForgotten || record instanceof GroupRecord.ClassicGroupForgotten;
+        return record instanceof OffsetForgotten
+                || record instanceof GroupRecord.ClassicGroupForgotten
+                || (record instanceof ShareMembership membership
+                        && membership.record() instanceof ConsumerGroupRecord.Forgotten)
+                || (record instanceof ShareStateRecord.Base base && base.ranges() == null)
+                || (record instanceof ShareStateRecord.Head head && head.state() == null);
     }
 
     private static Object key(GroupRecord record) {
@@ -146,6 +153,26 @@ final class GroupLog {
         if (record instanceof OffsetForgotten forgotten) {
             return List.of(forgotten.group(), forgotten.partition());
         }
+        if (record instanceof ShareStateRecord state) {
+            return List.of(state.getClass(), state.group(), state.partition());
+        }
+        if (record instanceof ShareMembership membership) {
+            return new ShareMembership(tombstoneOf(membership.record()));
+        }
         return record instanceof ConsumerGroupRecord ? record : record.group();
+    }
+
+    private static ConsumerGroupRecord tombstoneOf(ConsumerGroupRecord record) {
+        String group = record.group();
+        if (record instanceof ConsumerGroupRecord.MemberSubscribed subscribed) {
+            return new Forgotten(group, Kind.MEMBER, subscribed.member().id());
+        } else if (record instanceof ConsumerGroupRecord.MemberTargeted targeted) {
+            return new Forgotten(group, Kind.TARGET, targeted.memberId());
+        } else if (record instanceof ConsumerGroupRecord.MemberReconciled reconciled) {
+            return new Forgotten(group, Kind.CURRENT, reconciled.memberId());
+        } else if (record instanceof ConsumerGroupRecord.AssignmentComputed) {
+            return new Forgotten(group, Kind.ASSIGNMENT, "");
+        }
+        return record instanceof ConsumerGroupRecord.EpochBumped ? new Forgotten(group, Kind.GROUP, "") : record;
     }
 }

@@ -3,6 +3,7 @@ package barnabas.group;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.coordinator.group.GroupRefusals;
 import barnabas.model.TopicIdPartition;
 import barnabas.model.TopicPartition;
 import java.util.ArrayDeque;
@@ -18,7 +19,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -32,6 +36,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
@@ -40,6 +45,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssi
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +108,12 @@ final class GroupsFixture {
             }
             if (answer instanceof TxnOffsetCommitResponseData commit) {
                 return Errors.forCode(commit.topics().get(0).partitions().get(0).errorCode());
+            }
+            if (answer instanceof AlterShareGroupOffsetsResponseData
+                    || answer instanceof DeleteShareGroupOffsetsResponseData
+                    || answer instanceof OffsetDeleteResponseData
+                    || answer instanceof DeletableGroupResult) {
+                return GroupRefusals.error((Message) answer);
             }
             throw new AssertionError("answer=" + answer);
         }
@@ -182,6 +194,10 @@ final class GroupsFixture {
                     held.remove(oldest);
                     commit(oldest);
                 });
+    }
+
+    int writesHeld() {
+        return held.size();
     }
 
     /** Fails all writes that are held back. */
@@ -314,6 +330,12 @@ final class GroupsFixture {
 
     Asked ask(GroupRequest request) {
         return ask("client", request);
+    }
+
+    Asked ask(ShareStateRequest request) {
+        long ticket = ++tickets;
+        take(groups.on(ticket, request));
+        return new Asked(ticket);
     }
 
     private Asked ask(String clientId, GroupRequest request) {

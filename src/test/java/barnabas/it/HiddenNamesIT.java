@@ -20,6 +20,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.StickyAssignor;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -33,6 +34,8 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -40,6 +43,8 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
@@ -81,6 +86,8 @@ class HiddenNamesIT {
                             allow(ResourceType.GROUP, "classic", AclOperation.ALL),
                             allow(ResourceType.GROUP, "consumer", AclOperation.ALL),
                             allow(ResourceType.GROUP, "waiting", AclOperation.ALL),
+                            allow(ResourceType.GROUP, "share", AclOperation.ALL),
+                            allow(ResourceType.GROUP, "share-waiting", AclOperation.ALL),
                             allow(ResourceType.TRANSACTIONAL_ID, "open", AclOperation.ALL)))
                     .all()
                     .get(20, TimeUnit.SECONDS);
@@ -203,6 +210,31 @@ class HiddenNamesIT {
                         .setGroups(List.of(new OffsetFetchRequestData.OffsetFetchRequestGroup()
                                 .setGroupId("classic")
                                 .setTopics(null))));
+    }
+
+    @Test
+    void shareGroupsDoNotShowTheirHiddenTopics() throws Exception {
+        try (Admin admin = clients.admin()) {
+            admin.alterShareGroupOffsets(
+                            "share", Map.of(new TopicPartition("a-open", 0), 0L, new TopicPartition("b-hidden", 0), 0L))
+                    .all()
+                    .get(20, TimeUnit.SECONDS);
+        }
+        ShareGroupHeartbeatRequestData join = new ShareGroupHeartbeatRequestData().setMemberId("m");
+        response(false, 1, join.setGroupId("share").setSubscribedTopicNames(TOPICS));
+        response(
+                false,
+                1,
+                join.setGroupId("share-waiting").setSubscribedTopicNames(List.of("a-open", "hidden-and-absent")));
+        DescribeShareGroupOffsetsRequestData offsets = new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId("share")
+                        .setTopics(null)));
+
+        assertFiltered(new ShareGroupDescribeRequestData().setGroupIds(List.of("share")));
+        assertFiltered(new ShareGroupDescribeRequestData().setGroupIds(List.of("share-waiting")));
+        assertFiltered(offsets);
+        assertThat(response(true, 1, offsets)).contains("a-open");
     }
 
     @Test

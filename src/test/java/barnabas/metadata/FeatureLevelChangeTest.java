@@ -79,4 +79,22 @@ class FeatureLevelChangeTest {
                 .as("the first release stops only on this error")
                 .isEqualTo(Errors.INCONSISTENT_CLUSTER_ID);
     }
+
+    private static String offsetsSegmentBytesAfterRaise(int from, int to, String before) {
+        MetadataImage image = Clusters.withTopic(
+                THREE.replay(new FeatureLevelRaised(from)), "__consumer_offsets", 1, Map.of("segment.bytes", before));
+        return Clusters.after(image, raise(image, to, Map.of(1, 3, 2, 3, 3, 3)))
+                .topic("__consumer_offsets")
+                .configs()
+                .get("segment.bytes");
+    }
+
+    /** Rule Q10. */
+    @Test
+    void levelThreeShortensTheSegmentsOfTheOffsetsUnlessAnOperatorHasSetThem() {
+        assertThat(offsetsSegmentBytesAfterRaise(2, 3, "104857600")).isEqualTo("8388608");
+        assertThat(offsetsSegmentBytesAfterRaise(1, 3, "104857600")).isEqualTo("8388608");
+        assertThat(offsetsSegmentBytesAfterRaise(1, 2, "104857600")).isEqualTo("104857600");
+        assertThat(offsetsSegmentBytesAfterRaise(2, 3, "50000000")).isEqualTo("50000000");
+    }
 }
