@@ -13,7 +13,9 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 
-/** Describes consumer groups and share groups, for their APIs and for {@link GroupView}. Deleted topics are left out. */
+/**
+ * Describes consumer groups and share groups, for their APIs and for {@link GroupView}. Deleted topics are left out.
+ */
 final class ConsumerDescriptions {
     private static final byte CLASSIC = 0;
     private static final byte CONSUMER = 1;

@@ -320,7 +320,10 @@ public sealed interface GroupRequest extends GroupInput {
         }
     }
 
-    /** Sets start offsets, and creates the share group if there is none. The response is an {@link AlterShareGroupOffsetsResponseData}. */
+    /**
+     * Sets start offsets, and creates the share group if there is none. The response is an {@link
+     * AlterShareGroupOffsetsResponseData}.
+     */
     record AlterShareOffsets(AlterShareGroupOffsetsRequestData body) implements GroupRequest {
         @Override
         public String group() {

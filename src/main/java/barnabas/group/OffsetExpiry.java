@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Deletes expired offsets (KIP-211). The offsets of a classic group without members expire when it has been empty for
  * the retention time. Those of a consumer group without members, or of a group that never had any, expire that long
  * after their commit. The group is deleted with its last offset. A group with members keeps the offsets of the topics
- * that it subscribes to. Its other offsets expire that long after their commit. While a transaction commits an offset of
- * a partition, neither that partition's offset nor the group expires (rule X41). Share groups never expire (rule Q5), and
- * neither do the offsets of {@link RedeliveryGroups}.
+ * that it subscribes to. Its other offsets expire that long after their commit. While a transaction commits an offset
+ * of a partition, neither that partition's offset nor the group expires (rule X41). Share groups never expire (rule
+ * Q5), and neither do the offsets of {@link RedeliveryGroups}.
  */
 final class OffsetExpiry {
     static final long CHECK_INTERVAL_MS = 10 * 60 * 1000;

@@ -92,7 +92,9 @@ final class ShareDecision {
         }
     }
 
-    /** A late request must not bring back the state of a partition that an operator or the deletion of a topic removed. */
+    /**
+     * A late request must not bring back the state of a partition that an operator or the deletion of a topic removed.
+     */
     private static Errors mayBegin(ConsumerGroup members, ShareStateRequest.Open open, Topics topics) {
         if (!members.state().isAssigned(open.partition())) {
             return Errors.UNKNOWN_MEMBER_ID;

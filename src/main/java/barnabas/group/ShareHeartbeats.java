@@ -7,7 +7,9 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 
-/** Translates ShareGroupHeartbeat. It is decided as a heartbeat of KIP-848 from a member that owns nothing (rule Q5). */
+/**
+ * Translates ShareGroupHeartbeat. It is decided as a heartbeat of KIP-848 from a member that owns nothing (rule Q5).
+ */
 public final class ShareHeartbeats {
     private ShareHeartbeats() {}
 

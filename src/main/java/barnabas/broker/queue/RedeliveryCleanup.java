@@ -59,7 +59,7 @@ public final class RedeliveryCleanup {
         return deleted.thenAccept(error -> {
             if (error != Errors.NONE) {
                 LOG.warn(
-                        "group={} was not deleted with its share group error={}; if it exists, use 'barnabas group delete'",
+                        "group={} was not deleted with its share group error={}, use 'barnabas group delete'",
                         RedeliveryGroups.of(shareGroup),
                         error);
             }

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the group coordinators on this broker, and sends requests to them. Thread-safe. */
 public final class GroupCoordinators {
-
     private static final Origin SHARE_LEADER = new Origin((short) 0, "", "");
 
     /** Makes all leaders forget share partitions (rule Q8). The stage completes within a second, and never fails. */
@@ -46,8 +45,8 @@ public final class GroupCoordinators {
     }
 
     /**
-     * Sets what happens BEFORE a reset or a deletion in a share group is answered. The way to other brokers is built later
-     * than this object, because it also leads here.
+     * Sets what happens BEFORE a reset or a deletion in a share group is answered. The way to other brokers is built
+     * later than this object, because it also leads here.
      *
      * @param groupDeleted deletes what belongs to a share group at other coordinators. The stage never fails
      */
@@ -96,9 +95,9 @@ public final class GroupCoordinators {
     }
 
     /**
-     * Fences all earlier leaders of a share partition, and returns its state (rule Q7). The error is GROUP_ID_NOT_FOUND if
-     * there is no such share group, and UNKNOWN_MEMBER_ID if there is neither a state nor a member with this partition. Any
-     * other error is temporary.
+     * Fences all earlier leaders of a share partition, and returns its state (rule Q7). The error is GROUP_ID_NOT_FOUND
+     * if there is no such share group, and UNKNOWN_MEMBER_ID if there is neither a state nor a member with this
+     * partition. Any other error is temporary.
      *
      * @param initialOffset where the share partition begins if it has no state
      */
@@ -109,9 +108,9 @@ public final class GroupCoordinators {
     }
 
     /**
-     * Stores the state of a share partition. The result is NONE when it is committed, FENCED_STATE_EPOCH if its token is
-     * not the current one, and INVALID_REQUEST if its sequence number is not higher than an earlier one. After any other
-     * error, it may have been committed or not. The coordinator keeps the state's buffers.
+     * Stores the state of a share partition. The result is NONE when it is committed, FENCED_STATE_EPOCH if its token
+     * is not the current one, and INVALID_REQUEST if its sequence number is not higher than an earlier one. After any
+     * other error, it may have been committed or not. The coordinator keeps the state's buffers.
      */
     public CompletionStage<Errors> saveShare(
             PartitionId offsetsPartition, String group, TopicIdPartition partition, ShareState state) {
