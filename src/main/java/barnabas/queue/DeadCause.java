@@ -1,6 +1,6 @@
 package barnabas.queue;
 
-/** Why a record is dead. The order of the constants is stored. */
+/** Why a record is dead. */
 public enum DeadCause {
     REJECTED,
     OUT_OF_ATTEMPTS

@@ -1,0 +1,146 @@
+package barnabas.queue;
+
+import barnabas.model.Outcome;
+import barnabas.model.TopicIdPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link ShareRequest} until it is answered.
+ *
+ * <pre>
+ * confirming --its acknowledgements are saved--> waiting --it has locked records--> reading --> answered
+ * </pre>
+ */
+final class PendingShare {
+    final long ticket;
+    final long beganMs;
+
+    /** Null if the request was refused. */
+    final @Nullable ShareSession session;
+
+    /** When it is answered without records. */
+    long deadlineMs;
+
+    /** The partitions whose acknowledgements are not confirmed yet. */
+    int unconfirmed;
+
+    /** It has passed over a partition that will not report a change, so it has to look at all of them again. */
+    boolean looksAgain;
+
+    private final ShareRequest request;
+    private final Outcome outcome;
+    private final Map<TopicIdPartition, ShareResponse.Partition> results = new LinkedHashMap<>();
+    private final Map<Uuid, Boolean> readable = new HashMap<>();
+    private final List<Read.Part> locked = new ArrayList<>();
+    private long missingRecords;
+
+    /** The records that the scans under way may bring. */
+    private long expectedRecords;
+
+    PendingShare(long ticket, ShareRequest request, Outcome outcome, @Nullable ShareSession session, long nowMs) {
+        ShareRequest.Fetch fetch = request.fetch();
+        boolean fetches = fetch != null && session != null && request.epoch() != ShareRequest.CLOSES;
+        boolean waits = fetches || outcome.error() == Errors.SHARE_SESSION_LIMIT_REACHED;
+        this.ticket = ticket;
+        this.request = request;
+        this.outcome = outcome;
+        this.session = session;
+        this.beganMs = nowMs;
+        this.deadlineMs = nowMs + (fetch != null && waits ? fetch.maxWaitMs() : 0);
+        this.missingRecords = fetch != null && fetches ? fetch.maxRecords() : 0;
+    }
+
+    String member() {
+        return request.member();
+    }
+
+    boolean mayRead(TopicIdPartition partition) {
+        return readable.computeIfAbsent(partition.topicId(), request.mayRead()::test);
+    }
+
+    boolean hasAcknowledgements() {
+        return !request.acknowledgements().isEmpty();
+    }
+
+    boolean takesWholeBatches() {
+        return request.fetch() != null && request.fetch().wholeBatches();
+    }
+
+    long missingRecords() {
+        return missingRecords;
+    }
+
+    boolean isEmpty() {
+        return locked.isEmpty();
+    }
+
+    void endBy(long ms) {
+        deadlineMs = Math.min(deadlineMs, ms);
+    }
+
+    /** It gets no further records, and does not wait. */
+    void giveUp() {
+        missingRecords = 0;
+        endBy(beganMs);
+    }
+
+    /** Begins a scan, unless others are likely to fill the fetch. A fetch must not scan hundreds of partitions. */
+    void scanWith(LongSupplier scan) {
+        if (expectedRecords < missingRecords) {
+            expectedRecords += scan.getAsLong();
+        } else {
+            looksAgain = true;
+        }
+    }
+
+    boolean expectsRecords() {
+        return expectedRecords > 0;
+    }
+
+    void beginLook() {
+        expectedRecords = 0;
+    }
+
+    void add(SharePartition partition, Locks.Locked records) {
+        locked.add(new Read.Part(partition, records.ranges()));
+        missingRecords = records.alone() ? 0 : missingRecords - records.count();
+    }
+
+    List<Read.Part> locked() {
+        return locked;
+    }
+
+    Read toRead() {
+        return new Read(ticket, Objects.requireNonNull(request.fetch()).maxBytes(), List.copyOf(locked));
+    }
+
+    void setAcknowledged(TopicIdPartition partition, Outcome acknowledged) {
+        ShareResponse.Partition before = result(partition);
+        results.put(partition, new ShareResponse.Partition(before.error(), acknowledged, before.delivered()));
+    }
+
+    void setFetched(TopicIdPartition partition, Errors error, List<ShareResponse.Delivered> delivered) {
+        if (error != Errors.NONE || !delivered.isEmpty() || results.containsKey(partition)) {
+            results.put(
+                    partition,
+                    new ShareResponse.Partition(error, result(partition).acknowledged(), delivered));
+        }
+    }
+
+    private ShareResponse.Partition result(TopicIdPartition partition) {
+        return results.getOrDefault(partition, ShareResponse.Partition.NOTHING);
+    }
+
+    ShareResponse toResponse(long lockMs) {
+        return new ShareResponse(ticket, outcome, lockMs, results);
+    }
+}

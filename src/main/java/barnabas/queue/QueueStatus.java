@@ -1,0 +1,13 @@
+package barnabas.queue;
+
+import barnabas.model.ShareStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of an open share partition, for operators (rule Q37).
+ *
+ * @param oldestOffset the first available, locked or waiting record, or else the cursor
+ * @param nextDueMs the time of the first delayed record; {@link Now#NEVER} if there is none
+ * @param problem why the cursor waits, or why dead letters cannot be written
+ */
+public record QueueStatus(ShareStatus.Records records, long oldestOffset, long nextDueMs, @Nullable String problem) {}

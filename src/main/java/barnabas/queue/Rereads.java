@@ -1,0 +1,68 @@
+package barnabas.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads again what is not stored: the keys of open records (rule Q22), and the delayed records (rule Q26). */
+final class Rereads {
+    private final GroupContext group;
+    private final SharePartition owner;
+    private final OpenRecords records;
+    private final DelayedRecords delayed;
+    private final Scanner keys;
+    private final Scanner delays;
+
+    Rereads(GroupContext group, SharePartition owner, OpenRecords records, DelayedRecords delayed) {
+        this.group = group;
+        this.owner = owner;
+        this.records = records;
+        this.delayed = delayed;
+        this.keys = new Scanner(group);
+        this.delays = new Scanner(group);
+    }
+
+    boolean hasFailed() {
+        return keys.hasFailed() || delays.hasFailed();
+    }
+
+    void scanWhatIsMissing() {
+        int recordsMax = group.limits.scanRecordsMax();
+        if (records.missingKeys() > 0 && keys.mayBegin()) {
+            List<OffsetRange> ranges = new ArrayList<>();
+            records.withoutKeys().forEach(run -> OffsetRange.append(ranges, run.first, run.last));
+            keys.begin(new Scan(owner, ranges, recordsMax, false, true));
+        }
+        if (delayed.isRebuilding() && delays.mayBegin()) {
+            delays.begin(new Scan(owner, delayed.unread(), recordsMax, group.settings.readCommitted(), true));
+        }
+    }
+
+    void scanned(Scan scan, Scan.Result result) {
+        if (keys.end(scan, result)) {
+            for (Span span : result.spans()) {
+                setKeys(span.first(), span.last(), span.key());
+            }
+            // The others have no records any more. The read for a response will finish them (rule Q14).
+            scan.ranges()
+                    .forEach(range -> setKeys(range.first(), Math.min(range.last(), result.end() - 1), Span.NO_KEY));
+        } else if (delays.end(scan, result)) {
+            delayed.rebuild(result, offset -> records.at(offset) != null);
+        }
+    }
+
+    /** The keys of deleted records cannot be read, and must not keep the others from being locked. */
+    void skipTo(long logStart) {
+        if (records.missingKeys() > 0) {
+            List<Run> deleted = records.withoutKeys().stream()
+                    .takeWhile(run -> run.first < logStart)
+                    .toList();
+            deleted.forEach(run -> setKeys(run.first, Math.min(run.last, logStart - 1), Span.NO_KEY));
+        }
+    }
+
+    private void setKeys(long first, long last, long key) {
+        for (long offset = first; offset <= last; offset++) {
+            records.setKey(offset, key);
+        }
+    }
+}

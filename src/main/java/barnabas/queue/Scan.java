@@ -1,0 +1,28 @@
+package barnabas.queue;
+
+import java.util.List;
+
+/**
+ * A question for the log: which records are there at these offsets? Control batches are no records.
+ *
+ * @param ranges ascending
+ * @param records the scan may end when it has found so many. It may also end earlier
+ * @param readCommitted whether aborted batches are no records either
+ * @param opensBatches whether keys and headers are needed
+ */
+public record Scan(
+        SharePartition of, List<OffsetRange> ranges, int records, boolean readCommitted, boolean opensBatches) {
+
+    /**
+     * The answer.
+     *
+     * @param failed whether the log is damaged, or its disk fails, at {@code end}
+     * @param spans all records of the ranges below {@code end}, ascending
+     * @param badTimes the records whose headers name no valid time (rule Q25)
+     */
+    public record Result(boolean failed, List<Span> spans, long end, int badTimes) {}
+
+    public long from() {
+        return ranges.get(0).first();
+    }
+}

@@ -1,0 +1,56 @@
+package barnabas.queue;
+
+import org.jspecify.annotations.Nullable;
+
+/** Has one scan of the log under way at a time, and pauses after one that got nowhere. */
+final class Scanner {
+    private static final long PAUSE_MS = 50;
+
+    private final GroupContext group;
+    private @Nullable Scan underWay;
+    private long pausedUntilMs = Long.MIN_VALUE;
+    private boolean failed;
+
+    Scanner(GroupContext group) {
+        this.group = group;
+    }
+
+    boolean isBusy() {
+        return underWay != null;
+    }
+
+    boolean mayBegin() {
+        return underWay == null && group.hasCome(pausedUntilMs);
+    }
+
+    /** Whether the log could not be read at the last attempt. */
+    boolean hasFailed() {
+        return failed;
+    }
+
+    void begin(Scan scan) {
+        underWay = scan;
+        group.step.scans().add(scan);
+    }
+
+    /** The result of the scan that is under way will be ignored. */
+    void cancel() {
+        underWay = null;
+        failed = false;
+    }
+
+    /** Returns whether this scanner has waited for the result. */
+    @SuppressWarnings("ReferenceEquality") // a cancelled scan may equal the present one
+    boolean end(Scan scan, Scan.Result result) {
+        if (scan != underWay) {
+            return false;
+        }
+        underWay = null;
+        boolean stuck = result.end() <= scan.from();
+        failed = stuck && result.failed();
+        if (stuck) {
+            pausedUntilMs = group.ms() + PAUSE_MS;
+        }
+        return true;
+    }
+}

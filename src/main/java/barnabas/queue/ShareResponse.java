@@ -1,0 +1,29 @@
+package barnabas.queue;
+
+import barnabas.model.Outcome;
+import barnabas.model.TopicIdPartition;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * The answer to a {@link ShareRequest}.
+ *
+ * @param outcome of the whole request
+ * @param partitions those that have acknowledgements, records or an error
+ */
+public record ShareResponse(long ticket, Outcome outcome, long lockMs, Map<TopicIdPartition, Partition> partitions) {
+    /**
+     * What the response says about one partition.
+     *
+     * @param error of the fetch (rule Q3)
+     * @param acknowledged the outcome of its acknowledgements
+     * @param delivered ascending
+     */
+    public record Partition(Errors error, Outcome acknowledged, List<Delivered> delivered) {
+        static final Partition NOTHING = new Partition(Errors.NONE, Outcome.DONE, List.of());
+    }
+
+    /** Records that the member has locked now. */
+    public record Delivered(long first, long last, int deliveryCount) {}
+}
