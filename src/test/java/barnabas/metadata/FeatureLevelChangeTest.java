@@ -97,4 +97,16 @@ class FeatureLevelChangeTest {
         assertThat(offsetsSegmentBytesAfterRaise(1, 2, "104857600")).isEqualTo("104857600");
         assertThat(offsetsSegmentBytesAfterRaise(2, 3, "50000000")).isEqualTo("50000000");
     }
+
+    @Test
+    void aNewClusterAtLevelThreeBeginsWithShortSegments() {
+        InternalTopics topics = new InternalTopics(1, 1);
+        TopicDefaults defaults = new TopicDefaults(1, 1, 1);
+
+        assertThat(topics.missing(THREE, defaults).orElseThrow().configs()).containsEntry("segment.bytes", "104857600");
+        assertThat(topics.missing(THREE.replay(new FeatureLevelRaised(3)), defaults)
+                        .orElseThrow()
+                        .configs())
+                .containsEntry("segment.bytes", "8388608");
+    }
 }
