@@ -172,3 +172,54 @@ tests:
     alert_rule_test:
       - eval_time: 2m
         alertname: BarnabasTwoControllers
+  # Share groups.
+  - interval: 1m
+    input_series:
+      - series: barnabas_share_oldest_seconds{job="barnabas",instance="one",group="mailers",topic="mails"}
+        values: "0 0 600x20"
+      - series: barnabas_share_partitions_full{job="barnabas",instance="one",group="mailers",topic="mails"}
+        values: "0 1 0 2x20"
+      - series: barnabas_share_partitions_blocked{job="barnabas",instance="one",group="mailers",topic="mails"}
+        values: "0 1 0 1x20"
+      - series: barnabas_share_outcomes_total{job="barnabas",instance="one",group="mailers",topic="mails",outcome="expired"}
+        values: "0x9 7x50"
+      - series: barnabas_share_outcomes_total{job="barnabas",instance="two",group="late",topic="mails",outcome="expired"}
+        values: "_x30 5x30"
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: BarnabasQueueLag
+      - eval_time: 8m
+        alertname: BarnabasQueueLag
+        exp_alerts:
+          - exp_labels: { severity: warning, group: mailers, topic: mails }
+            exp_annotations: { summary: "A record in mails has waited for share group mailers for 10m 0s." }
+      - eval_time: 7m
+        alertname: BarnabasQueueFull
+      - eval_time: 9m
+        alertname: BarnabasQueueFull
+        exp_alerts:
+          - exp_labels: { severity: warning, group: mailers, topic: mails }
+            exp_annotations: { summary: "Share group mailers takes in no more records in 2 partitions of mails." }
+      - eval_time: 4m
+        alertname: BarnabasDeadLettersBlocked
+      - eval_time: 6m
+        alertname: BarnabasDeadLettersBlocked
+        exp_alerts:
+          - exp_labels: { severity: warning, group: mailers, topic: mails }
+            exp_annotations:
+              summary: "Share group mailers cannot write the dead letters of mails."
+              description: "The records are kept. The queue stops when too many of them wait."
+      - eval_time: 8m
+        alertname: BarnabasQueueRecordsExpired
+      - eval_time: 11m
+        alertname: BarnabasQueueRecordsExpired
+        exp_alerts:
+          - exp_labels: { severity: critical, group: mailers, topic: mails }
+            exp_annotations: { summary: "Records in mails were deleted before share group mailers had finished them." }
+      - eval_time: 32m
+        alertname: BarnabasQueueRecordsExpired
+        exp_alerts:
+          - exp_labels: { severity: critical, group: late, topic: mails }
+            exp_annotations: { summary: "Records in mails were deleted before share group late had finished them." }
+      - eval_time: 50m
+        alertname: BarnabasQueueRecordsExpired

@@ -69,6 +69,39 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} is {{ $value | humanizeDuration }} behind on {{ $labels.topic }}."
 
+      - alert: BarnabasQueueLag
+        expr: max by (group, topic) (barnabas_share_oldest_seconds{job="barnabas"}) > 300
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A record in {{ $labels.topic }} has waited for share group {{ $labels.group }} for {{ $value | humanizeDuration }}."
+
+      # The second part covers a counter whose first sample is above 0 already, which increase() does not see.
+      - alert: BarnabasQueueRecordsExpired
+        expr: >-
+          sum by (group, topic) (
+            increase(barnabas_share_outcomes_total{job="barnabas", outcome="expired"}[15m]) > 0
+            or (barnabas_share_outcomes_total{job="barnabas", outcome="expired"} > 0
+              unless last_over_time(barnabas_share_outcomes_total{job="barnabas", outcome="expired"}[1h] offset 15m)))
+        labels: { severity: critical }
+        annotations:
+          summary: "Records in {{ $labels.topic }} were deleted before share group {{ $labels.group }} had finished them."
+
+      - alert: BarnabasQueueFull
+        expr: max by (group, topic) (barnabas_share_partitions_full{job="barnabas"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Share group {{ $labels.group }} takes in no more records in {{ $value }} partitions of {{ $labels.topic }}."
+
+      - alert: BarnabasDeadLettersBlocked
+        expr: max by (group, topic) (barnabas_share_partitions_blocked{job="barnabas"}) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Share group {{ $labels.group }} cannot write the dead letters of {{ $labels.topic }}."
+          description: "The records are kept. The queue stops when too many of them wait."
+
       - alert: BarnabasOpenTransaction
         expr: max by (topic) (barnabas_transaction_oldest_seconds{job="barnabas"}) > 600
         for: 1m

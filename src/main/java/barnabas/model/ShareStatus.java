@@ -8,10 +8,16 @@ import org.jspecify.annotations.Nullable;
  * @param latestOffset where the partition ends for the group's isolation level
  * @param oldestDueMs when the oldest unfinished record that is due became due, by its timestamp; -1 if there is none
  * @param records null if the share partition is not open on the leader
- * @param problem why the cursor waits, or why dead letters cannot be written; null if all is well
+ * @param full why the cursor waits at a limit (rules Q32, Q33); null if it does not
+ * @param deadLettersBlocked why dead letters cannot be written (rule Q30); null if they can
  */
 public record ShareStatus(
-        long earliestOffset, long latestOffset, long oldestDueMs, @Nullable Records records, @Nullable String problem) {
+        long earliestOffset,
+        long latestOffset,
+        long oldestDueMs,
+        @Nullable Records records,
+        @Nullable String full,
+        @Nullable String deadLettersBlocked) {
 
     /** The unfinished records below the cursor, by state. */
     public record Records(

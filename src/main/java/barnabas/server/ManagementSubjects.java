@@ -6,6 +6,7 @@ import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Transfers;
+import barnabas.broker.queue.ShareLeaders;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
@@ -19,6 +20,7 @@ import barnabas.management.http.Subject;
 import barnabas.management.load.LoadApi;
 import barnabas.management.messages.MessagesApi;
 import barnabas.management.metrics.MetricsApi;
+import barnabas.management.metrics.QueueUsage;
 import barnabas.management.topics.TopicsApi;
 import barnabas.management.transactions.TransactionsApi;
 import barnabas.metadata.TopicImage;
@@ -43,6 +45,8 @@ public record ManagementSubjects(
         ReplicaDirectory replicas,
         GroupCoordinators groups,
         TransactionCoordinators transactions,
+        ShareLeaders shareLeaders,
+        QueueUsage queueUsage,
         Supplier<@Nullable ControllerApi> controller,
         Supplier<List<BrokerId>> voters,
         Transfers transfers,
@@ -72,7 +76,7 @@ public record ManagementSubjects(
                 new ClusterApi(cluster, controller, voters, status::waitsFor, status::securityWarnings),
                 new TopicsApi(cluster, replicas, controller, transfers),
                 new MessagesApi(cluster, replicas, gate, meters, system, blocking),
-                new GroupsApi(cluster, groups, replicas, blocking),
+                new GroupsApi(cluster, groups, replicas, shareLeaders, blocking),
                 new TransactionsApi(cluster, transactions, replicas),
                 new EventsApi(cluster, events, system, blocking),
                 new LoadApi(cluster, groups, replicas, meters, status::clockDoubt, blocking),
@@ -81,6 +85,8 @@ public record ManagementSubjects(
                         replicas,
                         groups,
                         transactions,
+                        shareLeaders,
+                        queueUsage,
                         meters,
                         flushes,
                         minInSync,

@@ -12,6 +12,7 @@ import barnabas.cluster.StartStatus;
 import barnabas.management.ManagementServer;
 import barnabas.management.access.Visitors;
 import barnabas.management.http.Subject;
+import barnabas.management.metrics.QueueUsage;
 import barnabas.metrics.Meters;
 import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
@@ -45,6 +46,7 @@ final class NodeManagement implements ManagementSubjects.Status {
             ReplicaDirectory replicas,
             NodeMetadata metadata,
             NodeCoordinators coordinators,
+            NodeQueues queues,
             Transfers transfers,
             ProduceGate gate,
             Meters meters,
@@ -68,6 +70,8 @@ final class NodeManagement implements ManagementSubjects.Status {
                         replicas,
                         coordinators.groups(),
                         coordinators.transactions(),
+                        queues.leaders(),
+                        new QueueUsage(queues.queues()::sessions, queues.queues()::memoryBytes),
                         metadata::controller,
                         metadata::voters,
                         transfers,

@@ -163,6 +163,7 @@ final class NodeParts {
                 directory,
                 metadata,
                 coordinators,
+                queues,
                 transfers,
                 produceGate,
                 meters,

@@ -107,7 +107,8 @@ class ConsoleFormsTest extends ManagementTestBase {
                 "",
                 members,
                 List.of(new GroupViews.GroupOffset("orders", 0, 40, "", 90L, 50L, null)),
-                List.of());
+                List.of(),
+                null);
     }
 
     private static HttpResponse<String> send(String path, String body) {

@@ -183,7 +183,8 @@ class ConsolePagesTest extends ManagementTestBase {
                 "range",
                 List.of(new GroupViews.GroupMember("m-1", "cook", HOSTILE, "/127.0.0.1", List.of("orders-0"))),
                 List.of(new GroupViews.GroupOffset("orders", 0, 7, "", 12L, 5L, 90.5)),
-                List.of(new GroupViews.GroupRebalance("a member joined", "m-1", 1000, 12, 3))));
+                List.of(new GroupViews.GroupRebalance("a member joined", "m-1", 1000, 12, 3)),
+                null));
 
         assertThat(page("/groups").select("tbody tr").eachText()).containsExactly("kitchen ✓ Stable classic 1");
         Document page = page("/groups/kitchen");

@@ -27,6 +27,7 @@ import barnabas.management.access.Access;
 import barnabas.management.access.Tls;
 import barnabas.management.access.Visitors;
 import barnabas.management.http.Subject;
+import barnabas.management.metrics.QueueUsage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.server.ManagementSubjects;
@@ -66,6 +67,7 @@ public final class TestNode implements AutoCloseable {
     public final TransactionCoordinators transactionCoordinators =
             new TransactionCoordinators(running, metadata::image);
     public final Meters meters = new Meters();
+    public final FakeShareLeaders shareLeaders = new FakeShareLeaders();
     volatile boolean serving = true;
     volatile @Nullable String waitsFor;
     volatile Transfers transfers = (moves, timeout) -> {
@@ -108,6 +110,8 @@ public final class TestNode implements AutoCloseable {
                         replicas,
                         coordinators,
                         transactionCoordinators,
+                        shareLeaders,
+                        new QueueUsage(() -> 0, () -> 0),
                         () -> controller,
                         List::of,
                         (moves, timeout) -> transfers.transfer(moves, timeout),

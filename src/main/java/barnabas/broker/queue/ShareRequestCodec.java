@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  * redeliver request  text group · partition · int32 count · so many int64 offsets
  * redeliver result   error · int32 sent · int32 gone
  * state              int64 each: token, sequence, start offset, cursor, unfinished · bytes head · bytes base
- * status             int64 each: earliest offset, latest offset, oldest due · text problem, empty for none
- *                    · int8 open, 0 or 1 · if open, int64 each: start offset, cursor, available, locked, waiting,
- *                    delayed, dead
+ * status             int64 each: earliest offset, latest offset, oldest due · text each, empty for none: full, dead
+ *                    letters blocked · int8 open, 0 or 1 · if open, int64 each: start offset, cursor, available,
+ *                    locked, waiting, delayed, dead
  * partition          topic id, 16 bytes · int32 number
  * bytes              int32 length, -1 for none · the bytes
  * </pre>
@@ -66,10 +66,10 @@ final class ShareRequestCodec {
     static final int OFFSETS_MAX = 10_000;
 
     /** The rest of a longer text is cut off. */
-    private static final int PROBLEM_BYTES_MAX = 1000;
+    private static final int PROBLEM_BYTES_MAX = 500;
 
     private static final int PARTITION_BYTES = 20;
-    private static final int STATUS_BYTES = 83;
+    private static final int STATUS_BYTES = 85;
 
     private ShareRequestCodec() {}
 
@@ -143,7 +143,10 @@ final class ShareRequestCodec {
 
     static ByteBuffer encode(Map<TopicIdPartition, ShareStatus> statuses) {
         int bytes = statuses.values().stream()
-                .mapToInt(status -> PARTITION_BYTES + STATUS_BYTES + problem(status).length)
+                .mapToInt(status -> PARTITION_BYTES
+                        + STATUS_BYTES
+                        + problem(status.full()).length
+                        + problem(status.deadLettersBlocked()).length)
                 .sum();
         ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + bytes).putInt(statuses.size());
         statuses.forEach((partition, status) -> put(status, put(partition, out)));
@@ -246,14 +249,15 @@ final class ShareRequestCodec {
         return ByteBuffer.allocate(length).put(field).flip();
     }
 
-    private static byte[] problem(ShareStatus status) {
-        byte[] text = Objects.requireNonNullElse(status.problem(), "").getBytes(StandardCharsets.UTF_8);
+    private static byte[] problem(@Nullable String cause) {
+        byte[] text = Objects.requireNonNullElse(cause, "").getBytes(StandardCharsets.UTF_8);
         return text.length > PROBLEM_BYTES_MAX ? Arrays.copyOf(text, PROBLEM_BYTES_MAX) : text;
     }
 
     private static void put(ShareStatus status, ByteBuffer out) {
         out.putLong(status.earliestOffset()).putLong(status.latestOffset()).putLong(status.oldestDueMs());
-        putText(problem(status), out);
+        putText(problem(status.full()), out);
+        putText(problem(status.deadLettersBlocked()), out);
         ShareStatus.Records records = status.records();
         out.put((byte) (records == null ? 0 : 1));
         if (records != null) {
@@ -271,7 +275,8 @@ final class ShareRequestCodec {
         long earliest = in.getLong();
         long latest = in.getLong();
         long oldestDueMs = in.getLong();
-        String problem = text(in);
+        String full = text(in);
+        String blocked = text(in);
         ShareStatus.Records records = in.get() == 0
                 ? null
                 : new ShareStatus.Records(
@@ -282,6 +287,12 @@ final class ShareRequestCodec {
                         in.getLong(),
                         in.getLong(),
                         in.getLong());
-        return new ShareStatus(earliest, latest, oldestDueMs, records, problem.isEmpty() ? null : problem);
+        return new ShareStatus(
+                earliest,
+                latest,
+                oldestDueMs,
+                records,
+                full.isEmpty() ? null : full,
+                blocked.isEmpty() ? null : blocked);
     }
 }

@@ -31,9 +31,10 @@ public final class EventLines {
         return head(stored) + (about.isEmpty() ? "" : about + ": ") + description(event) + "\n";
     }
 
-    /** The same without the name of the partition or group. */
+    /** The same without the name of the partition or group, unless the event concerns both. */
     public String lineWithoutSubject(StoredEvent stored) {
-        return head(stored) + description(stored.event()) + "\n";
+        Event event = stored.event();
+        return event.group() != null && event.topic() != null ? line(stored) : head(stored) + description(event) + "\n";
     }
 
     private String head(StoredEvent stored) {
@@ -42,12 +43,12 @@ public final class EventLines {
     }
 
     private static String subject(Event event) {
-        if (event.group() != null) {
-            return Printable.of("group " + event.group());
-        } else if (event.topic() == null) {
-            return "";
+        String group = event.group() == null ? "" : "group " + event.group();
+        if (event.topic() == null) {
+            return Printable.of(group);
         }
-        return Printable.of(event.partition() < 0 ? event.topic() : event.topic() + "-" + event.partition());
+        String place = event.partition() < 0 ? event.topic() : event.topic() + "-" + event.partition();
+        return Printable.of(group.isEmpty() ? place : group + " in " + place);
     }
 
     private static String description(Event event) {
@@ -102,6 +103,9 @@ public final class EventLines {
             case REBALANCE -> "has generation " + removeDetail(details, "generation");
             case TRANSACTION_TIMED_OUT -> "aborted transaction " + removeDetail(details, "transactionalId");
             case PRODUCER_FENCED -> "fenced the producer of transaction " + removeDetail(details, "transactionalId");
+            case SHARE_RECORDS_EXPIRED -> "has lost records";
+            case SHARE_PARTITION_FULL -> "takes in no more records";
+            case DEAD_LETTERS_BLOCKED -> "cannot write dead letters";
             case CONFIG_CHANGED -> "has new settings (" + removeDetail(details, "keys") + ")";
             case REPLICAS_MOVED -> "its replicas move to " + removeDetail(details, "to") + " ("
                     + removeDetail(details, "state") + ")";

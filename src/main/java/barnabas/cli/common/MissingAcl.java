@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -31,7 +32,7 @@ public final class MissingAcl {
                             "create",
                             "topic delete",
                             "delete"),
-            "group", Map.of("consume|group seek", "read", "group delete", "delete"),
+            "group", Map.of("consume|group seek", "read", "group delete", "delete", "group config", "describe_configs"),
             "cluster",
                     Map.of(
                             "quota list",
@@ -59,12 +60,18 @@ public final class MissingAcl {
                         && operation("topic", name).equals("write")
                 ? "topic"
                 : kind(cause);
-        String operation = operation(kind, name);
+        String operation =
+                name.equals("group config") && changesSettings(command) ? "alter_configs" : operation(kind, name);
         String user = user(command);
         String resource = kind.equals("cluster") ? "" : " '" + Printable.of(resource(cause, kind, command)) + "'";
         return Optional.of("The user '" + user + "' needs " + operation.toUpperCase(Locale.ROOT) + " on the " + kind
                 + resource + ". An administrator allows it with: barnabas acl create --user '" + user + "' --operation "
                 + operation + " --" + kind + resource);
+    }
+
+    private static boolean changesSettings(CommandSpec command) {
+        return Stream.of("--set", "--delete")
+                .anyMatch(option -> !command.findOption(option).stringValues().isEmpty());
     }
 
     private static String kind(Throwable refusal) {

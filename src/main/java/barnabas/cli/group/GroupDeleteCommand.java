@@ -46,7 +46,8 @@ final class GroupDeleteCommand extends KafkaCommand {
             } else if (states.hasMembers(group)) {
                 exitCode = printFailure(group, "would not be deleted", new GroupNotEmptyException(""));
             } else {
-                int offsets = GroupOffsets.committed(admin, group).size();
+                int offsets = GroupOffsets.positions(admin, group, ShareGroups.exists(admin, group))
+                        .size();
                 terminal.print(
                         "Group '" + group + "' with its offsets in " + offsets + " partitions would be deleted.\n");
             }

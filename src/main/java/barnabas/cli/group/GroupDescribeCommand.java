@@ -7,10 +7,14 @@ import barnabas.cli.common.Terminal;
 import barnabas.events.Printable;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.clients.admin.ShareMemberDescription;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,11 +35,23 @@ final class GroupDescribeCommand extends KafkaCommand {
                     member.groupInstanceId().orElse(null),
                     member.clientId(),
                     member.host(),
-                    member.assignment().topicPartitions().stream()
-                            .sorted(Comparator.comparing(TopicPartition::topic)
-                                    .thenComparing(TopicPartition::partition))
-                            .map(TopicPartition::toString)
-                            .toList());
+                    names(member.assignment().topicPartitions()));
+        }
+
+        static Member of(ShareMemberDescription member) {
+            return new Member(
+                    member.consumerId(),
+                    null,
+                    member.clientId(),
+                    member.host(),
+                    names(member.assignment().topicPartitions()));
+        }
+
+        private static List<String> names(Set<TopicPartition> partitions) {
+            return partitions.stream()
+                    .sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
+                    .map(TopicPartition::toString)
+                    .toList();
         }
     }
 
@@ -48,6 +64,19 @@ final class GroupDescribeCommand extends KafkaCommand {
                     group.groupState().toString(),
                     group.coordinator().id(),
                     group.partitionAssignor(),
+                    group.members().stream()
+                            .map(Member::of)
+                            .sorted(Comparator.comparing(Member::id))
+                            .toList());
+        }
+
+        static Group of(ShareGroupDescription group) {
+            return new Group(
+                    group.groupId(),
+                    GroupType.SHARE.toString(),
+                    group.groupState().toString(),
+                    group.coordinator().id(),
+                    "",
                     group.members().stream()
                             .map(Member::of)
                             .sorted(Comparator.comparing(Member::id))
@@ -68,12 +97,15 @@ final class GroupDescribeCommand extends KafkaCommand {
     @Override
     public Integer call() throws Exception {
         try (Admin admin = connection.admin()) {
-            Group found = Group.of(admin.describeConsumerGroups(List.of(group))
-                    .all()
-                    .get()
-                    .values()
-                    .iterator()
-                    .next());
+            ShareGroupDescription share = ShareGroups.describe(admin, group);
+            Group found = share != null
+                    ? Group.of(share)
+                    : Group.of(admin.describeConsumerGroups(List.of(group))
+                            .all()
+                            .get()
+                            .values()
+                            .iterator()
+                            .next());
             terminal.print(format.of(found, () -> text(found)));
             return 0;
         }

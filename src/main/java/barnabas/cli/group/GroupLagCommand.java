@@ -2,6 +2,7 @@ package barnabas.cli.group;
 
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
+import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
@@ -27,7 +28,9 @@ import picocli.CommandLine.Parameters;
         name = "lag",
         description = {
             "Show a group's lag in records and in seconds.",
-            "Seconds are the age of the first record that the group has not committed."
+            "Seconds are the age of the first record that the group has not committed.",
+            "For a share group, they are the age of the oldest record that is due. This age and the records by state"
+                    + " come from the management port."
         },
         footer = {"", "Example:", "  barnabas group lag billing"})
 final class GroupLagCommand extends KafkaCommand {
@@ -43,14 +46,35 @@ final class GroupLagCommand extends KafkaCommand {
     @Mixin
     private final FormatOption format = new FormatOption();
 
+    @Mixin
+    private final ManagementAddress management = new ManagementAddress();
+
     GroupLagCommand(Terminal terminal) {
         super(terminal);
     }
 
     @Override
     public Integer call() throws Exception {
-        try (Admin admin = connection.admin();
-                Streams streams = connection.streams()) {
+        try (Admin admin = connection.admin()) {
+            if (ShareGroups.exists(admin, group)) {
+                printShareLag(admin);
+            } else {
+                printConsumerLag(admin);
+            }
+            return 0;
+        }
+    }
+
+    private void printShareLag(Admin admin) throws Exception {
+        ShareLag lag = ShareLag.read(admin, management, group);
+        terminal.print(format.of(lag.entries(), lag::text));
+        if (lag.note() != null) {
+            terminal.err().println("barnabas: Ages and states are unknown. " + lag.note());
+        }
+    }
+
+    private void printConsumerLag(Admin admin) throws Exception {
+        try (Streams streams = connection.streams()) {
             Map<TopicPartition, Long> committed = GroupOffsets.committed(admin, group);
             GroupOffsets.requireSome(group, committed);
             TopicMetadata metadata = streams.metadata(Map.of());
@@ -69,7 +93,6 @@ final class GroupLagCommand extends KafkaCommand {
             Map<TopicPartition, Long> ends = metadata.ends(next.keySet());
             List<Entry> entries = entries(committed, next, ends, FirstUnread.ages(connection, next, ends));
             terminal.print(format.of(entries, () -> table(entries)));
-            return 0;
         }
     }
 

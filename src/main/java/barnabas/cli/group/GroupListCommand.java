@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 /** {@code barnabas group list}. */
 @Command(
         name = "list",
-        description = "List the consumer groups.",
+        description = "List the consumer groups and share groups.",
         footer = {"", "Example:", "  barnabas group list --format json"})
 final class GroupListCommand extends KafkaCommand {
     /** A group in JSON. */

@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads the committed offsets of consumer groups. */
+/** Reads the offsets of groups. */
 final class GroupOffsets {
     private GroupOffsets() {}
 
@@ -24,6 +24,12 @@ final class GroupOffsets {
                     }
                 });
         return offsets;
+    }
+
+    /** Where a group of either kind continues. For a share group, these are its start offsets. */
+    static Map<TopicPartition, Long> positions(Admin admin, String group, boolean share)
+            throws ExecutionException, InterruptedException {
+        return share ? ShareGroups.startOffsets(admin, group) : committed(admin, group);
     }
 
     /** @throws CommandFailure if there are none */

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,19 +27,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code barnabas group seek}: sets the offsets of a consumer group. */
+/** {@code barnabas group seek}: sets the offsets of a consumer group or a share group. */
 @Command(
         name = "seek",
         description = {
             "Set a group's offsets. Stop its members first.",
-            "An offset or a time outside a partition's range becomes its start or its end."
+            "An offset or a time outside a partition's range becomes its start or its end.",
+            "A share group gets all records from there on, also those that it has finished."
         },
         footer = {
             "",
             "Examples:",
             "  barnabas group seek billing --to start --dry-run",
             "  barnabas group seek billing --to @2026-01-31T12:00:00Z --topic orders",
-            "  barnabas group seek billing --to-group reporting"
+            "  barnabas group seek billing --to-group reporting",
+            "  barnabas group seek mailers --share --to start --topic mails"
         })
 final class GroupSeekCommand extends KafkaCommand {
     /** One partition in JSON; {@code from} is null if the group had no offset. */
@@ -62,6 +65,9 @@ final class GroupSeekCommand extends KafkaCommand {
             description = "Change only this topic; may be repeated. Default: all topics with offsets of the group")
     private Set<String> topics = Set.of();
 
+    @Option(names = "--share", description = "If the group does not exist, create a share group, not a consumer group")
+    private boolean createShare;
+
     @Option(names = "--dry-run", description = "Only show what would be changed")
     private boolean dryRun;
 
@@ -80,11 +86,18 @@ final class GroupSeekCommand extends KafkaCommand {
         }
         StartPosition position = to == null ? null : position(to);
         try (Admin admin = connection.admin()) {
-            Map<TopicPartition, Long> before = GroupOffsets.committed(admin, group);
+            boolean share = ShareGroups.exists(admin, group);
+            if (createShare && !share && GroupStates.read(admin).exists(group)) {
+                throw CommandFailure.failed(
+                        "Group '" + group + "' is no share group. Leave out --share, or choose another name.");
+            }
+            Map<TopicPartition, Long> before = GroupOffsets.positions(admin, group, share);
             Map<TopicPartition, Long> after = position == null
                     ? ofOtherGroup(admin, String.valueOf(toGroup))
                     : resolveOffsets(admin, before, position);
-            if (!dryRun) {
+            if (!dryRun && (share || createShare)) {
+                admin.alterShareGroupOffsets(group, after).all().get();
+            } else if (!dryRun) {
                 Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
                 after.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
                 admin.alterConsumerGroupOffsets(group, offsets).all().get();
@@ -92,7 +105,8 @@ final class GroupSeekCommand extends KafkaCommand {
             List<Entry> entries = entries(before, after);
             terminal.print(format.of(entries, () -> table(entries)));
             if (dryRun && GroupStates.read(admin).hasMembers(group)) {
-                throw new UnknownMemberIdException(); // as the brokers refuse the change
+                // As the brokers refuse the change.
+                throw share ? new GroupNotEmptyException("") : new UnknownMemberIdException();
             }
             return 0;
         }
@@ -107,7 +121,7 @@ final class GroupSeekCommand extends KafkaCommand {
     }
 
     private Map<TopicPartition, Long> ofOtherGroup(Admin admin, String other) throws Exception {
-        Map<TopicPartition, Long> offsets = GroupOffsets.committed(admin, other);
+        Map<TopicPartition, Long> offsets = GroupOffsets.positions(admin, other, ShareGroups.exists(admin, other));
         offsets.keySet().removeIf(partition -> !topics.isEmpty() && !topics.contains(partition.topic()));
         GroupOffsets.requireSome(other, offsets);
         return offsets;

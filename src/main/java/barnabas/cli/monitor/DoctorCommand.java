@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Check from this machine: the bootstrap address, the metadata, each broker's advertised address, the"
                     + " clocks, free disk space, open ports, expiring certificates, doubtful times in the"
-                    + " configuration, and partitions without a leader or with missing replicas.",
+                    + " configuration, partitions without a leader or with missing replicas, and stuck queues.",
             "The exit code is 1 if there is a problem."
         },
         footer = {"", "Examples:", "  barnabas doctor", "  barnabas doctor --bootstrap log-1.example.org:9092"})
@@ -68,6 +68,7 @@ public final class DoctorCommand extends KafkaCommand {
         if (reached) {
             try (Admin admin = connection.admin()) {
                 checkCluster(admin, findings);
+                new QueueChecks(management, findings).run(admin);
             } catch (CommandFailure explained) {
                 findings.addProblem(
                         "metadata", ErrorMessages.sentence(explained), "correct the settings of the client");
@@ -100,7 +101,7 @@ public final class DoctorCommand extends KafkaCommand {
         }
     }
 
-    /** Kafka's protocol does not contain the broker's time, so only this check needs the management port. */
+    /** Kafka's protocol does not contain the broker's time, so this check needs the management port. */
     private void checkClocks(DoctorReport findings) throws InterruptedException {
         try {
             Clocks best = checkClocks();

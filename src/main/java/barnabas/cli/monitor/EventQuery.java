@@ -2,7 +2,6 @@ package barnabas.cli.monitor;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ManagementAddress;
-import barnabas.cli.common.ManagementOptions;
 import barnabas.events.EventJson;
 import barnabas.events.StoredEvent;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -42,7 +41,7 @@ final class EventQuery {
                         .collect(Collectors.joining("&", "?", ""));
     }
 
-    Answer ask(ManagementOptions management) throws InterruptedException {
+    Answer ask(ManagementAddress management) throws InterruptedException {
         ManagementAddress.Answer answer = management.get(path("/api/events"));
         if (answer.error() != null) {
             throw CommandFailure.failed(answer.error());

@@ -5,6 +5,7 @@ import barnabas.cli.common.EventLines;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.PartitionName;
+import barnabas.cli.common.QueueState;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.events.StoredEvent;
@@ -28,7 +29,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show the history of a partition: its current leader, and the events of all brokers with their causes.",
             "If consumers with read_committed wait for a transaction, it is named.",
-            "Brokers that started or stopped meanwhile are included. --group shows the history of a consumer group."
+            "Brokers that started or stopped meanwhile are included. --group shows the history of a group,"
+                    + " and what the records of a share group wait for."
         },
         footer = {"", "Examples:", "  barnabas why orders-3", "  barnabas why --group billing"})
 public final class WhyCommand extends Subcommand {
@@ -41,7 +43,7 @@ public final class WhyCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "TOPIC-PARTITION", description = "The partition, such as orders-3")
     private String partition = "";
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "The consumer group, instead of a partition")
+    @Option(names = "--group", paramLabel = "GROUP", description = "The group, instead of a partition")
     private String group = "";
 
     @Option(
@@ -66,8 +68,20 @@ public final class WhyCommand extends Subcommand {
     private int explainGroup() throws IOException, InterruptedException {
         EventQuery.Answer history =
                 new EventQuery().with("group", group).with("limit", limit).ask(management);
+        terminal.print(queueState());
         printHistory("group " + group, history.events(), history.silent());
         return 0;
+    }
+
+    /** Empty for other kinds of groups. The events are of use also if the coordinator cannot be asked. */
+    private String queueState() throws InterruptedException {
+        try {
+            QueueState queue = QueueState.read(management, group);
+            return queue == null ? "" : StuckQueue.text(queue);
+        } catch (CommandFailure unavailable) {
+            terminal.err().println("barnabas: The group's current state is unknown: " + unavailable.getMessage());
+            return "";
+        }
     }
 
     private int explainPartition() throws IOException, InterruptedException {

@@ -109,15 +109,18 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                         both,
                         "",
                         "topics",
-                        committedTopics(both.answer().body())));
+                        committedTopics(both.answer().body()),
+                        "problems",
+                        QueuePages.problems(both.answer().body())));
     }
 
-    /** The topics for which a group has committed offsets. */
+    /** The topics in which a group has offsets. */
     private static Set<String> committedTopics(Map<String, Object> group) {
         Set<String> topics = new TreeSet<>();
         for (Object offset : (List<?>) group.getOrDefault("offsets", List.of())) {
             topics.add(String.valueOf(((Map<?, ?>) offset).get("topic")));
         }
+        QueuePages.partitions(group).forEach(partition -> topics.add(String.valueOf(partition.get("topic"))));
         return topics;
     }
 

@@ -36,6 +36,7 @@ final class ConsoleRoutes extends AllDirectives {
     private final ClusterPages cluster;
     private final MessagePages messages;
     private final SeekPages seeks;
+    private final QueuePages queues;
     private final TransactionPages transactions;
     private final LiveRows live;
 
@@ -45,6 +46,7 @@ final class ConsoleRoutes extends AllDirectives {
         this.cluster = new ClusterPages(api, pages, InstantSource.system());
         this.messages = new MessagePages(api, pages);
         this.seeks = new SeekPages(api, pages);
+        this.queues = new QueuePages(api, pages);
         this.transactions = new TransactionPages(api, pages, InstantSource.system());
         this.live = new LiveRows(api, pages, system);
     }
@@ -69,6 +71,9 @@ final class ConsoleRoutes extends AllDirectives {
                 path(
                         segment("groups").slash(segment()).slash("offsets"),
                         group -> post(() -> form(form -> seeks.seek(group, form)))),
+                path(
+                        segment("groups").slash(segment()).slash("redeliver"),
+                        group -> post(() -> form(form -> queues.redeliver(group, form)))),
                 path("transactions", () -> page(transactions::list)),
                 path(
                         segment("transactions").slash(segment()),

@@ -51,6 +51,8 @@ final class EventSummaries {
             "flush-log-damaged",
             "flush-log-failed",
             "data-at-risk",
+            "share-records-expired",
+            "dead-letters-blocked",
             "events-lost");
     private static final Set<String> WARNING = Set.of(
             "broker-stopping",
@@ -58,6 +60,7 @@ final class EventSummaries {
             "log-replaced",
             "transaction-timed-out",
             "producer-fenced",
+            "share-partition-full",
             "throttled",
             "request-refused",
             "access-denied",
@@ -192,6 +195,8 @@ final class EventSummaries {
             model.put("sign", sign(tone(kind)));
             model.put("brokers", List.copyOf(brokers));
             model.put("subjects", subjects);
+            // An event of a share partition concerns a group too.
+            model.put("group", first.containsKey("topic") ? first.get("group") : null);
             model.put("more", Math.max(0, count - Math.max(1, subjects.size())));
             model.put("cause", text(first, "cause"));
             model.put("tookMs", tookMs < 0 ? null : tookMs);

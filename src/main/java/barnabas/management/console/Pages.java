@@ -33,6 +33,8 @@ record Pages(Templates templates, boolean writable, Executor rendering) {
             "groups",
             "seek",
             "groups",
+            "redeliver",
+            "groups",
             "transaction",
             "transactions");
 

@@ -10,17 +10,21 @@ import barnabas.management.http.NamedPage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Reads the consumer groups of the whole cluster for {@code /api/groups}. Each broker knows only the groups that it
+ * Reads the groups of the whole cluster for {@code /api/groups}. Each broker knows only the groups that it
  * coordinates, so this class asks the {@link GroupsResponder} of every broker. Thread-safe.
  */
 final class ClusterGroups {
@@ -68,6 +72,10 @@ final class ClusterGroups {
 
     private CompletionStage<GroupsReader.Found> withLags(GroupsResponder.Described described) {
         GroupViews.Group group = described.group();
+        if (group != null && group.share() != null) {
+            return CompletableFuture.completedFuture(
+                    new GroupsReader.Found(Errors.NONE, group.with(withNotBegun(group, group.share()))));
+        }
         return group == null
                 ? CompletableFuture.completedFuture(new GroupsReader.Found(described.error(), null))
                 : withLags(withUncommitted(group))
@@ -77,9 +85,7 @@ final class ClusterGroups {
     /** The committed offsets, and -1 for the other partitions of the topics that the group has committed or reads. */
     private List<GroupViews.GroupOffset> withUncommitted(GroupViews.Group group) {
         Map<String, Map<Integer, GroupViews.GroupOffset>> topics = new TreeMap<>();
-        group.members().stream()
-                .flatMap(member -> member.partitions().stream())
-                .forEach(partition -> topics.putIfAbsent(partition.replaceFirst("-\\d+$", ""), new TreeMap<>()));
+        assignedTopics(group).forEach(topic -> topics.put(topic, new TreeMap<>()));
         group.offsets().forEach(offset -> topics.computeIfAbsent(offset.topic(), any -> new TreeMap<>())
                 .put(offset.partition(), offset));
         MetadataImage image = cluster.image();
@@ -94,6 +100,30 @@ final class ClusterGroups {
         return topics.values().stream()
                 .flatMap(offsets -> offsets.values().stream())
                 .toList();
+    }
+
+    private static Set<String> assignedTopics(GroupViews.Group group) {
+        return group.members().stream()
+                .flatMap(member -> member.partitions().stream())
+                .map(partition -> partition.substring(0, partition.lastIndexOf('-')))
+                .collect(Collectors.toSet());
+    }
+
+    /** Adds the other partitions of the topics that a share group has begun or reads. */
+    private GroupViews.Share withNotBegun(GroupViews.Group group, GroupViews.Share share) {
+        Set<GroupViews.SharePartition> all = new TreeSet<>(GroupViews.SharePartition.IN_ORDER);
+        all.addAll(share.partitions());
+        Set<String> names = new HashSet<>(assignedTopics(group));
+        share.partitions().forEach(partition -> names.add(partition.topic()));
+        for (String name : names) {
+            TopicImage topic = cluster.image().topic(name);
+            if (topic != null) {
+                topic.partitions()
+                        .forEach(each ->
+                                all.add(GroupViews.SharePartition.withoutStatus(topic, each.partition(), null)));
+            }
+        }
+        return new GroupViews.Share(share.deadLetterTopic(), List.copyOf(all));
     }
 
     /** Adds the lag to the offsets. The leaders of the partitions know it. */

@@ -12,10 +12,12 @@ import barnabas.management.http.Refusal;
 import barnabas.management.http.Visitor;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.StartPosition;
 import barnabas.model.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +30,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the offsets of consumer groups, and deletes groups. It asks the leaders of the partitions for their offsets, and
+ * Sets the offsets of consumer groups and share groups, and deletes groups. It asks the leaders of the partitions for their offsets, and
  * the group's coordinator to store the result. Errors are reported as a {@link Refusal}. Thread-safe.
  */
 final class GroupSeeks {
@@ -60,15 +62,32 @@ final class GroupSeeks {
         seek.topics().forEach(topic -> requireRead(request, topic));
         seek.partitions().forEach(partition -> requireRead(request, partition.topic()));
         Visitor visitor = Visitor.of(request);
-        return committed(visitor, group).thenCompose(before -> target(visitor, group, before, seek)
-                .thenCompose(after -> {
-                    after.keySet().stream()
-                            .map(TopicPartition::topic)
-                            .distinct()
-                            .forEach(topic -> requireRead(request, topic));
-                    return commitUnlessDryRun(group, after, seek);
-                })
-                .thenApply(after -> result(group, before, after, seek)));
+        return describe(group).thenCompose(described -> {
+            boolean share = isShare(group, described.group(), seek);
+            SortedMap<TopicPartition, Long> before = positions(visitor, described.group());
+            return target(visitor, group, before, seek)
+                    .thenCompose(after -> {
+                        after.keySet().stream()
+                                .map(TopicPartition::topic)
+                                .distinct()
+                                .forEach(topic -> requireRead(request, topic));
+                        return commitUnlessDryRun(group, share, after, seek);
+                    })
+                    .thenApply(after -> result(group, before, after, seek));
+        });
+    }
+
+    private boolean isShare(String name, GroupViews.@Nullable Group group, SeekRequest seek) {
+        if (seek.share() && group != null && group.share() == null) {
+            throw new Refusal(StatusCodes.CONFLICT, "Group '" + name + "' is no share group.");
+        }
+        if (seek.share() && cluster.image().featureLevel() < FeatureLevel.QUEUES) {
+            throw new Refusal(
+                    StatusCodes.CONFLICT,
+                    "Share groups need feature level " + FeatureLevel.QUEUES
+                            + ": upgrade all brokers, then run 'barnabas cluster finalize'.");
+        }
+        return group == null ? seek.share() : group.share() != null;
     }
 
     private static void requireRead(HttpRequest request, String topic) {
@@ -84,23 +103,34 @@ final class GroupSeeks {
                 });
     }
 
-    private CompletionStage<SortedMap<TopicPartition, Long>> committed(Visitor visitor, String group) {
+    private CompletionStage<Described> describe(String group) {
         return service.<Described>ask(coordinator(group), replyTo -> new GroupsResponder.DescribeGroup(group, replyTo))
                 .handle((described, late) -> {
                     if (described == null || described.error() != Errors.NONE) {
                         throw coordinatorUnavailable(group);
                     }
-                    SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
-                    GroupViews.Group found = described.group();
-                    (found == null ? List.<GroupViews.GroupOffset>of() : found.offsets())
-                            .stream()
-                                    .filter(offset -> offset.committed() >= 0) // a negative offset is no position
-                                    .filter(offset -> visitor.mayDescribe(ResourceType.TOPIC, offset.topic()))
-                                    .forEach(offset -> offsets.put(
-                                            new TopicPartition(offset.topic(), offset.partition()),
-                                            offset.committed()));
-                    return offsets;
+                    return described;
                 });
+    }
+
+    /** The committed offsets of a consumer group, or the start offsets of a share group. */
+    private static SortedMap<TopicPartition, Long> positions(Visitor visitor, GroupViews.@Nullable Group group) {
+        SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
+        if (group != null) {
+            group.offsets()
+                    .forEach(offset ->
+                            offsets.put(new TopicPartition(offset.topic(), offset.partition()), offset.committed()));
+        }
+        if (group != null && group.share() != null) {
+            group.share()
+                    .partitions()
+                    .forEach(each -> offsets.put(
+                            new TopicPartition(each.topic(), each.partition()),
+                            Objects.requireNonNullElse(each.start(), -1L)));
+        }
+        offsets.values().removeIf(offset -> offset < 0); // a negative offset is no position
+        offsets.keySet().removeIf(partition -> !visitor.mayDescribe(ResourceType.TOPIC, partition.topic()));
+        return offsets;
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> target(
@@ -108,7 +138,8 @@ final class GroupSeeks {
         StartPosition to = seek.to();
         if (to == null) {
             String other = String.valueOf(seek.toGroup());
-            return committed(visitor, other).thenApply(offsets -> {
+            return describe(other).thenApply(described -> {
+                SortedMap<TopicPartition, Long> offsets = positions(visitor, described.group());
                 offsets.keySet().removeIf(partition -> !seek.covers(partition));
                 requireSome(other, offsets.keySet());
                 return offsets;
@@ -172,7 +203,7 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> commitUnlessDryRun(
-            String group, SortedMap<TopicPartition, Long> offsets, SeekRequest seek) {
+            String group, boolean share, SortedMap<TopicPartition, Long> offsets, SeekRequest seek) {
         if (seek.dryRun()) {
             return CompletableFuture.completedFuture(offsets);
         }
@@ -180,7 +211,10 @@ final class GroupSeeks {
         offsets.forEach(
                 (at, offset) -> positions.add(new GroupsResponder.Position(at.topic(), at.partition(), offset)));
         return service.<Outcome>ask(
-                        coordinator(group), replyTo -> new GroupsResponder.CommitOffsets(group, positions, replyTo))
+                        coordinator(group),
+                        replyTo -> share
+                                ? new GroupsResponder.ResetShares(group, positions, replyTo)
+                                : new GroupsResponder.CommitOffsets(group, positions, replyTo))
                 .handle((outcome, late) -> {
                     require(group, outcome);
                     return offsets;

@@ -1,22 +1,24 @@
 package barnabas.management.groups;
 
+import barnabas.metadata.TopicImage;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The responses on consumer groups. Renaming a component renames a JSON field, and breaks clients. */
+/** The responses on consumer groups and share groups. Renaming a component renames a JSON field, and breaks clients. */
 public final class GroupViews {
 
     private GroupViews() {}
 
     /**
-     * The consumer groups of all brokers, in order of their names. {@code incomplete} is true while a broker does not
+     * The groups of all brokers, in order of their names. {@code incomplete} is true while a broker does not
      * answer, or is still loading its groups. The next page begins after {@code next}.
      */
     public record Groups(List<GroupSummary> groups, boolean incomplete, @Nullable String next) {}
 
     public record GroupSummary(String name, String type, String state, int members) {}
 
-    /** {@code protocol} is the one that the members have agreed on, and is empty until then. */
+    /** {@code protocol} is the one that the members have agreed on, and is empty until then. A share group has {@code share} in place of {@code offsets}. */
     public record Group(
             String name,
             String type,
@@ -25,11 +27,52 @@ public final class GroupViews {
             String protocol,
             List<GroupMember> members,
             List<GroupOffset> offsets,
-            List<GroupRebalance> rebalances) {
+            List<GroupRebalance> rebalances,
+            @Nullable Share share) {
         Group with(List<GroupOffset> other) {
-            return new Group(name, type, state, generation, protocol, members, other, rebalances);
+            return new Group(name, type, state, generation, protocol, members, other, rebalances, share);
+        }
+
+        Group with(Share other) {
+            return new Group(name, type, state, generation, protocol, members, offsets, rebalances, other);
         }
     }
+
+    /** What a share group has done with its partitions (rule Q37). */
+    public record Share(@Nullable String deadLetterTopic, List<SharePartition> partitions) {}
+
+    /**
+     * {@code start} is the first unfinished offset, and null if the group has not begun here. All that follows is from
+     * the partition's leader, and null if that does not answer. {@code oldestSeconds} is 0 if no record is due.
+     * {@code records} is also null while no consumer fetches. The last two name the cause of a problem, if there is one.
+     */
+    public record SharePartition(
+            String topic,
+            String topicId,
+            int partition,
+            @Nullable Long start,
+            @Nullable Long end,
+            @Nullable Long lagRecords,
+            @Nullable Double oldestSeconds,
+            @Nullable ShareRecords records,
+            @Nullable String full,
+            @Nullable String deadLettersBlocked) {
+        static final Comparator<SharePartition> IN_ORDER =
+                Comparator.comparing(SharePartition::topic).thenComparing(SharePartition::partition);
+
+        static SharePartition withoutStatus(TopicImage topic, int partition, @Nullable Long start) {
+            return new SharePartition(
+                    topic.name(), topic.id().toString(), partition, start, null, null, null, null, null, null);
+        }
+
+        SharePartition blockedBecause(String cause) {
+            return new SharePartition(
+                    topic, topicId, partition, start, end, lagRecords, oldestSeconds, records, full, cause);
+        }
+    }
+
+    /** The lag by state. {@code unread} are the offsets from the cursor on. */
+    public record ShareRecords(long unread, long available, long locked, long waiting, long delayed, long dead) {}
 
     public record GroupMember(
             String id, @Nullable String instanceId, String clientId, String host, List<String> partitions) {}

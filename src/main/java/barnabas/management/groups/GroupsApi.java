@@ -20,6 +20,7 @@ import akka.http.javadsl.server.PathMatcher1;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
@@ -35,7 +36,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.Errors;
 
-/** {@code /api/groups}: lists and describes consumer groups. Of a group without members, it sets offsets or deletes it. */
+/** {@code /api/groups}: lists and describes consumer groups and share groups. Of a group without members, it sets offsets or deletes it. */
 public final class GroupsApi implements Subject {
 
     private final ClusterGroups groups;
@@ -44,10 +45,14 @@ public final class GroupsApi implements Subject {
 
     /** @param blocking threads that may read records */
     public GroupsApi(
-            ClusterView cluster, GroupCoordinators coordinators, ReplicaDirectory replicas, Executor blocking) {
+            ClusterView cluster,
+            GroupCoordinators coordinators,
+            ReplicaDirectory replicas,
+            ShareLeaders shareLeaders,
+            Executor blocking) {
         this.groups = new ClusterGroups(cluster);
         this.seeks = new GroupSeeks(cluster);
-        this.responder = GroupsResponder.create(coordinators, cluster.metadata(), replicas, blocking);
+        this.responder = GroupsResponder.create(coordinators, cluster.metadata(), replicas, shareLeaders, blocking);
     }
 
     @Override

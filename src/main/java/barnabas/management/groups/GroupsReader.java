@@ -9,6 +9,8 @@ import barnabas.management.http.NamedPage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
+import barnabas.model.ShareState;
+import barnabas.model.TopicIdPartition;
 import barnabas.model.TopicPartition;
 import barnabas.partition.OffsetAndTimestamp;
 import barnabas.partition.Replica;
@@ -27,7 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Reads consumer groups from this broker's coordinators, and their lag from its replicas. Thread-safe. */
+/** Reads groups from this broker's coordinators, and their lag from its replicas. Thread-safe. */
 public final class GroupsReader {
     private static final int ANY_EPOCH = -1;
     private static final OffsetAndTimestamp NO_RECORD = new OffsetAndTimestamp(Errors.NONE, -1, -1, -1);
@@ -72,20 +74,19 @@ public final class GroupsReader {
     }
 
     /**
-     * All groups that this broker coordinates, with their offsets. The lag is included where this broker has a replica
+     * Groups that this broker coordinates, with their committed offsets. The lag is included where this broker has a replica
      * of the partition.
+     *
      *
      * @param blocking reads one record from each partition in which a group lags
      */
-    public CompletionStage<List<GroupViews.Group>> all(Executor blocking) {
-        return coordinators
-                .views()
-                .thenApplyAsync(
-                        views -> views.groups().stream()
-                                .map(GroupsReader::view)
-                                .map(this::withLags)
-                                .toList(),
-                        blocking);
+    public CompletionStage<List<GroupViews.Group>> withLags(List<GroupView> groups, Executor blocking) {
+        return CompletableFuture.supplyAsync(
+                () -> groups.stream()
+                        .map(GroupsReader::view)
+                        .map(this::withLags)
+                        .toList(),
+                blocking);
     }
 
     /** Without a commit, a partition has no lag here: its old records would fire alerts for a group that skips them. */
@@ -97,17 +98,21 @@ public final class GroupsReader {
                 .toList());
     }
 
-    /** A group that this broker coordinates, without its lag. */
-    CompletionStage<Found> group(String id) {
+    /** A group that this broker coordinates. Only a share group has its lag. */
+    CompletionStage<Found> group(String id, SharesReader shares) {
         PartitionId partition = GroupCoordinators.partitionOf(metadata.image(), id);
         return partition == null
                 ? CompletableFuture.completedFuture(new Found(Errors.COORDINATOR_NOT_AVAILABLE, null))
-                : coordinators.view(partition, id).thenApply(GroupsReader::found);
+                : coordinators.view(partition, id).thenCompose(view -> found(view, shares));
     }
 
-    private static Found found(GroupCoordinators.View view) {
+    private static CompletionStage<Found> found(GroupCoordinators.View view, SharesReader shares) {
         GroupView group = view.group();
-        return new Found(view.error(), group == null ? null : view(group));
+        if (group != null && group.isShare()) {
+            return shares.read(group)
+                    .thenApply(share -> new Found(view.error(), view(group).with(share)));
+        }
+        return CompletableFuture.completedFuture(new Found(view.error(), group == null ? null : view(group)));
     }
 
     private static GroupViews.Group view(GroupView group) {
@@ -118,7 +123,7 @@ public final class GroupsReader {
                 group.generation(),
                 group.description().protocolData(),
                 group.description().members().stream()
-                        .map(member -> member(member, group.protocolType()))
+                        .map(member -> member(member, group))
                         .toList(),
                 group.offsets().entrySet().stream()
                         .sorted(Comparator.comparing((Map.Entry<TopicPartition, CommittedOffset> offset) ->
@@ -133,16 +138,17 @@ public final class GroupsReader {
                                 rebalance.startedMs(),
                                 rebalance.tookMs(),
                                 rebalance.generation()))
-                        .toList());
+                        .toList(),
+                null);
     }
 
-    private static GroupViews.GroupMember member(DescribedGroupMember member, String protocolType) {
+    private static GroupViews.GroupMember member(DescribedGroupMember member, GroupView group) {
         return new GroupViews.GroupMember(
                 member.memberId(),
                 member.groupInstanceId(),
                 member.clientId(),
                 member.clientHost(),
-                protocolType.equals(ConsumerProtocol.PROTOCOL_TYPE)
+                group.isShare() || group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)
                         ? partitions(member.memberAssignment())
                         : List.of());
     }
@@ -174,7 +180,26 @@ public final class GroupsReader {
      * A group's lag in records, in the partitions of its topics that have a replica on this broker. Null if none has.
      * Reads nothing.
      */
-    public @Nullable Long lagRecords(Map<TopicPartition, CommittedOffset> offsets) {
+    public @Nullable Long lagRecords(GroupView group) {
+        return group.isShare() ? shareLagRecords(group.shares()) : committedLagRecords(group.offsets());
+    }
+
+    private @Nullable Long shareLagRecords(Map<TopicIdPartition, ShareState> shares) {
+        Long sum = null;
+        for (Map.Entry<TopicIdPartition, ShareState> share : shares.entrySet()) {
+            TopicImage topic = metadata.image().topic(share.getKey().topicId());
+            Replica replica =
+                    topic == null ? null : replica(topic.name(), share.getKey().partition());
+            if (replica != null) {
+                Replica.Snapshot log = replica.snapshot();
+                long unread = ConsumerLag.records(log, Math.max(share.getValue().cursor(), log.earliestOffset()));
+                sum = (sum == null ? 0 : sum) + share.getValue().unfinished() + unread;
+            }
+        }
+        return sum;
+    }
+
+    private @Nullable Long committedLagRecords(Map<TopicPartition, CommittedOffset> offsets) {
         MetadataImage image = metadata.image();
         Long sum = null;
         for (String name :

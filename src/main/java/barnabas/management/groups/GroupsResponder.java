@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.BrokerService;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.group.GroupCoordinators;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actor on each broker that answers other brokers' questions about the consumer groups that its broker coordinates,
+ * The actor on each broker that answers other brokers' questions about the groups that its broker coordinates,
  * and about offsets and lag in partitions that its broker leads. It also changes groups when an operator requests it.
  * If a question fails, it sends no answer, and the other broker's timeout ends the wait.
  */
@@ -80,6 +81,11 @@ public final class GroupsResponder {
      */
     public record CommitOffsets(String group, List<Position> offsets, ActorRef<Outcome> replyTo) implements Command {}
 
+    /**
+     * Like {@link CommitOffsets} for a share group, which it creates if there is none (rule Q8). Needs feature level 3.
+     */
+    public record ResetShares(String group, List<Position> offsets, ActorRef<Outcome> replyTo) implements Command {}
+
     /** Deletes a group that has no members, with all its offsets. The response is {@link Outcome}. */
     record DeleteGroup(String group, ActorRef<Outcome> replyTo) implements Command {}
 
@@ -93,7 +99,12 @@ public final class GroupsResponder {
      * @param blocking threads that may read records
      */
     public static Behavior<Command> create(
-            GroupCoordinators coordinators, MetadataCache metadata, ReplicaDirectory replicas, Executor blocking) {
+            GroupCoordinators coordinators,
+            MetadataCache metadata,
+            ReplicaDirectory replicas,
+            ShareLeaders shareLeaders,
+            Executor blocking) {
+        SharesReader shares = new SharesReader(shareLeaders, metadata, blocking);
         GroupsReader reader = new GroupsReader(coordinators, metadata, replicas);
         GroupsWriter writer = new GroupsWriter(coordinators, metadata);
         Behavior<Command> responder = Behaviors.receive(Command.class)
@@ -103,7 +114,7 @@ public final class GroupsResponder {
                     return Behaviors.same();
                 })
                 .onMessage(DescribeGroup.class, describe -> {
-                    reader.group(describe.group())
+                    reader.group(describe.group(), shares)
                             .thenAccept(found -> describe.replyTo().tell(new Described(found.error(), found.group())));
                     return Behaviors.same();
                 })
@@ -119,6 +130,11 @@ public final class GroupsResponder {
                 .onMessage(CommitOffsets.class, commit -> {
                     writer.commit(commit.group(), commit.offsets())
                             .thenAccept(error -> commit.replyTo().tell(new Outcome(error)));
+                    return Behaviors.same();
+                })
+                .onMessage(ResetShares.class, reset -> {
+                    writer.resetShares(reset.group(), reset.offsets())
+                            .thenAccept(error -> reset.replyTo().tell(new Outcome(error)));
                     return Behaviors.same();
                 })
                 .onMessage(DeleteGroup.class, delete -> {

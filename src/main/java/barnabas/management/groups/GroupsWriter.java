@@ -13,6 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -21,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
 
 /**
- * Asks this broker's coordinators to change consumer groups. The same rules apply as to an Admin client. Thread-safe.
+ * Asks this broker's coordinators to change groups. The same rules apply as to an Admin client. Thread-safe.
  */
 record GroupsWriter(GroupCoordinators coordinators, MetadataCache metadata) {
     private static final String CLIENT = "management";
@@ -50,6 +53,27 @@ record GroupsWriter(GroupCoordinators coordinators, MetadataCache metadata) {
         OffsetCommitRequestData body = new OffsetCommitRequestData().setGroupId(group);
         body.topics().addAll(topics.values());
         return ask(new GroupRequest.CommitOffsets(body), ApiKeys.OFFSET_COMMIT).thenApply(GroupRefusals::error);
+    }
+
+    /** Sets the start offsets of a share group. NON_EMPTY_GROUP means that it has members. */
+    CompletionStage<Errors> resetShares(String group, List<GroupsResponder.Position> offsets) {
+        MetadataImage image = metadata.image();
+        Map<String, AlterShareGroupOffsetsRequestTopic> topics = new TreeMap<>();
+        for (GroupsResponder.Position at : offsets) {
+            TopicImage topic = image.topic(at.topic());
+            if (topic == null || topic.partition(at.partition()) == null) {
+                return CompletableFuture.completedFuture(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            }
+            topics.computeIfAbsent(at.topic(), name -> new AlterShareGroupOffsetsRequestTopic().setTopicName(name))
+                    .partitions()
+                    .add(new AlterShareGroupOffsetsRequestPartition()
+                            .setPartitionIndex(at.partition())
+                            .setStartOffset(at.committed()));
+        }
+        AlterShareGroupOffsetsRequestData body = new AlterShareGroupOffsetsRequestData().setGroupId(group);
+        body.topics().addAll(topics.values());
+        return ask(new GroupRequest.AlterShareOffsets(body), ApiKeys.ALTER_SHARE_GROUP_OFFSETS)
+                .thenApply(GroupRefusals::error);
     }
 
     /** Deletes a group. NON_EMPTY_GROUP means that it has members, GROUP_ID_NOT_FOUND that it does not exist. */

@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param toGroup another group, whose offsets are copied
  * @param topics all partitions of these topics; if {@code partitions} is empty too, all partitions for which the group
  *     has offsets
+ * @param share whether a group that does not exist becomes a share group
  */
 record SeekRequest(
         @Nullable StartPosition to,
         @Nullable String toGroup,
         Set<String> topics,
         Set<TopicPartition> partitions,
+        boolean share,
         boolean dryRun) {
     private static final String TO = "to";
     private static final String TO_GROUP = "toGroup";
@@ -26,8 +28,9 @@ record SeekRequest(
     private static final String TOPIC = "topic";
     private static final String PARTITIONS = "partitions";
     private static final String PARTITION = "partition";
+    private static final String SHARE = "share";
     private static final String DRY_RUN = "dryRun";
-    static final Set<String> FIELDS = Set.of(TO, TO_GROUP, TOPICS, PARTITIONS, DRY_RUN);
+    static final Set<String> FIELDS = Set.of(TO, TO_GROUP, TOPICS, PARTITIONS, SHARE, DRY_RUN);
 
     /**
      * Parses the body of a request.
@@ -38,16 +41,19 @@ record SeekRequest(
         body.fieldNames().forEachRemaining(field -> require(FIELDS.contains(field)));
         JsonNode to = body.path(TO);
         JsonNode toGroup = body.path(TO_GROUP);
+        JsonNode share = body.path(SHARE);
         JsonNode dryRun = body.path(DRY_RUN);
         require(to.isMissingNode() != toGroup.isMissingNode());
         require(to.isMissingNode() || to.isTextual() || to.isIntegralNumber());
         require(toGroup.isMissingNode() || toGroup.isTextual());
+        require(share.isMissingNode() || share.isBoolean());
         require(dryRun.isMissingNode() || dryRun.isBoolean());
         return new SeekRequest(
                 to.isMissingNode() ? null : position(to.asText()),
                 toGroup.isMissingNode() ? null : toGroup.asText(),
                 topics(body.path(TOPICS)),
                 partitions(body.path(PARTITIONS)),
+                share.asBoolean(),
                 dryRun.asBoolean());
     }
 
@@ -93,7 +99,8 @@ record SeekRequest(
             throw new IllegalArgumentException(
                     "The body must contain the new position: {\"to\":\"start\"}, {\"to\":\"end\"}, {\"to\":1200},"
                             + " {\"to\":\"@TIMESTAMP\"} or {\"toGroup\":\"billing\"}. Optional:"
-                            + " \"topics\":[\"orders\"], \"partitions\":[{\"topic\":\"orders\",\"partition\":0}] and \"dryRun\":true.");
+                            + " \"topics\":[\"orders\"], \"partitions\":[{\"topic\":\"orders\",\"partition\":0}],"
+                            + " \"share\":true and \"dryRun\":true.");
         }
     }
 

@@ -4,8 +4,10 @@ import barnabas.access.Permissions;
 import barnabas.management.http.Visitor;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Removes the topics that a visitor may not describe from a consumer group. */
+/** Removes the topics that a visitor may not describe from a group. */
 final class VisibleGroup {
+    private static final String HIDDEN_CAUSE = "the cause needs DESCRIBE on the dead-letter topic";
+
     private VisibleGroup() {}
 
     static GroupViews.Group of(Visitor visitor, GroupViews.Group group) {
@@ -25,7 +27,22 @@ final class VisibleGroup {
                         ? group.rebalances()
                         : group.rebalances().stream()
                                 .map(VisibleGroup::withoutReason)
-                                .toList());
+                                .toList(),
+                group.share() == null ? null : of(visitor, group.share()));
+    }
+
+    private static GroupViews.Share of(Visitor visitor, GroupViews.Share share) {
+        String deadLetterTopic = share.deadLetterTopic();
+        boolean hidden = deadLetterTopic != null && !visitor.mayDescribe(ResourceType.TOPIC, deadLetterTopic);
+        return new GroupViews.Share(
+                hidden ? null : deadLetterTopic,
+                share.partitions().stream()
+                        .filter(partition -> visitor.mayDescribe(ResourceType.TOPIC, partition.topic()))
+                        // The cause names the dead-letter topic.
+                        .map(partition -> hidden && partition.deadLettersBlocked() != null
+                                ? partition.blockedBecause(HIDDEN_CAUSE)
+                                : partition)
+                        .toList());
     }
 
     private static GroupViews.GroupMember of(Visitor visitor, GroupViews.GroupMember member) {

@@ -126,7 +126,7 @@ final class LoadReader {
 
     private LoadViews.GroupLoad group(GroupView group) {
         return new LoadViews.GroupLoad(
-                group.id(), group.state(), group.description().members().size(), groups.lagRecords(group.offsets()));
+                group.id(), group.state(), group.description().members().size(), groups.lagRecords(group));
     }
 
     private static long lag(LoadViews.GroupLoad group) {

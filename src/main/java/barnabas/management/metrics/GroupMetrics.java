@@ -1,5 +1,6 @@
 package barnabas.management.metrics;
 
+import barnabas.group.GroupView;
 import barnabas.management.groups.GroupViews;
 import java.util.List;
 
@@ -10,6 +11,15 @@ final class GroupMetrics {
     static void add(Families families, List<GroupViews.Group> groups) {
         families.gauge("barnabas_groups", "Groups that this broker coordinates.", groups.size());
         for (GroupViews.Group group : groups) {
+            if (group.type().equals(GroupView.SHARE)) {
+                families.gauge(
+                        "barnabas_share_members",
+                        "Members of a share group.",
+                        group.members().size(),
+                        "group",
+                        group.name());
+                continue;
+            }
             families.gauge(
                     "kafka_consumergroup_members",
                     "Members of a group.",

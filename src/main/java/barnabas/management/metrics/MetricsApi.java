@@ -12,11 +12,13 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.log.FlushCounters;
 import barnabas.management.groups.GroupViews;
 import barnabas.management.groups.GroupsReader;
+import barnabas.management.groups.SharesReader;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Subject;
 import barnabas.metadata.TopicImage;
@@ -31,6 +33,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -44,7 +47,10 @@ public final class MetricsApi implements Subject {
     private final DiskMetrics disk;
     private final TransactionMetrics transactions;
     private final TransactionCoordinators coordinators;
+    private final GroupCoordinators groupCoordinators;
     private final GroupsReader groups;
+    private final SharesReader sharesReader;
+    private final ShareMetrics shares;
     private final Executor rendering;
 
     /**
@@ -58,6 +64,8 @@ public final class MetricsApi implements Subject {
             ReplicaDirectory replicas,
             GroupCoordinators groupCoordinators,
             TransactionCoordinators coordinators,
+            ShareLeaders shareLeaders,
+            QueueUsage queueUsage,
             Meters meters,
             FlushCounters flushes,
             ToIntFunction<TopicImage> minInSync,
@@ -71,6 +79,9 @@ public final class MetricsApi implements Subject {
                 new TransactionMetrics(replicas, meters.transactions(), transactionTimeoutMax, System::nanoTime);
         this.coordinators = coordinators;
         this.groups = new GroupsReader(groupCoordinators, view.metadata(), replicas);
+        this.groupCoordinators = groupCoordinators;
+        this.sharesReader = new SharesReader(shareLeaders, view.metadata(), rendering);
+        this.shares = new ShareMetrics(queueUsage, meters.queues());
         this.rendering = rendering;
     }
 
@@ -90,10 +101,16 @@ public final class MetricsApi implements Subject {
                 get(segment("metrics"), requiresOnCluster(DESCRIBE, request -> completeWithFuture(scrape(request)))));
     }
 
+    /** The groups of this broker, and the partitions of the share groups among them. */
+    private record Coordinated(List<GroupViews.Group> groups, Map<String, GroupViews.Share> shares) {}
+
     private CompletionStage<HttpResponse> scrape(HttpRequest request) {
         String accept =
                 request.getHeader("Accept").map(header -> header.value()).orElse("");
-        return groups.all(rendering)
+        return groupCoordinators
+                .views()
+                .thenCompose(views -> groups.withLags(views.groups(), rendering)
+                        .thenCombine(sharesReader.all(views.groups()), Coordinated::new))
                 .thenCombineAsync(coordinators.open(), (all, open) -> response(writer(accept), all, open), rendering);
     }
 
@@ -104,12 +121,13 @@ public final class MetricsApi implements Subject {
     }
 
     private HttpResponse response(
-            ExpositionFormatWriter writer, List<GroupViews.Group> all, List<TransactionView> openTransactions) {
+            ExpositionFormatWriter writer, Coordinated all, List<TransactionView> openTransactions) {
         Families families = new Families();
         cluster.add(families);
         traffic.add(families);
         disk.add(families);
-        GroupMetrics.add(families, all);
+        GroupMetrics.add(families, all.groups());
+        shares.add(families, all.shares());
         transactions.add(families, openTransactions);
         families.add(Loaded.JVM.scrape());
         ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -139,9 +139,14 @@ class ShareRequestsTest {
 
     private static ShareStatus statusFor(long start, int problemLength) {
         return start == 0
-                ? new ShareStatus(1, 2, -1, null, null)
+                ? new ShareStatus(1, 2, -1, null, null, null)
                 : new ShareStatus(
-                        1, 2, 3, new ShareStatus.Records(start, 5, 6, 7, 8, 9, 10), "p".repeat(problemLength));
+                        1,
+                        2,
+                        3,
+                        new ShareStatus.Records(start, 5, 6, 7, 8, 9, 10),
+                        "f".repeat(problemLength),
+                        "b".repeat(problemLength));
     }
 
     private static ByteBuffer bytes(int count) {
@@ -227,7 +232,7 @@ class ShareRequestsTest {
             boolean isRemote = number < 200;
             leads(isRemote ? 2 : 1, number);
             starts.put(new TopicIdPartition(JOBS, number), (long) number);
-            expected.put(new TopicIdPartition(JOBS, number), statusFor(number, isRemote ? 1000 : 5000));
+            expected.put(new TopicIdPartition(JOBS, number), statusFor(number, isRemote ? 500 : 5000));
         }
         starts.put(new TopicIdPartition(JOBS, 210), 0L);
         starts.put(new TopicIdPartition(new Uuid(9, 9), 0), 0L);

@@ -6,6 +6,7 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.StoredEvent;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EventLinesTest {
@@ -23,6 +24,19 @@ class EventLinesTest {
                 .isEqualTo("1970-01-01 00:00:01.000  broker 1  orders-3: leads in epoch 5, after 12 ms:"
                         + " broker 2, the former leader, does not answer (before=2)\n");
         assertThat(lines.lineWithoutSubject(new StoredEvent(17, 1, elected))).doesNotContain("orders-3");
+    }
+
+    @Test
+    void anEventOfASharePartitionAlwaysNamesItsGroupAndItsPartition() {
+        StoredEvent full = new StoredEvent(
+                1,
+                1,
+                Event.of(EventKind.SHARE_PARTITION_FULL, 0, "too many")
+                        .at("mails", 3)
+                        .ofGroup("mailers"));
+
+        assertThat(List.of(lines.line(full), lines.lineWithoutSubject(full)))
+                .allMatch(line -> line.endsWith("group mailers in mails-3: takes in no more records: too many\n"));
     }
 
     @Test

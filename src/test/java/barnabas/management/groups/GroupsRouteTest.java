@@ -76,7 +76,8 @@ class GroupsRouteTest {
             "uniform",
             List.of(new GroupMember("m-1", null, "client", "/127.0.0.1", List.of("orders-0"))),
             List.of(new GroupOffset("orders", 0, 7, "", null, null, null)),
-            List.of());
+            List.of(),
+            null);
 
     private TestNode node;
     private ManagementServer server;
@@ -291,8 +292,10 @@ class GroupsRouteTest {
         List<Runnable> blocking = new CopyOnWriteArrayList<>();
         GroupsReader reader = new GroupsReader(node.coordinators, node.metadata, node.replicas);
 
-        CompletableFuture<List<GroupViews.Group>> all =
-                reader.all(blocking::add).toCompletableFuture();
+        CompletableFuture<List<GroupViews.Group>> all = node.coordinators
+                .views()
+                .thenCompose(views -> reader.withLags(views.groups(), blocking::add))
+                .toCompletableFuture();
 
         Awaitility.await("the coordinator has responded").until(() -> !blocking.isEmpty());
         assertThat(all).isNotDone();
@@ -328,6 +331,16 @@ class GroupsRouteTest {
                         List.of(new GroupSummary(FOREIGN, "consumer", "Stable", 1)), true, FOREIGN)),
                 true);
         wire.verifySerialization(new GroupsResponder.Described(Errors.NONE, DESCRIBED), true);
+        GroupViews.SharePartition open = new GroupViews.SharePartition(
+                "orders", "id", 0, 1L, 2L, 3L, 4.5, new GroupViews.ShareRecords(1, 2, 3, 4, 5, 6), "full", null);
+        wire.verifySerialization(
+                new GroupsResponder.Described(
+                        Errors.NONE, DESCRIBED.with(new GroupViews.Share("dlq.orders", List.of(open)))),
+                true);
+        wire.verifySerialization(
+                new GroupsResponder.ResetShares(
+                        "a", List.of(new GroupsResponder.Position("orders", 0, 7)), node.system.deadLetters()),
+                true);
         wire.verifySerialization(new GroupsResponder.Described(Errors.NOT_COORDINATOR, null), true);
         wire.verifySerialization(
                 new GroupsResponder.Locate(

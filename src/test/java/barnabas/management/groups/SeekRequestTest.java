@@ -25,7 +25,7 @@ class SeekRequestTest {
         assertThat(parse("{\"to\":\"@1769860800000\"}").to())
                 .isEqualTo(new StartPosition.AtTimestamp(1_769_860_800_000L));
         assertThat(parse("{\"toGroup\":\"billing\",\"dryRun\":true}"))
-                .isEqualTo(new SeekRequest(null, "billing", Set.of(), Set.of(), true));
+                .isEqualTo(new SeekRequest(null, "billing", Set.of(), Set.of(), false, true));
     }
 
     @Test

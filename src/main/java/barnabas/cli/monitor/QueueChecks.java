@@ -1,0 +1,88 @@
+package barnabas.cli.monitor;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.ManagementAddress;
+import barnabas.cli.common.QueueState;
+import barnabas.events.Event;
+import barnabas.events.EventKind;
+import barnabas.events.Printable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.common.GroupType;
+
+/** The checks of {@code barnabas doctor} for share groups. A cluster without them gets no line. */
+record QueueChecks(ManagementAddress management, DoctorReport findings) {
+    /** Each takes a request. */
+    private static final int GROUPS_MAX = 200;
+
+    /** The list waits for all brokers, and the doctor has reported those that cannot be reached. */
+    private static final int LIST_MAX_MS = 5000;
+
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    void run(Admin admin) throws InterruptedException {
+        try {
+            List<String> groups =
+                    admin.listGroups(new ListGroupsOptions().timeoutMs(LIST_MAX_MS)).valid().get().stream()
+                            .filter(group -> group.type().orElse(null) == GroupType.SHARE)
+                            .map(GroupListing::groupId)
+                            .sorted()
+                            .toList();
+            if (!groups.isEmpty()) {
+                checkGroups(groups);
+                checkExpired();
+            }
+        } catch (ExecutionException | CommandFailure unavailable) {
+            findings.addUnchecked("queues", ErrorMessages.sentence(unavailable));
+        }
+    }
+
+    private void checkGroups(List<String> groups) throws InterruptedException {
+        int healthy = 0;
+        for (String group : groups.subList(0, Math.min(groups.size(), GROUPS_MAX))) {
+            QueueState queue = QueueState.read(management, group);
+            if (queue == null) {
+                findings.addUnchecked(name(group), "the management port does not know this group");
+                continue;
+            }
+            List<StuckQueue.Obstacle> obstacles = StuckQueue.summaries(queue);
+            obstacles.forEach(obstacle -> findings.addProblem(name(group), obstacle.found(), obstacle.advice()));
+            healthy += obstacles.isEmpty() ? 1 : 0;
+        }
+        if (healthy > 0) {
+            findings.addOk("queues", "nothing holds up " + healthy + " of " + groups.size() + " share groups");
+        }
+        if (groups.size() > GROUPS_MAX) {
+            findings.addUnchecked(
+                    "queues", "the " + (groups.size() - GROUPS_MAX) + " share groups after the first " + GROUPS_MAX);
+        }
+    }
+
+    /** Lost records leave no trace in the state of a group, so only the events show them (rule Q20). */
+    private void checkExpired() throws InterruptedException {
+        Map<String, Event> latest = new TreeMap<>();
+        new EventQuery()
+                .with("kind", EventKind.SHARE_RECORDS_EXPIRED.label())
+                .with("since", Instant.now().minus(RECENT))
+                .ask(management)
+                .events()
+                .forEach(stored -> latest.put(String.valueOf(stored.event().group()), stored.event()));
+        latest.forEach((group, event) -> findings.addProblem(
+                name(group),
+                Printable.of("it has lost records within the last hour, last in " + event.topic() + "-"
+                        + event.partition() + ": " + event.cause()),
+                "raise the retention of the topic, or add consumers; `barnabas why --group` shows all losses"));
+    }
+
+    private static String name(String group) {
+        return "queue " + Printable.of(group);
+    }
+}

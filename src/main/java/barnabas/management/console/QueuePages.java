@@ -1,0 +1,69 @@
+package barnabas.management.console;
+
+import akka.http.javadsl.model.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What the console has for share groups only: notices on their problems, and the form that sends dead letters back. */
+record QueuePages(Api api, Pages pages) {
+    private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,8}");
+
+    /**
+     * Shows how many dead letters would be sent back, or sends them (rule Q31).
+     *
+     * @param form {@code max} may limit their number. {@code step} is {@code redeliver} once the user has seen it
+     */
+    CompletionStage<HttpResponse> redeliver(String group, Map<String, String> form) {
+        boolean dryRun = !form.getOrDefault("step", "").equals("redeliver");
+        String max = form.getOrDefault("max", "").strip();
+        if (!max.isEmpty() && !COUNT.matcher(max).matches()) {
+            return pages.failure(400, "max=" + max + ": it must be a whole number from 1 on, or empty.");
+        }
+        Map<String, Object> request =
+                max.isEmpty() ? Map.of("dryRun", dryRun) : Map.of("dryRun", dryRun, "max", Integer.parseInt(max));
+        return api.post(Api.uri(List.of("groups", group, "redeliver"), Map.of()), request)
+                .thenCompose(answer -> answer.isOk()
+                        ? pages.page(
+                                "redeliver",
+                                Map.of("group", group, "dryRun", dryRun, "max", max, "result", answer.body()))
+                        : pages.failure(answer));
+    }
+
+    /** The partitions in a response of {@code /api/groups/GROUP}. Empty for other kinds of groups. */
+    static List<? extends Map<?, ?>> partitions(Map<String, Object> group) {
+        return group.get("share") instanceof Map<?, ?> share && share.get("partitions") instanceof List<?> all
+                ? all.stream().map(each -> (Map<?, ?>) each).toList()
+                : List.of();
+    }
+
+    /** One notice for each kind of problem, because a missing topic blocks all partitions alike. */
+    static List<Map<String, Object>> problems(Map<String, Object> group) {
+        return Stream.concat(
+                        notice(group, "deadLettersBlocked", "bad", "dead letters cannot be written"),
+                        notice(group, "full", "warn", "no further records are taken in"))
+                .toList();
+    }
+
+    private static Stream<Map<String, Object>> notice(
+            Map<String, Object> group, String field, String tone, String what) {
+        List<? extends Map<?, ?>> affected = partitions(group).stream()
+                .filter(each -> each.get(field) != null)
+                .toList();
+        return affected.stream()
+                .limit(1)
+                .map(first -> Map.of(
+                        "tone",
+                        tone,
+                        "what",
+                        what,
+                        "partition",
+                        first.get("topic") + "-" + first.get("partition"),
+                        "more",
+                        affected.size() - 1,
+                        "cause",
+                        String.valueOf(first.get(field))));
+    }
+}
