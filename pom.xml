@@ -1040,6 +1040,26 @@
                   </target>
                 </configuration>
               </execution>
+              <execution>
+                <!-- The oldest share consumer, and the first broker with dead letters. -->
+                <id>other-kafka-versions</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="${maven.home}/bin/mvn" failonerror="true">
+                      <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package -Dkafka.version=4.2.2"/>
+                      <arg value="-Dkafka-tools=${project.build.directory}/kafka-4.2.2"/>
+                    </exec>
+                    <exec executable="${maven.home}/bin/mvn" failonerror="true">
+                      <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package -Dkafka.version=4.4.0"/>
+                      <arg value="-Dkafka-tools=${project.build.directory}/kafka-4.4.0"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

@@ -27,6 +27,19 @@ public final class KafkaTools {
         Assumptions.assumeTrue(Files.isDirectory(TOOLS), "no Kafka tools in " + TOOLS + ": run mvn verify");
     }
 
+    /** The folder with the broker, the tools and the clients of the build's version. Skips the test if it is missing. */
+    public static Path jars() {
+        areThere();
+        return TOOLS;
+    }
+
+    /** The same for one of the versions of the execution {@code other-kafka-versions} in {@code pom.xml}. */
+    public static Path jars(String version) {
+        Path jars = TOOLS.resolveSibling("kafka-" + version);
+        Assumptions.assumeTrue(Files.isDirectory(jars), "no Kafka in " + jars + ": run mvn verify -Pfull");
+        return jars;
+    }
+
     /**
      * Runs a tool, which must succeed, and returns its output.
      *
@@ -43,8 +56,13 @@ public final class KafkaTools {
 
     /** Starts a process for many tools. */
     public static ToolSession session() throws Exception {
+        return session(TOOLS);
+    }
+
+    /** The same with the tools of these jars. It can also run programs of the tests that use nothing else. */
+    public static ToolSession session(Path jars) throws Exception {
         return new ToolSession(new ProcessBuilder(command(
-                        TOOLS + "/*" + File.pathSeparator + classes(ToolRunner.class), ToolRunner.class.getName()))
+                        jars + "/*" + File.pathSeparator + classes(ToolRunner.class), ToolRunner.class.getName()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start());
     }

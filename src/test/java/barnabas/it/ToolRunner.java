@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.apache.kafka.common.utils.Exit;
 
 /**
  * The program of a {@link ToolSession}: runs Kafka's tools one after the other, each as if it had its own process. It
@@ -63,12 +63,29 @@ final class ToolRunner {
         System.setIn(InputStream.nullInputStream());
         System.setOut(console);
         System.setErr(console);
-        Exit.setExitProcedure((code, message) -> {
-            throw printed.end(code);
-        });
+        catchExits(printed);
         for (String[] command = next(commands); command.length > 0; command = next(commands)) {
             run(command);
             printed.moveTo(results);
+        }
+    }
+
+    private static void catchExits(Printed printed) throws ReflectiveOperationException {
+        Class<?> exit = exitClass();
+        Class<?> procedure = Class.forName(exit.getName() + "$Procedure");
+        Object ending = Proxy.newProxyInstance(
+                exit.getClassLoader(), new Class<?>[] {procedure}, (proxy, method, arguments) -> {
+                    throw printed.end((int) arguments[0]);
+                });
+        exit.getMethod("setExitProcedure", procedure).invoke(null, ending);
+    }
+
+    /** Kafka 4.4 has moved the class. */
+    private static Class<?> exitClass() throws ClassNotFoundException {
+        try {
+            return Class.forName("org.apache.kafka.common.utils.Exit");
+        } catch (ClassNotFoundException moved) {
+            return Class.forName("org.apache.kafka.common.utils.internals.Exit");
         }
     }
 

@@ -7,6 +7,7 @@ import barnabas.it.Clients;
 import barnabas.it.Signals;
 import barnabas.it.disk.FlushLogView;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -92,6 +93,11 @@ public final class Cluster implements AutoCloseable {
      */
     public static Cluster kafka(int count, String heap, Map<String, String> settings) throws Exception {
         return new Cluster(KafkaNode.cluster(count, heap, settings, null), null, true, null);
+    }
+
+    /** One Apache Kafka node of the version of these jars, not started yet. */
+    public static Cluster kafka(Path jars, Map<String, String> settings) throws Exception {
+        return new Cluster(KafkaNode.cluster(jars, 1, SMALL, settings, null), null, true, null);
     }
 
     /** Apache Kafka nodes as above. They and their clients encrypt all connections, and need certificates. */

@@ -27,13 +27,15 @@ final class KafkaNode implements Node {
     private final int id;
     private final int port;
     private final Path folder;
+    private final Path jars;
     private final String heap;
     private Process process;
 
-    private KafkaNode(int id, int port, Path folder, String heap) {
+    private KafkaNode(int id, int port, Path folder, Path jars, String heap) {
         this.id = id;
         this.port = port;
         this.folder = folder;
+        this.jars = jars;
         this.heap = heap;
     }
 
@@ -57,6 +59,12 @@ final class KafkaNode implements Node {
      */
     static List<KafkaNode> cluster(int count, String heap, Map<String, String> settings, ClusterTls tls)
             throws IOException, InterruptedException {
+        return cluster(LIBRARY, count, heap, settings, tls);
+    }
+
+    /** The same with the jars of any version. */
+    static List<KafkaNode> cluster(Path jars, int count, String heap, Map<String, String> settings, ClusterTls tls)
+            throws IOException, InterruptedException {
         List<Integer> ports = FreePorts.take(2 * count);
         List<String> voters = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -64,7 +72,7 @@ final class KafkaNode implements Node {
         }
         List<KafkaNode> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            KafkaNode node = new KafkaNode(i + 1, ports.get(2 * i), Files.createTempDirectory("kafka-it-"), heap);
+            KafkaNode node = new KafkaNode(i + 1, ports.get(2 * i), Files.createTempDirectory("kafka-it-"), jars, heap);
             Map<String, String> own = new TreeMap<>(settings);
             if (tls != null) {
                 own.putAll(tls.kafka(node.id));
@@ -107,7 +115,7 @@ final class KafkaNode implements Node {
         List<String> command = new ArrayList<>(List.of("java"));
         command.addAll(List.of(options.split(" ")));
         command.addAll(List.of("-XX:+UseG1GC", "-cp"));
-        command.add(LIBRARY.toAbsolutePath() + "/*");
+        command.add(jars.toAbsolutePath() + "/*");
         command.addAll(List.of(main));
         process = new ProcessBuilder(command)
                 .directory(folder.toFile())

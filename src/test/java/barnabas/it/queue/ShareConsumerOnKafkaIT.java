@@ -1,0 +1,29 @@
+package barnabas.it.queue;
+
+import barnabas.it.KafkaTools;
+import barnabas.it.cluster.Cluster;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/** Kafka's share consumer with Apache Kafka, which shows that the tests expect the right things. */
+@Tag("kafka")
+class ShareConsumerOnKafkaIT extends ShareAdminContract {
+    @AutoClose
+    private static Cluster kafka;
+
+    @BeforeAll
+    static void startKafka() throws Exception {
+        kafka = ShareBrokers.kafka(KafkaTools.jars());
+    }
+
+    @Override
+    protected String bootstrap() {
+        return kafka.bootstrap();
+    }
+
+    @Override
+    protected boolean isKafka() {
+        return true;
+    }
+}

@@ -1,0 +1,29 @@
+package barnabas.it.queue;
+
+import barnabas.it.KafkaTools;
+import barnabas.it.cluster.Cluster;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/** The tools for share groups with Apache Kafka. */
+@Tag("kafka")
+class ShareToolsOnKafkaIT extends ShareToolsContract {
+    @AutoClose
+    private static Cluster kafka;
+
+    @BeforeAll
+    static void startKafka() throws Exception {
+        kafka = ShareBrokers.kafka(KafkaTools.jars());
+    }
+
+    @Override
+    protected String bootstrap() {
+        return kafka.bootstrap();
+    }
+
+    @Override
+    protected boolean isKafka() {
+        return true;
+    }
+}
