@@ -33,7 +33,7 @@ class SpringKafkaIT {
     }
 
     /** Each fiftieth order fails at first, and each fifth of those always. */
-    private static String result(int order) {
+    static String result(int order) {
         if (order % 250 == 0) {
             return order + " dead";
         }
