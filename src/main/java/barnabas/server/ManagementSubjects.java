@@ -14,6 +14,7 @@ import barnabas.events.EventFilter;
 import barnabas.events.EventLog;
 import barnabas.log.FlushCounters;
 import barnabas.management.cluster.ClusterApi;
+import barnabas.management.deadletters.DeadLettersApi;
 import barnabas.management.events.EventsApi;
 import barnabas.management.groups.GroupsApi;
 import barnabas.management.http.Subject;
@@ -77,6 +78,7 @@ public record ManagementSubjects(
                 new TopicsApi(cluster, replicas, controller, transfers),
                 new MessagesApi(cluster, replicas, gate, meters, system, blocking),
                 new GroupsApi(cluster, groups, replicas, shareLeaders, blocking),
+                new DeadLettersApi(cluster, shareLeaders, blocking),
                 new TransactionsApi(cluster, transactions, replicas),
                 new EventsApi(cluster, events, system, blocking),
                 new LoadApi(cluster, groups, replicas, meters, status::clockDoubt, blocking),

@@ -10,12 +10,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Leaders of share partitions that report what the test has set, for any group. */
 public final class FakeShareLeaders implements ShareLeaders {
     /** The leaders of other partitions do not answer. */
     public final Map<TopicIdPartition, ShareStatus> statuses = new ConcurrentHashMap<>();
+
+    public volatile Function<List<Long>, CompletionStage<Redelivered>> onRedeliver =
+            offsets -> CompletableFuture.completedFuture(Redelivered.refused(Errors.NOT_LEADER_OR_FOLLOWER));
 
     @Override
     public CompletionStage<Void> drop(String group, Set<TopicIdPartition> partitions) {
@@ -30,6 +34,6 @@ public final class FakeShareLeaders implements ShareLeaders {
 
     @Override
     public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
-        return CompletableFuture.completedFuture(Redelivered.refused(Errors.NOT_LEADER_OR_FOLLOWER));
+        return onRedeliver.apply(offsets);
     }
 }

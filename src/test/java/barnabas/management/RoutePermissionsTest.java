@@ -160,6 +160,7 @@ class RoutePermissionsTest {
                 "GET, /api/groups/a, DESCRIBE on GROUP 'a'",
                 "DELETE, /api/groups/a, DELETE on GROUP 'a'",
                 "POST, /api/groups/a/offsets, READ on GROUP 'a'",
+                "POST, /api/groups/a/redeliver, READ on GROUP 'a'",
                 "GET, /api/transactions/a, DESCRIBE on TRANSACTIONAL_ID 'a'",
                 "POST, /api/transactions/a/abort, WRITE on TRANSACTIONAL_ID 'a'",
                 "GET, /api/cluster/voters, DESCRIBE on the cluster",

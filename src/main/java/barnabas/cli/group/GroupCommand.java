@@ -19,6 +19,7 @@ public final class GroupCommand extends CommandFamily {
                         new GroupLagCommand(terminal),
                         new GroupConfigCommand(terminal),
                         new GroupSeekCommand(terminal),
+                        new GroupRedeliverCommand(terminal),
                         new GroupDeleteCommand(terminal));
     }
 }

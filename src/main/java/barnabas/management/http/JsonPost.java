@@ -9,6 +9,7 @@ import akka.http.javadsl.server.Route;
 import akka.http.javadsl.unmarshalling.Unmarshaller;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -46,7 +47,12 @@ public final class JsonPost extends AllDirectives {
 
     private static CompletionStage<HttpResponse> answer(
             JsonBody body, Function<JsonNode, CompletionStage<HttpResponse>> answer) {
-        return answer.apply(body.value())
+        return CompletableFuture.completedFuture(body.value())
+                .thenCompose(answer)
+                // A misspelt field may be the reason for a refusal.
+                .exceptionallyCompose(failure -> failure.getCause() instanceof Refusal refusal
+                        ? CompletableFuture.completedFuture(refusal.response())
+                        : CompletableFuture.failedFuture(failure))
                 .thenApply(response ->
                         body.ignored().isEmpty() ? response : Json.with(response, "ignored", body.ignored()));
     }

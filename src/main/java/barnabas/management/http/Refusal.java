@@ -1,5 +1,6 @@
 package barnabas.management.http;
 
+import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Directives;
@@ -11,9 +12,7 @@ public final class Refusal extends RuntimeException {
 
     /** Sends the response, whether a route throws the exception or a future of the route fails with it. */
     static final ExceptionHandler HANDLER = ExceptionHandler.newBuilder()
-            .match(
-                    Refusal.class,
-                    refusal -> Directives.complete(Json.failure(refusal.status, String.valueOf(refusal.getMessage()))))
+            .match(Refusal.class, refusal -> Directives.complete(refusal.response()))
             .build();
 
     private final transient StatusCode status;
@@ -25,5 +24,9 @@ public final class Refusal extends RuntimeException {
 
     public static Refusal badRequest(String sentence) {
         return new Refusal(StatusCodes.BAD_REQUEST, sentence);
+    }
+
+    HttpResponse response() {
+        return Json.failure(status, String.valueOf(getMessage()));
     }
 }

@@ -1,0 +1,148 @@
+package barnabas.management.deadletters;
+
+import static akka.http.javadsl.server.PathMatchers.segment;
+import static barnabas.management.http.Endpoint.api;
+import static barnabas.management.http.Endpoint.post;
+import static barnabas.management.http.Guarded.requires;
+import static org.apache.kafka.common.acl.AclOperation.READ;
+import static org.apache.kafka.common.resource.ResourceType.GROUP;
+import static org.apache.kafka.common.resource.ResourceType.TOPIC;
+
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.server.Route;
+import barnabas.broker.ClusterView;
+import barnabas.broker.queue.ShareLeaders;
+import barnabas.config.ShareRows;
+import barnabas.management.deadletters.DeadLetterViews.SentBack;
+import barnabas.management.groups.GroupPositions;
+import barnabas.management.groups.GroupResponders;
+import barnabas.management.http.Endpoint;
+import barnabas.management.http.Json;
+import barnabas.management.http.JsonPost;
+import barnabas.management.http.Refusal;
+import barnabas.management.http.Subject;
+import barnabas.management.http.Visitor;
+import barnabas.management.messages.TopicRecords;
+import barnabas.metadata.TopicImage;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/**
+ * {@code POST /api/groups/GROUP/redeliver} sends the dead letters of a share group back to it (rule Q31). The visitor
+ * needs READ on the group, on the dead-letter topic and on the topics of the records (rule Q37).
+ */
+public final class DeadLettersApi implements Subject {
+    /** The type of a share group in the views. */
+    static final String SHARE = "share";
+
+    /** The most requests at once. Each has a megabyte of batches in memory, and decompresses them. */
+    private static final int RUNNING_MAX = 4;
+
+    private final ClusterLetters.Parts parts;
+
+    /** The groups of the requests that are under way. Two requests for one group would send the same letters. */
+    private final Set<String> running = new HashSet<>();
+
+    /** The threads of {@code blocking} may decompress records. */
+    public DeadLettersApi(ClusterView cluster, ShareLeaders leaders, Executor blocking) {
+        this.parts = new ClusterLetters.Parts(
+                cluster,
+                new TopicRecords(cluster),
+                new GroupResponders(cluster),
+                new GroupPositions(cluster),
+                leaders,
+                blocking);
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(post(
+                api("groups").slash(segment()).slash("redeliver"),
+                name -> requires(READ, GROUP, name, request -> redeliver(request, name))));
+    }
+
+    private Route redeliver(HttpRequest request, String group) {
+        return new JsonPost("max", "dryRun").route(request, body -> {
+            JsonNode max = body.path("max");
+            JsonNode dryRun = body.path("dryRun");
+            if (!body.isObject()
+                    || !(max.isMissingNode() || (max.isIntegralNumber() && max.canConvertToLong() && max.asLong() > 0))
+                    || !(dryRun.isMissingNode() || dryRun.isBoolean())) {
+                return Json.refuse(
+                        StatusCodes.BAD_REQUEST,
+                        "Expected {} or a body like {\"max\":100,\"dryRun\":true}. max is a whole number from 1 on.");
+            }
+            return redeliver(request, group, max.asLong(Long.MAX_VALUE), dryRun.asBoolean())
+                    .thenApply(Json::ok);
+        });
+    }
+
+    private CompletionStage<SentBack> redeliver(HttpRequest request, String group, long max, boolean dryRun) {
+        String name = deadLetterTopic(request, group);
+        begin(group);
+        return CompletableFuture.completedFuture(group)
+                .thenCompose(parts.positions()::describe)
+                .thenCompose(found -> {
+                    if (found.filter(each -> each.type().equals(SHARE)).isEmpty()) {
+                        throw new Refusal(StatusCodes.NOT_FOUND, "There is no share group '" + group + "'.");
+                    }
+                    if (name.isEmpty()) {
+                        throw new Refusal(
+                                StatusCodes.NOT_FOUND,
+                                "Group '" + group + "' has no dead-letter topic. Set its "
+                                        + ShareRows.DEAD_LETTER_TOPIC.groupName() + ".");
+                    }
+                    TopicImage topic = parts.cluster().image().topic(name);
+                    if (topic == null) {
+                        throw new Refusal(
+                                StatusCodes.NOT_FOUND, "The dead-letter topic '" + name + "' does not exist.");
+                    }
+                    ClusterLetters letters = new ClusterLetters(
+                            parts, group, topic, dryRun, source -> Visitor.require(request, READ, TOPIC, source));
+                    return letters.spans()
+                            .thenCompose(new Redelivery(letters, max, System::nanoTime, parts.blocking())::run);
+                })
+                .whenComplete((result, failure) -> end(group));
+    }
+
+    /** The name that the group's settings have, or an empty one. Throws if the visitor may not read that topic. */
+    private String deadLetterTopic(HttpRequest request, String group) {
+        String name = Objects.requireNonNullElse(
+                ShareRows.DEAD_LETTER_TOPIC.ofGroup(parts.cluster().image().groupConfigs(group)), "");
+        try {
+            if (!name.isEmpty()) {
+                Visitor.require(request, READ, TOPIC, name);
+            }
+            return name;
+        } catch (Refusal refusal) {
+            throw Visitor.of(request).mayDescribe(TOPIC, name)
+                    ? refusal
+                    : new Refusal(
+                            StatusCodes.FORBIDDEN,
+                            "This needs an ACL for READ on the dead-letter topic of '" + group + "'.");
+        }
+    }
+
+    private synchronized void begin(String group) {
+        if (running.size() >= RUNNING_MAX) {
+            throw new Refusal(
+                    StatusCodes.TOO_MANY_REQUESTS,
+                    "Too many requests send dead letters back. Limit: " + RUNNING_MAX + ". Try again.");
+        }
+        if (!running.add(group)) {
+            throw new Refusal(
+                    StatusCodes.CONFLICT, "Another request sends the dead letters of '" + group + "' back. Try again.");
+        }
+    }
+
+    private synchronized void end(String group) {
+        running.remove(group);
+    }
+}
