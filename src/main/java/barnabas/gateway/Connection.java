@@ -93,6 +93,9 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     private boolean outputClosed;
     /** The newest request, if its handler wants to know when another one follows ({@link Reply#onNext}). */
     private @Nullable PendingRequest waiting;
+
+    private Runnable onClose = () -> {};
+
     /** The thread that is running this actor. Responses given on it need no message. */
     private @Nullable Thread actorThread;
 
@@ -127,6 +130,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         shared.requests().requestEnded(requestBytes);
         responses.dropWaiting();
         shared.responses().release(responses.heldBytes());
+        onClose.run();
     }
 
     @Override
@@ -458,6 +462,11 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     @Override
     public void execute(Runnable step) {
         getSelf().tell(new Step(step), ActorRef.noSender());
+    }
+
+    @Override
+    public void onClose(Runnable closed) {
+        onClose = closed;
     }
 
     @Override

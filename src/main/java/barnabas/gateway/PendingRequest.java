@@ -37,6 +37,9 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
         /** {@code pending} wants to know when the client sends another request. Called while handling. */
         void notifyOnNextRequest(PendingRequest pending);
 
+        /** See {@link Reply#onClose}. */
+        void onClose(Runnable closed);
+
         int recordBytesAvailable();
     }
 
@@ -154,6 +157,11 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
     public void onNext(Runnable answer) {
         onNext = answer;
         owner.notifyOnNextRequest(this);
+    }
+
+    @Override
+    public void onClose(Runnable closed) {
+        owner.onClose(closed);
     }
 
     /** Another request waits for this one's response, or none will follow. Called on the connection's thread. */

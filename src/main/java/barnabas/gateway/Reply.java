@@ -48,6 +48,12 @@ public interface Reply<A extends ApiMessage> {
     void onNext(Runnable answer);
 
     /**
+     * For state that belongs to the connection: {@code closed} runs on its thread when it has ended, AFTER what was given
+     * to {@link #onDisconnect}. Call this while handling a request. It replaces what earlier requests have given.
+     */
+    void onClose(Runnable closed);
+
+    /**
      * The bytes of records that a response should hold at most for now. This sinks to 0 when slow readers leave many
      * responses unread. Then the handler should wait.
      */

@@ -90,6 +90,8 @@ public final class ServedApis {
             range(ApiKeys.CONSUMER_GROUP_DESCRIBE, 0, 1),
             range(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, 1),
             range(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1),
+            range(ApiKeys.SHARE_FETCH, 1, 2),
+            range(ApiKeys.SHARE_ACKNOWLEDGE, 1, 2),
             range(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1),
             range(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, 0, 0),
             range(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, 0),

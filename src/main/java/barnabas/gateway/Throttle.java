@@ -76,7 +76,8 @@ final class Throttle {
 
     /** A response was encoded. */
     void onResponseEncoded(RequestParser.Call call, long bytes) {
-        if (call.api() == ApiKeys.FETCH && !withheld && usage.isLimited(QuotaType.CONSUMER_BYTE_RATE)) {
+        boolean hasRecords = call.api() == ApiKeys.FETCH || call.api() == ApiKeys.SHARE_FETCH;
+        if (hasRecords && !withheld && usage.isLimited(QuotaType.CONSUMER_BYTE_RATE)) {
             add(QuotaType.CONSUMER_BYTE_RATE, call, (double) bytes);
         }
     }

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which batches of one segment belong to aborted transactions. */
-final class AbortedBatches {
+public final class AbortedBatches {
     /** The transactions of each producer by their first offset. They never overlap. */
     private final Map<Long, NavigableMap<Long, AbortedTransaction>> byProducer = new HashMap<>();
 
-    /** @param transactions those that have batches or their marker in the segment. Others do no harm */
-    AbortedBatches(List<AbortedTransaction> transactions) {
+    /** Takes the transactions that have batches or their marker in the segment. Others do no harm. */
+    public AbortedBatches(List<AbortedTransaction> transactions) {
         for (AbortedTransaction aborted : transactions) {
             byProducer
                     .computeIfAbsent(aborted.producerId(), producer -> new TreeMap<>())
@@ -23,7 +23,7 @@ final class AbortedBatches {
     }
 
     /** Whether a data batch belongs to an aborted transaction. */
-    boolean contains(BatchHeader header) {
+    public boolean contains(BatchHeader header) {
         return header.isTransactional() && !header.isControl() && around(header) != null;
     }
 

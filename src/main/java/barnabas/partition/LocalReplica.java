@@ -136,6 +136,7 @@ final class LocalReplica implements Replica {
         return new Snapshot(
                 now.leaderEpoch(),
                 serves(now),
+                now.coversElection(),
                 now.highWatermark(),
                 now.log().startOffset(),
                 now.log().endOffset(),

@@ -25,6 +25,8 @@ public interface Replica {
      * @param leaderEpoch the epoch of the newest leader that this replica has known, itself included; -1 if it has
      *     known none (rule C1)
      * @param leading whether this replica may answer as the leader at this moment (rule T2)
+     * @param coversElection whether this replica leads, and has committed all that its log held at the election. Only
+     *     then does it know the latest offset (rule C2)
      * @param highWatermark everything below this offset is committed, and readers see nothing from there on
      * @param earliestOffset where clients see the log begin
      * @param latestOffset the high watermark that clients see. Between it and the real one, there are only control
@@ -35,6 +37,7 @@ public interface Replica {
     record Snapshot(
             int leaderEpoch,
             boolean leading,
+            boolean coversElection,
             long highWatermark,
             long logStartOffset,
             long logEndOffset,

@@ -4,6 +4,7 @@ import barnabas.model.OpenedShare;
 import barnabas.model.Outcome;
 import barnabas.model.TopicIdPartition;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +133,8 @@ public final class Deliveries {
         OpenPartition open = partitions.open(key);
         if (!outcome.succeeded()) {
             share.setAcknowledged(key, outcome);
+        } else if (batches.isEmpty()) {
+            share.setAcknowledged(key, Outcome.DONE);
         } else if (open == null) {
             share.setAcknowledged(
                     key, Locks.notLocked(Acknowledgement.of(batches).get(0)));
@@ -293,10 +296,16 @@ public final class Deliveries {
         redeliveries.add(ticket, key, offsets);
     }
 
-    /** Null unless the share partition is open. */
-    public @Nullable QueueStatus status(TopicIdPartition key) {
-        partitions.look(key);
-        OpenPartition open = partitions.open(key);
-        return open == null ? null : open.status();
+    /** Those of these share partitions that are open. */
+    public Map<TopicIdPartition, QueueStatus> status(Set<TopicIdPartition> keys) {
+        Map<TopicIdPartition, QueueStatus> all = new HashMap<>();
+        for (TopicIdPartition key : keys) {
+            partitions.look(key);
+            OpenPartition open = partitions.open(key);
+            if (open != null) {
+                all.put(key, open.status());
+            }
+        }
+        return all;
     }
 }

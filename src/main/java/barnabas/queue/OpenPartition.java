@@ -180,6 +180,7 @@ final class OpenPartition {
                         records.count(Run.State.DEAD)),
                 oldestOpen,
                 next == null ? Now.NEVER : next.timeMs(),
-                dead.failure() != null ? dead.failure() : intake.whyFull());
+                intake.whyFull(),
+                dead.failure());
     }
 }

@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param oldestOffset the first available, locked or waiting record, or else the cursor
  * @param nextDueMs the time of the first delayed record; {@link Now#NEVER} if there is none
- * @param problem why the cursor waits, or why dead letters cannot be written
+ * @param full why the cursor waits at a limit
+ * @param deadLettersBlocked why dead letters cannot be written
  */
-public record QueueStatus(ShareStatus.Records records, long oldestOffset, long nextDueMs, @Nullable String problem) {}
+public record QueueStatus(
+        ShareStatus.Records records,
+        long oldestOffset,
+        long nextDueMs,
+        @Nullable String full,
+        @Nullable String deadLettersBlocked) {}

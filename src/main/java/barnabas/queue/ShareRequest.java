@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param connection the number of the connection that it came on
  * @param epoch of the session: {@link #OPENS}, {@link #CLOSES}, or the next number (rule Q2)
  * @param fetch null for a ShareAcknowledge
- * @param acknowledgements at least one batch for each partition in it
  * @param mayRenew whether the request has {@code IsRenewAck}
  * @param mayRead whether the client may read the topic with this id
  */

@@ -13,6 +13,13 @@ import org.apache.kafka.common.protocol.Errors;
  * @param partitions those that have acknowledgements, records or an error
  */
 public record ShareResponse(long ticket, Outcome outcome, long lockMs, Map<TopicIdPartition, Partition> partitions) {
+    public static final Outcome NO_SESSION =
+            Outcome.refused(Errors.SHARE_SESSION_NOT_FOUND, "The member has no session on this connection.");
+
+    public static ShareResponse refused(long ticket, Outcome outcome) {
+        return new ShareResponse(ticket, outcome, 0, Map.of());
+    }
+
     /**
      * What the response says about one partition.
      *

@@ -58,7 +58,7 @@ final class ShareSessions {
                     : open(request, fetch, session);
         }
         if (session == null || session.connection != request.connection()) {
-            return Outcome.refused(Errors.SHARE_SESSION_NOT_FOUND, "The member has no session on this connection.");
+            return ShareResponse.NO_SESSION;
         }
         if (request.epoch() == ShareRequest.CLOSES) {
             return Outcome.DONE;

@@ -86,6 +86,29 @@ final class RecordWalk {
         return BatchValidator.invalid("record index=" + index + " has more headers than limit=" + HEADERS_MAX);
     }
 
+    ByteBuffer buffer() {
+        return buffer;
+    }
+
+    /** Where the next record begins in the {@link #buffer}. */
+    int position() {
+        return at;
+    }
+
+    /** Checks the lengths of the next record, and returns its offset delta. */
+    int skipRecord() {
+        int recordEnd = readRecordEnd();
+        timestampDelta();
+        int offsetDelta = varint();
+        skipNullable(recordEnd);
+        skipNullable(recordEnd);
+        skipHeaders(recordEnd);
+        if (at != recordEnd) {
+            throw new CorruptBatchException("record offset-delta=" + offsetDelta + " does not match its length");
+        }
+        return offsetDelta;
+    }
+
     /** Returns to the first record. */
     void restart() {
         at = from;

@@ -25,6 +25,9 @@ import barnabas.gateway.data.OffsetForLeaderEpochHandler;
 import barnabas.gateway.data.PartitionLookup;
 import barnabas.gateway.data.ProduceHandler;
 import barnabas.gateway.data.ReadReplicas;
+import barnabas.gateway.data.ShareAcknowledgeHandler;
+import barnabas.gateway.data.ShareCalls;
+import barnabas.gateway.data.ShareFetchHandler;
 import barnabas.gateway.groups.GroupContext;
 import barnabas.gateway.groups.GroupHandlers;
 import barnabas.gateway.permissions.PermissionTable;
@@ -187,6 +190,9 @@ final class KafkaListeners {
                 system.executionContext(),
                 coldReads,
                 access.usage()));
+        ShareCalls shareCalls = new ShareCalls(queues.queues(), partitions);
+        handlers.add(new ShareFetchHandler(shareCalls, meters, access.usage()));
+        handlers.add(new ShareAcknowledgeHandler(shareCalls));
         handlers.add(new ListOffsetsHandler(partitions));
         handlers.add(new OffsetForLeaderEpochHandler(partitions));
         handlers.add(new DescribeProducersHandler(partitions));

@@ -131,7 +131,17 @@ final class NodeParts {
         this.coordinators =
                 new NodeCoordinators(config, cache, directory, leaders, links, clockWatch, storage.events(), meters);
         this.queues = new NodeQueues(
-                config, brokerKeys, cluster, directory, links, coordinators.groups(), metadata::controller, coldReads);
+                system,
+                config,
+                cluster,
+                directory,
+                links,
+                coordinators.groups(),
+                metadata::controller,
+                coldReads,
+                clockWatch,
+                storage.events(),
+                meters);
         this.replicas = new ReplicaContext(
                 system,
                 config.brokerId(),

@@ -1,5 +1,6 @@
 package barnabas.server;
 
+import akka.actor.typed.ActorSystem;
 import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
@@ -10,6 +11,7 @@ import barnabas.broker.queue.DeadLetterTopics;
 import barnabas.broker.queue.DeadLetterWriter;
 import barnabas.broker.queue.DeadLetters;
 import barnabas.broker.queue.QueueConfigs;
+import barnabas.broker.queue.QueueContext;
 import barnabas.broker.queue.Queues;
 import barnabas.broker.queue.RedeliveryCleanup;
 import barnabas.broker.queue.ShareLeaders;
@@ -17,12 +19,14 @@ import barnabas.broker.queue.ShareRequests;
 import barnabas.broker.queue.ShareStore;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.events.Events;
+import barnabas.log.WallClock;
 import barnabas.management.messages.TopicRecords;
 import barnabas.metadata.TopicImage;
+import barnabas.metrics.Meters;
 import barnabas.model.TopicIdPartition;
 import barnabas.replication.ReplicationLinks;
 import barnabas.server.config.NodeConfig;
-import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -32,33 +36,37 @@ import org.jspecify.annotations.Nullable;
 /** The share partitions that a broker leads, and what connects them with coordinators and other brokers. */
 final class NodeQueues {
     private final MetadataCache cache;
-    private final QueueConfigs configs;
-    private final ShareStore store;
-    private final DeadLetters deadLetters;
+
     private final Queues queues;
     private final ShareLeaders shareLeaders;
 
     NodeQueues(
+            ActorSystem<?> system,
             NodeConfig config,
-            Map<String, String> brokerKeys,
             ClusterView cluster,
             ReplicaDirectory replicas,
             ReplicationLinks links,
             GroupCoordinators groups,
             Supplier<@Nullable ControllerApi> controller,
-            Executor coldReads) {
+            Executor coldReads,
+            WallClock clock,
+            Events events,
+            Meters meters) {
+        Map<String, String> brokerKeys = BrokerKeys.of(config);
         Leaders leaders = cluster.leaders();
         this.cache = cluster.metadata();
-        this.configs = new QueueConfigs(brokerKeys, config.groups().shareMemoryBytes());
+        QueueConfigs configs = new QueueConfigs(brokerKeys, config.groups().shareMemoryBytes());
         ShareRequests requests = new ShareRequests(config.brokerId(), cache, links);
-        this.store = new ClusterShareStore(requests, cache, leaders, groups::openShare, groups::saveShare);
-        this.deadLetters = new DeadLetterWriter(
+        ShareStore store = new ClusterShareStore(requests, cache, leaders, groups::openShare, groups::saveShare);
+        DeadLetters deadLetters = new DeadLetterWriter(
                 new DeadLetterTopics(config.brokerId(), brokerKeys, cache, leaders, controller),
                 replicas::find,
                 new TopicRecords(cluster)::append,
                 coldReads,
-                Clock.systemUTC());
-        this.queues = new Queues();
+                clock);
+        this.queues = new Queues(
+                system,
+                new QueueContext(cache, replicas::find, configs, store, deadLetters, clock, coldReads, events, meters));
         this.shareLeaders = new ClusterShareLeaders(requests, cache, leaders, queues);
         groups.afterShareResets(shareLeaders::drop, new RedeliveryCleanup(requests, cache, leaders, groups)::onDeleted);
         links.addLeaderListener(this::onLeaderAnnounced);
@@ -72,18 +80,6 @@ final class NodeQueues {
     /** The share partitions of all brokers. */
     ShareLeaders leaders() {
         return shareLeaders;
-    }
-
-    QueueConfigs configs() {
-        return configs;
-    }
-
-    DeadLetters deadLetters() {
-        return deadLetters;
-    }
-
-    ShareStore store() {
-        return store;
     }
 
     /** A failed save need not wait for its next attempt if there is a new coordinator (rule Q18). */

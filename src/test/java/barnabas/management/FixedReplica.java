@@ -71,6 +71,7 @@ public record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot
 
     /** The state of a log without open transactions, and without control batches at its start and end. */
     public static Snapshot state(int leaderEpoch, boolean leading, long highWatermark, long start, long end) {
-        return new Snapshot(leaderEpoch, leading, highWatermark, start, end, start, highWatermark, highWatermark);
+        return new Snapshot(
+                leaderEpoch, leading, leading, highWatermark, start, end, start, highWatermark, highWatermark);
     }
 }

@@ -309,6 +309,7 @@ public class MemoryReplica implements FakeReplica {
         return new Snapshot(
                 epoch,
                 leading,
+                leading,
                 log.highWatermark(),
                 log.startOffset(),
                 log.endOffset(),

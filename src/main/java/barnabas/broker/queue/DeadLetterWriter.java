@@ -11,7 +11,7 @@ import barnabas.partition.Replica;
 import barnabas.queue.DeadRecord;
 import barnabas.queue.QueueSettings;
 import java.nio.ByteBuffer;
-import java.time.Clock;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ public final class DeadLetterWriter implements DeadLetters {
     private final Function<PartitionId, @Nullable Replica> replicas;
     private final Appends appends;
     private final Executor coldReads;
-    private final Clock clock;
+    private final InstantSource clock;
     private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
     private int writes;
 
@@ -53,7 +53,7 @@ public final class DeadLetterWriter implements DeadLetters {
             Function<PartitionId, @Nullable Replica> replicas,
             Appends appends,
             Executor coldReads,
-            Clock clock) {
+            InstantSource clock) {
         this.topics = topics;
         this.replicas = replicas;
         this.appends = appends;

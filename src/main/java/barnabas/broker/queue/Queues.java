@@ -1,43 +1,179 @@
 package barnabas.broker.queue;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
+import barnabas.queue.Deliveries;
+import barnabas.queue.QueueStatus;
 import barnabas.queue.Redelivered;
+import barnabas.queue.ShareRequest;
+import barnabas.queue.ShareResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.protocol.Errors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** The share partitions that this broker leads. Thread-safe. */
+/** The share partitions that this broker leads, with one actor for each group that uses it. Thread-safe. */
 public final class Queues implements ShareLeaders {
+    /** A connection has had sessions of several groups. No group has this name. */
+    private static final String SEVERAL_GROUPS = "";
+
+    private record Running(ActorRef<ShareGroupActor.Command> actor, ShareGroupActor.Gate gate) {
+        /** Returns false if the actor has stopped. */
+        boolean call(Consumer<GroupDriver> work) {
+            boolean entered = gate.enter();
+            if (entered) {
+                actor.tell(new ShareGroupActor.Call(work));
+            }
+            return entered;
+        }
+    }
+
+    private final ActorSystem<?> system;
+    private final QueueContext context;
+    private final BatchCache cache;
+    private final ShareStatuses statuses;
+    private final ConcurrentMap<String, Running> groups = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Long, String> groupsByConnection = new ConcurrentHashMap<>();
+    private final AtomicInteger sessions = new AtomicInteger();
+    private final AtomicLong numbers = new AtomicLong();
+
+    public Queues(ActorSystem<?> system, QueueContext context) {
+        this.system = system;
+        this.context = context;
+        this.cache = new BatchCache(context.configs().memoryBytesMax());
+        this.statuses = new ShareStatuses(context, new LogReads(context, cache));
+    }
+
+    /**
+     * Handles a ShareFetch or a ShareAcknowledge. After one that opens a session, the caller has to report the end of
+     * its connection.
+     *
+     * @return the ticket of the request
+     */
+    public long handle(String group, ShareRequest request, ShareReply reply) {
+        long ticket = numbers.incrementAndGet();
+        Consumer<GroupDriver> work = driver -> driver.handle(ticket, request, reply);
+        if (request.epoch() == ShareRequest.OPENS) {
+            groupsByConnection.merge(request.connection(), group, (a, b) -> a.equals(b) ? a : SEVERAL_GROUPS);
+            startAndCall(group, work);
+        } else if (!call(group, work)) {
+            reply.send(ShareResponse.refused(ticket, ShareResponse.NO_SESSION), Map.of());
+        }
+        return ticket;
+    }
+
+    /** See {@link Deliveries#hurry}. */
+    public void hurry(String group, long ticket) {
+        call(group, driver -> driver.deliveries().hurry(ticket));
+    }
+
+    /** See {@link Deliveries#cancel}. */
+    public void cancel(String group, long ticket, String member) {
+        call(group, driver -> driver.deliveries().cancel(ticket, member));
+    }
+
+    /** Closes the sessions of a connection (rule Q2). */
+    public void disconnected(long connection) {
+        String group = groupsByConnection.remove(connection);
+        Consumer<GroupDriver> work = driver -> driver.deliveries().disconnected(connection);
+        if (SEVERAL_GROUPS.equals(group)) {
+            groups.values().forEach(running -> running.call(work));
+        } else if (group != null) {
+            call(group, work);
+        }
+    }
+
     @Override
     public CompletionStage<Void> drop(String group, Set<TopicIdPartition> partitions) {
-        return CompletableFuture.completedFuture(null);
+        return ask(group, partitions, deliveries -> {
+                    deliveries.drop(partitions);
+                    return partitions;
+                })
+                .thenAccept(dropped -> {});
     }
 
     @Override
     public CompletionStage<Map<TopicIdPartition, ShareStatus>> status(
             String group, Map<TopicIdPartition, Long> startOffsets) {
-        return CompletableFuture.completedFuture(Map.of());
+        return ask(
+                        group,
+                        Map.<TopicIdPartition, QueueStatus>of(),
+                        deliveries -> deliveries.status(startOffsets.keySet()))
+                // Not on the actor's thread, because it reads a batch of each partition.
+                .thenComposeAsync(open -> statuses.of(group, startOffsets, open), context.coldReads());
     }
 
     @Override
     public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
-        return CompletableFuture.completedFuture(Redelivered.refused(Errors.NOT_LEADER_OR_FOLLOWER));
+        long ticket = numbers.incrementAndGet();
+        CompletableFuture<Redelivered> reply = new CompletableFuture<>();
+        startAndCall(group, driver -> driver.redeliver(ticket, partition, offsets, reply));
+        return reply;
     }
 
     /** Called when a replica has announced itself as the leader of a partition of {@code __consumer_offsets}. */
-    public void coordinatorFound() {}
+    public void coordinatorFound() {
+        groups.values()
+                .forEach(running -> running.call(driver -> driver.deliveries().coordinatorFound()));
+    }
 
     /** The number of share sessions. */
     public int sessions() {
-        return 0;
+        return sessions.get();
     }
 
-    /** What open records, delayed records and opened batches take (rule Q33). */
+    /** What open records, delayed records and cached batches take (rule Q33). */
     public long memoryBytes() {
-        return 0;
+        cache.trim();
+        return cache.memoryBytes();
+    }
+
+    private <T> CompletionStage<T> ask(String group, T withoutActor, Function<Deliveries, T> question) {
+        CompletableFuture<T> reply = new CompletableFuture<>();
+        if (!call(group, driver -> reply.complete(question.apply(driver.deliveries())))) {
+            reply.complete(withoutActor);
+        }
+        return reply;
+    }
+
+    /** Returns false if the group has no actor. */
+    private boolean call(String group, Consumer<GroupDriver> work) {
+        Running running = groups.get(group);
+        return running != null && running.call(work);
+    }
+
+    private void startAndCall(String group, Consumer<GroupDriver> work) {
+        groups.compute(group, (name, running) -> running != null && running.call(work) ? running : start(group, work));
+    }
+
+    private Running start(String group, Consumer<GroupDriver> work) {
+        ShareGroupActor.Gate gate = new ShareGroupActor.Gate();
+        gate.enter(); // BEFORE the actor runs, or it could stop at once
+        Behavior<ShareGroupActor.Command> behavior = ShareGroupActor.create(
+                actor -> new GroupDriver(group, context, cache, sessions, actor),
+                cache,
+                gate,
+                () -> stopped(group, gate));
+        ActorRef<ShareGroupActor.Command> actor =
+                system.systemActorOf(behavior, "share-group-" + numbers.incrementAndGet(), Props.empty());
+        actor.tell(new ShareGroupActor.Call(work));
+        return new Running(actor, gate);
+    }
+
+    private void stopped(String group, ShareGroupActor.Gate gate) {
+        if (groups.computeIfPresent(group, (name, running) -> running.gate().equals(gate) ? null : running) == null) {
+            context.meters().queues().forget(group);
+        }
     }
 }

@@ -80,7 +80,7 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
                     .setSessionId(request.body().sessionId()));
             return;
         }
-        quota.limitSize(request);
+        request.body().setMaxBytes(quota.limit(request, request.body().maxBytes()));
         new DelayedFetch(
                         request,
                         sessionUse,

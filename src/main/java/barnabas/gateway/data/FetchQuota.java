@@ -4,7 +4,6 @@ import barnabas.gateway.ApiRequest;
 import barnabas.quota.QuotaType;
 import barnabas.quota.Usage;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.message.FetchRequestData;
 
 /** Limits what consumers with a quota get. The connection counts the bytes of the responses. */
 record FetchQuota(Usage usage) {
@@ -23,11 +22,12 @@ record FetchQuota(Usage usage) {
     }
 
     /** One response must not hold more than the client may read during the whole window. */
-    void limitSize(ApiRequest<FetchRequestData> request) {
-        if (usage.isLimited(TYPE)) {
-            usage.limit(TYPE, user(request), request.clientId()).ifPresent(limit -> request.body()
-                    .setMaxBytes((int) Math.min(request.body().maxBytes(), limit * WINDOW_SECONDS)));
+    int limit(ApiRequest<?> request, int maxBytes) {
+        if (!usage.isLimited(TYPE)) {
+            return maxBytes;
         }
+        double perSecond = usage.limit(TYPE, user(request), request.clientId()).orElse(Double.POSITIVE_INFINITY);
+        return (int) Math.min(maxBytes, perSecond * WINDOW_SECONDS);
     }
 
     private static String user(ApiRequest<?> request) {

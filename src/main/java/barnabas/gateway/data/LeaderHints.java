@@ -5,6 +5,7 @@ import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.TopicIdPartition;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the leaders that one Produce or Fetch response names (KIP-951). If a request failed because another broker
+ * Finds the leaders that one response names (KIP-951). If a request failed because another broker
  * leads the partition, the response contains this leader and its address, so that the client need not send a Metadata
  * request first. Used by one thread at a time.
  */
@@ -36,6 +37,10 @@ final class LeaderHints {
 
     @Nullable Leader leaderAfter(short errorCode, PartitionFetch.Key key) {
         return isLeaderError(errorCode) ? leader(partitions.topic(image, key), key.partition()) : null;
+    }
+
+    @Nullable Leader leaderAfter(Errors error, TopicIdPartition key) {
+        return isLeaderError(error.code()) ? leader(image.topic(key.topicId()), key.partition()) : null;
     }
 
     private static boolean isLeaderError(short errorCode) {

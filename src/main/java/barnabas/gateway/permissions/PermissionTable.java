@@ -165,7 +165,7 @@ public final class PermissionTable {
                         (request, group) -> authorizeGroup(request, DELETE_GROUPS, DELETE, group)));
     }
 
-    private static <Q extends ApiMessage> Guard<Q, ApiMessage> ofGroup(ApiKeys api, Function<Q, String> group) {
+    static <Q extends ApiMessage> Guard<Q, ApiMessage> ofGroup(ApiKeys api, Function<Q, String> group) {
         return new Check<>(
                 api, request -> admitUnless(authorizeGroup(request, api, READ, group.apply(request.body()))));
     }

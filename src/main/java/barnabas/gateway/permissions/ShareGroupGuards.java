@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -31,6 +32,8 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedGroup;
@@ -40,7 +43,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The rules for the requests to the coordinators of share groups. */
+/** The rules for the requests of share groups. */
 final class ShareGroupGuards {
     private static final Errors HIDDEN = Errors.TOPIC_AUTHORIZATION_FAILED;
 
@@ -50,6 +53,13 @@ final class ShareGroupGuards {
         return List.of(
                 new Check<>(SHARE_GROUP_HEARTBEAT, ShareGroupGuards::heartbeat),
                 new Check<>(SHARE_GROUP_DESCRIBE, ShareGroupGuards::describe),
+                // Their topics are checked when they are read, because a session does not repeat them.
+                PermissionTable.ofGroup(
+                        ApiKeys.SHARE_FETCH,
+                        (ShareFetchRequestData body) -> Objects.requireNonNullElse(body.groupId(), "")),
+                PermissionTable.ofGroup(
+                        ApiKeys.SHARE_ACKNOWLEDGE,
+                        (ShareAcknowledgeRequestData body) -> Objects.requireNonNullElse(body.groupId(), "")),
                 new Check<>(DESCRIBE_SHARE_GROUP_OFFSETS, ShareGroupGuards::describeOffsets),
                 new Check<>(ALTER_SHARE_GROUP_OFFSETS, ShareGroupGuards::alterOffsets),
                 new Check<>(DELETE_SHARE_GROUP_OFFSETS, ShareGroupGuards::deleteOffsets));

@@ -36,7 +36,7 @@ class HandOverTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Replica.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
-                    case "snapshot" -> new Replica.Snapshot(1, leading, 0, 0, 0, 0, 0, 0);
+                    case "snapshot" -> new Replica.Snapshot(1, leading, leading, 0, 0, 0, 0, 0, 0);
                     case "producedMs" -> producedMs;
                     case "handOver" -> leading
                             ? begin()

@@ -24,7 +24,7 @@ class BlockedPartitionsTest {
     }
 
     private static Snapshot at(long lastStableOffset, long highWatermark, boolean leading) {
-        return new Snapshot(7, leading, highWatermark, 0, highWatermark, 0, highWatermark, lastStableOffset);
+        return new Snapshot(7, leading, leading, highWatermark, 0, highWatermark, 0, highWatermark, lastStableOffset);
     }
 
     private List<Blocked> look(int minute, Snapshot orders) {

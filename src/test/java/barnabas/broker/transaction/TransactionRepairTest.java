@@ -54,7 +54,7 @@ class TransactionRepairTest {
 
         @Override
         public synchronized Snapshot snapshot() {
-            return new Snapshot(5, true, 100, 0, 100, 0, 100, open.get() == 0 ? 100 : 40);
+            return new Snapshot(5, true, true, 100, 0, 100, 0, 100, open.get() == 0 ? 100 : 40);
         }
 
         @Override

@@ -219,6 +219,9 @@ final class FetchFixture {
         }
 
         @Override
+        public void onClose(Runnable closed) {}
+
+        @Override
         public int recordBytesAvailable() {
             return Integer.MAX_VALUE;
         }

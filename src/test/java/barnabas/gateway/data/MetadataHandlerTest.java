@@ -212,6 +212,9 @@ class MetadataHandlerTest {
         public void onNext(Runnable answer) {}
 
         @Override
+        public void onClose(Runnable closed) {}
+
+        @Override
         public int recordBytesAvailable() {
             return 0;
         }

@@ -77,6 +77,8 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
@@ -412,6 +414,22 @@ final class PermissionRows {
                 .setSubscribedTopicNames(List.of(TOPIC));
         row(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, leaving, group(READ));
         row(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, leaving, group(READ), topic(DESCRIBE));
+        row(
+                ApiKeys.SHARE_FETCH,
+                2,
+                () -> new ShareFetchRequestData()
+                        .setGroupId(GROUP)
+                        .setMemberId("m")
+                        .setShareSessionEpoch(-1),
+                group(READ));
+        row(
+                ApiKeys.SHARE_ACKNOWLEDGE,
+                2,
+                () -> new ShareAcknowledgeRequestData()
+                        .setGroupId(GROUP)
+                        .setMemberId("m")
+                        .setShareSessionEpoch(-1),
+                group(READ));
         row(
                 ApiKeys.SHARE_GROUP_DESCRIBE,
                 1,

@@ -30,7 +30,7 @@ class OffsetsReplica extends MemoryReplica {
     public synchronized Snapshot snapshot() {
         long committed = partition.highWatermark();
         boolean leading = partition.log.leaderEpoch() == epoch;
-        return new Snapshot(epoch, leading, committed, 0, partition.endOffset(), 0, committed, committed);
+        return new Snapshot(epoch, leading, leading, committed, 0, partition.endOffset(), 0, committed, committed);
     }
 
     /** The log is small, so the result has all of it. */
