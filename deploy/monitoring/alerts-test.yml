@@ -185,7 +185,11 @@ tests:
         values: "0x9 7x50"
       - series: barnabas_share_outcomes_total{job="barnabas",instance="two",group="late",topic="mails",outcome="expired"}
         values: "_x30 5x30"
+      - series: kafka_consumergroup_lag_seconds{job="barnabas",instance="one",consumergroup="mailers.redelivered",topic="dlq.mails"}
+        values: "600x20"
     alert_rule_test:
+      - eval_time: 10m
+        alertname: BarnabasConsumerLag
       - eval_time: 6m
         alertname: BarnabasQueueLag
       - eval_time: 8m

@@ -62,8 +62,9 @@ groups:
         annotations:
           summary: "Broker {{ $labels.instance }} has {{ $value }} damaged logs. Its events name them."
 
+      # The offsets of GROUP.redelivered only say which dead letters were sent back. No consumer is behind there.
       - alert: BarnabasConsumerLag
-        expr: max by (consumergroup, topic) (kafka_consumergroup_lag_seconds{job="barnabas"}) > 300
+        expr: max by (consumergroup, topic) (kafka_consumergroup_lag_seconds{job="barnabas", consumergroup!~".+[.]redelivered"}) > 300
         for: 5m
         labels: { severity: warning }
         annotations:

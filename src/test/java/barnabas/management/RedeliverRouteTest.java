@@ -16,6 +16,7 @@ import barnabas.queue.Redelivered;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,6 +33,8 @@ import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.protocol.Errors;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +153,33 @@ class RedeliverRouteTest {
         assertThat(post(ROOT, "{}", 200)).isEqualTo(counts(2, 0, 0));
         assertThat(post(ROOT, "{}", 200)).isEqualTo(counts(0, 0, 0));
         assertThat(sent).containsExactly(2L, 0L, 1L);
+    }
+
+    @Test
+    void theConsoleShowsHowManyItWouldSendBeforeItsButtonSendsThem() {
+        letter(0);
+        letter(1);
+
+        Document plan = form("max=1");
+        assertThat(plan.select("tr").eachText()).contains("Would be sent back 1", "Would remain 1");
+        assertThat(sent).isEmpty();
+
+        Document done = form("max=" + plan.select("input[name=max]").val() + "&step="
+                + plan.select("button[name=step]").val());
+        assertThat(done.select("tr").eachText()).contains("Sent back 1", "Remaining 1");
+        assertThat(form("max=0&step=redeliver").text()).contains("max=0: it must be a whole number");
+        assertThat(sent).containsExactly(0L);
+    }
+
+    private Document form(String fields) {
+        return Jsoup.parse(broker.node
+                .send(broker.request(ROOT, "/groups/" + group + "/redeliver")
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .header(
+                                "Origin",
+                                "http://127.0.0.1:" + broker.server.address().getPort())
+                        .POST(BodyPublishers.ofString(fields)))
+                .body());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package barnabas.cli.group;
 
 import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -76,9 +78,8 @@ final class GroupConfigCommand extends KafkaCommand {
                 terminal.print(format.of(entries, () -> table(entries)));
                 return 0;
             }
-            admin.incrementalAlterConfigs(Map.of(resource, changes), new AlterConfigsOptions().validateOnly(dryRun))
-                    .all()
-                    .get();
+            requireKnown(admin, resource);
+            change(admin, resource, changes);
             List<Entry> changed = new ArrayList<>();
             values.forEach((name, value) -> changed.add(new Entry(name, value, true)));
             deleted.forEach(name -> changed.add(new Entry(name, null, false)));
@@ -100,6 +101,30 @@ final class GroupConfigCommand extends KafkaCommand {
             throw CommandFailure.usage("--dry-run checks a change: give one with --set or --delete.");
         }
         return changes;
+    }
+
+    /** Brokers delete any key without complaint, so a typing error would leave the setting in place. */
+    private void requireKnown(Admin admin, ConfigResource resource) throws Exception {
+        Set<String> unknown = new LinkedHashSet<>(deleted);
+        if (!unknown.isEmpty()) {
+            read(admin, resource).forEach(entry -> unknown.remove(entry.name()));
+        }
+        if (!unknown.isEmpty()) {
+            throw CommandFailure.failed("Groups have no setting " + String.join(", ", unknown)
+                    + ": `barnabas group config " + group + "` shows all.");
+        }
+    }
+
+    private void change(Admin admin, ConfigResource resource, List<AlterConfigOp> changes) throws InterruptedException {
+        try {
+            admin.incrementalAlterConfigs(Map.of(resource, changes), new AlterConfigsOptions().validateOnly(dryRun))
+                    .all()
+                    .get();
+        } catch (ExecutionException e) {
+            String outcome = dryRun ? "would not be changed" : ErrorMessages.notDone("changed", e);
+            terminal.err().println("barnabas: Group '" + group + "' " + outcome + ": " + ErrorMessages.of(e) + ".");
+            throw CommandFailure.reported(e);
+        }
     }
 
     private static List<Entry> read(Admin admin, ConfigResource resource) throws Exception {

@@ -69,7 +69,7 @@ final class GroupRedeliverCommand extends Subcommand {
         if (!isComplete) {
             throw CommandFailure.failed(
                     "The leaders take no more records back now. Run the command again when the group"
-                            + " has worked off its open records; 'barnabas group describe' shows them.");
+                            + " has worked off its open records; `barnabas group lag` shows them.");
         }
         return 0;
     }

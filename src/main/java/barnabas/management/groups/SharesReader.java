@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharesReader {
     /** Saves use the same links, so a scrape must not ask for thousands of groups at once. */
-    private static final int GROUPS_AT_ONCE = 16;
+    static final int GROUPS_AT_ONCE = 16;
 
     /** After this time, a scrape asks no further leaders. Prometheus waits for ten seconds. */
     private static final Duration ALL_MAX = Duration.ofSeconds(3);
