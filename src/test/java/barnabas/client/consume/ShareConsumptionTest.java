@@ -38,6 +38,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member of a share group and scripted brokers (rules Q35 and Q36). Broker 2 coordinates, and broker 1 leads. */
 class ShareConsumptionTest {
@@ -377,10 +379,26 @@ class ShareConsumptionTest {
     }
 
     @Test
-    void aClusterWithoutShareGroupsIsNamedAsTheCause() {
-        heartbeatError = Errors.UNSUPPORTED_VERSION;
+    void aBrokerThatCannotRenewLocksFailsTheSource() {
+        brokers.limit(ApiKeys.SHARE_FETCH, 1);
 
-        loop.pass(Duration.ofSeconds(1));
+        lock(demand(), 0, 0, batch(0, 1));
+
+        assertThat(delivered).isEmpty();
+        assertThat(failures).map(Failure::message).singleElement().asString().endsWith("Apache Kafka 4.2 or later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClusterWithoutShareGroupsIsNamedAsTheCause(boolean advertisesThem) {
+        if (advertisesThem) {
+            heartbeatError = Errors.UNSUPPORTED_VERSION;
+        } else {
+            brokers.limit(ApiKeys.SHARE_GROUP_HEARTBEAT, 0).kill(9002);
+            brokers.listen(9002);
+        }
+
+        loop.pass(Duration.ofSeconds(2));
 
         assertThat(failures).singleElement().satisfies(failure -> {
             assertThat(failure.message()).startsWith("the cluster has no share groups");

@@ -151,6 +151,7 @@ public final class FakeBrokers implements Link.Opener {
     private final List<Connection> connections = new ArrayList<>();
     private final List<Runnable> untaken = new ArrayList<>();
     private final Map<String, Integer> features = new HashMap<>();
+    private final Map<ApiKeys, Short> newestVersions = new HashMap<>();
     private boolean stalled;
 
     public FakeBrokers(ManualLoop loop) {
@@ -215,6 +216,12 @@ public final class FakeBrokers implements Link.Opener {
         return this;
     }
 
+    /** New connections support this API only up to this version. */
+    public FakeBrokers limit(ApiKeys api, int version) {
+        newestVersions.put(api, (short) version);
+        return this;
+    }
+
     private ApiVersionsResponseData versions() {
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         features.forEach((name, version) -> response.finalizedFeatures()
@@ -224,7 +231,7 @@ public final class FakeBrokers implements Link.Opener {
                     .add(new ApiVersion()
                             .setApiKey(api.id)
                             .setMinVersion(api.oldestVersion())
-                            .setMaxVersion(api.latestVersion()));
+                            .setMaxVersion(newestVersions.getOrDefault(api, api.latestVersion())));
         }
         return response;
     }
