@@ -7,7 +7,9 @@ import java.util.Set;
  * Kafka. Names that neither Kafka nor Barnabas knows are stored.
  */
 final class FixedBrokerKeys {
-    /** The names in Kafka 4.3, except those of {@link ShareRows} and those that begin with one of the {@link #PREFIXES}. */
+    /**
+     * The names in Kafka 4.3, except those of {@link ShareRows} and those that begin with one of the {@link #PREFIXES}.
+     */
     private static final Set<String> OF_KAFKA = words(
             """
             add.partitions.to.txn.retry.backoff.max.ms add.partitions.to.txn.retry.backoff.ms advertised.listeners

@@ -196,8 +196,8 @@ public final class ConfigUpdates {
     }
 
     /**
-     * Refuses settings of share groups while the cluster has none (rule Q1). An older controller would refuse every other
-     * change of a group or topic that has one.
+     * Refuses settings of share groups while the cluster has none (rule Q1). An older controller would refuse every
+     * other change of a group or topic that has one.
      *
      * @param changes a null value removes a setting
      */

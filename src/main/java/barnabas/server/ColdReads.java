@@ -6,7 +6,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The threads that read old records. They are a separate pool, because many consumers would hold up other blocking work. */
+/**
+ * The threads that read old records. They are a separate pool, because many consumers would hold up other blocking
+ * work.
+ */
 final class ColdReads {
     /** Disks serve several reads at the same time faster than one after the other. */
     private static final int THREADS = 8;

@@ -182,10 +182,6 @@ final class NodeParts {
                 access);
     }
 
-    NodeQueues queues() {
-        return queues;
-    }
-
     /** Sends the last messages on the links, and closes them. */
     CompletionStage<Void> closeLinks() {
         return links.close();

@@ -216,11 +216,17 @@ class GroupToolsIT {
     @Test
     void theConfigurationOfAGroupIsSetShownAndDeleted() throws Exception {
         String[] billing = {"--entity-type", "groups", "--entity-name", "billing"};
-        tool(CONFIGS, with(billing, "--alter", "--add-config", "consumer.session.timeout.ms=50000"));
+        tool(
+                CONFIGS,
+                with(billing, "--alter", "--add-config", "consumer.session.timeout.ms=50000,barnabas.share.order=key"));
         assertThat(tool(CONFIGS, with(billing, "--describe"))).contains("consumer.session.timeout.ms=50000");
         assertThat(tool(CONFIGS, "--entity-type", "groups", "--describe")).contains("billing", "50000");
         assertThat(tool(CONFIGS, with(billing, "--describe", "--all")))
-                .contains("consumer.heartbeat.interval.ms=5000", "DYNAMIC_GROUP_CONFIG");
+                .contains(
+                        "consumer.heartbeat.interval.ms=5000",
+                        "DYNAMIC_GROUP_CONFIG",
+                        "barnabas.share.order=key",
+                        "share.auto.offset.reset=latest");
 
         tool(CONFIGS, with(billing, "--alter", "--delete-config", "consumer.session.timeout.ms"));
         assertThat(tool(CONFIGS, with(billing, "--describe"))).doesNotContain("50000");

@@ -17,8 +17,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Encodes and decodes what brokers ask each other about transactions. {@link barnabas.broker.LinkFields} defines texts and
- * errors. Numbers are big-endian:
+ * Encodes and decodes what brokers ask each other about transactions. {@link barnabas.broker.LinkFields} defines texts
+ * and errors. Numbers are big-endian:
  *
  * <pre>
  * join request   text transactional id · int64 producer id · int16 producer epoch · partition · int8 adds, 0 or 1

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One request to send dead letters back (rule Q31). The position in a partition of the dead-letter topic is one offset,
- * so its letters go back strictly in their order, and the first one that cannot go stops the partition. One step runs at
- * a time.
+ * so its letters go back strictly in their order, and the first one that cannot go stops the partition. One step runs
+ * at a time.
  */
 final class Redelivery {
     /** The dead letter at {@code position} in its partition, for the record at {@code offset} in {@code source}. */

@@ -38,8 +38,8 @@ public final class TopicRecords {
     }
 
     /**
-     * Reads from an offset on, or skips to the start of the log. Never fails. The chunk ends at {@code from} if there is
-     * nothing to read, or if the leader does not respond.
+     * Reads from an offset on, or skips to the start of the log. Never fails. The chunk ends at {@code from} if there
+     * is nothing to read, or if the leader does not respond.
      */
     public CompletionStage<Chunk> read(TopicImage topic, int partition, long from) {
         return messages.read(topic, Map.of(partition, from))
