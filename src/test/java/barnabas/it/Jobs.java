@@ -140,8 +140,9 @@ public record Jobs(Clients clients, ActorSystem system, String name) {
         return message.record().value() + "#" + message.deliveryCount();
     }
 
+    /** Waits for less than the longest lock. */
     public static <T> T got(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(1, TimeUnit.MINUTES);
+        return stage.toCompletableFuture().get(45, TimeUnit.SECONDS);
     }
 
     /** What the stage fails with. */

@@ -219,7 +219,7 @@ public abstract class ShareSourceContract {
     }
 
     @Test
-    void markersAndAbortedRecordsAreNeitherEmittedNorLeftBehind() throws Exception {
+    void markersAndAbortedRecordsAreNotEmitted() throws Exception {
         Jobs jobs = jobs(1, Map.of("share.isolation.level", "read_committed"));
         try (var producer = clients().producer(Map.of("transactional.id", name))) {
             producer.initTransactions();

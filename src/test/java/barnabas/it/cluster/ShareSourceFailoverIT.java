@@ -123,8 +123,11 @@ class ShareSourceFailoverIT {
         send();
         await("the sources hold locks of all partitions").until(() -> heldPartitions.containsAll(PARTITIONS));
         node.kill();
+        long killedNs = System.nanoTime();
         gate.complete(Done.getInstance());
         awaitAll();
+        System.out.println("share source: all records were done " + Duration.ofNanos(System.nanoTime() - killedNs)
+                + " after the kill, with an unknown outcome for " + unknown.size() + " so far");
 
         // The sources read on at the new leaders.
         send();
