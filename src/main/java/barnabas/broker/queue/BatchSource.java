@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The batches of one log for one scan or read: from the cache, or else from the replica, which compares old ones with
- * their CRC (decision 45). On an actor's thread it gives up where it would wait for the disk or decompress. Used by one
+ * their CRC (decision 46). On an actor's thread it gives up where it would wait for the disk or decompress. Used by one
  * thread.
  */
 final class BatchSource {
