@@ -23,8 +23,11 @@ import org.junit.jupiter.api.Test;
  * those of share groups.
  */
 class RulesTest {
-    private static final List<Path> PAGES =
-            List.of(Path.of("docs/replication.md"), Path.of("docs/log-format.md"), Path.of("docs/transactions.md"), Path.of("docs/queues.md"));
+    private static final List<Path> PAGES = List.of(
+            Path.of("docs/replication.md"),
+            Path.of("docs/log-format.md"),
+            Path.of("docs/transactions.md"),
+            Path.of("docs/queues.md"));
     private static final String RULE = "\\b[LBATMCFXQ][1-9][0-9]?\\b";
     private static final Pattern NUMBER = Pattern.compile(RULE);
     private static final Pattern DEFINITION = Pattern.compile("(?m)^### (" + RULE + ") ");

@@ -91,7 +91,14 @@ final class VerifyingReader {
                 return upTo(last, from, header, position);
             }
             boolean skipped = forClients && header.isRaftControl();
-            if (header.nextOffset() <= offset || (skipped && from < 0)) {
+            if (header.nextOffset() <= offset) {
+                continue;
+            }
+            if (skipped && from < 0) {
+                // One flipped bit lets records look like a control batch.
+                if (!batches.hasValidCrc()) {
+                    throw chain.damaged(header, position);
+                }
                 continue;
             }
             int begin = from < 0 ? position : from;

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
@@ -34,6 +36,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -136,26 +139,43 @@ class QuotaIT {
     }
 
     /** Rule Q4. */
-@Test
-void aShareConsumerAboveItsQuotaWaitsAndGetsEachRecordOnce() throws Exception {
- clients.createTopic("jobs", 1, Map.of());
- set(entity("client-id", "worker"), "consumer_byte_rate", 20_000.0);
- try (Producer<byte[], byte[]> producer = producer("modest"); Admin admin = clients.admin()) {
-   send(producer, "jobs", 25);
-   admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 0L)).all().get(20, TimeUnit.SECONDS);
- }
- Map<String, Object> settings = Map.of("bootstrap.servers", broker.bootstrap(), "group.id", "workers", "client.id", "worker", "max.poll.records", 2);
- try (var worker = new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-   worker.subscribe(List.of("jobs"));
-   List<Short> deliveries = new ArrayList<>();
-   while (deliveries.size() < 25) { worker.poll(Duration.ofSeconds(1)).forEach(record -> deliveries.add(record.deliveryCount().orElseThrow())); }
+    @Test
+    void aShareConsumerAboveItsQuotaWaitsAndGetsEachRecordOnce() throws Exception {
+        clients.createTopic("jobs", 1, Map.of());
+        set(entity("client-id", "worker"), "consumer_byte_rate", 20_000.0);
+        try (Producer<byte[], byte[]> producer = producer("modest");
+                Admin admin = clients.admin()) {
+            send(producer, "jobs", 25);
+            admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 0L))
+                    .all()
+                    .get(20, TimeUnit.SECONDS);
+        }
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                broker.bootstrap(),
+                "group.id",
+                "workers",
+                "client.id",
+                "worker",
+                "max.poll.records",
+                2);
+        try (var worker =
+                new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            worker.subscribe(List.of("jobs"));
+            List<Short> deliveries = new ArrayList<>();
+            while (deliveries.size() < 25) {
+                worker.poll(Duration.ofSeconds(1))
+                        .forEach(record -> deliveries.add(record.deliveryCount().orElseThrow()));
+            }
 
-   assertThat(deliveries).hasSize(25).containsOnly((short) 1);
-   assertThat(metric(worker.metrics().values(), "fetch-throttle-time-max")).isPositive();
- }
-}
+            assertThat(deliveries).hasSize(25).containsOnly((short) 1);
+            assertThat(metric(worker.metrics().values(), "fetch-throttle-time-max"))
+                    .isPositive();
+        }
+    }
 
-@Test void quotasAreReturnedAsTheyWereSet() throws Exception {
+    @Test
+    void quotasAreReturnedAsTheyWereSet() throws Exception {
         ClientQuotaEntity anyAppOfAnna = entity("user", "anna", "client-id", null);
         ClientQuotaEntity address = entity("ip", "10.0.0.7");
         set(anyAppOfAnna, "request_percentage", 12.5);

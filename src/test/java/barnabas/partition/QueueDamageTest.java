@@ -1,9 +1,37 @@
 package barnabas.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import barnabas.queue.ShareResponse;
+
+import akka.actor.typed.ActorRef;
+import barnabas.broker.MetadataCache;
+import barnabas.broker.queue.QueueConfigs;
+import barnabas.broker.queue.QueueContext;
+import barnabas.broker.queue.Queues;
+import barnabas.broker.queue.ShareReply;
+import barnabas.broker.queue.ShareStore;
+import barnabas.config.TopicSettings;
 import barnabas.metadata.MetadataRecord.TopicCreated;
-import java.time.Instant;
+import barnabas.metadata.PartitionImage;
+import barnabas.metrics.Meters;
+import barnabas.model.BrokerId;
+import barnabas.model.OpenedShare;
+import barnabas.model.ShareState;
+import barnabas.model.TopicIdPartition;
+import barnabas.queue.ShareRequest;
+import barnabas.queue.ShareResponse;
+import barnabas.records.BatchHeader;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A share partition never takes a damaged batch for offsets without records (rule Q12, decision 46). */
 class QueueDamageTest {
@@ -19,7 +47,8 @@ class QueueDamageTest {
             ActorRef<ReplicaCommand> actor = host.start(ONE_BATCH_IN_EACH_SEGMENT);
             Replica first = host.nextOpened();
             long[] offsets = IntStream.range(0, 5)
-                    .mapToLong(n -> ReplicaHost.produce(first, -1, Batches.of("job " + n)).baseOffset())
+                    .mapToLong(n -> ReplicaHost.produce(first, -1, Batches.of("job " + n))
+                            .baseOffset())
                     .toArray();
             host.stop(actor);
             Path segment = host.folder().resolve(String.format("%020d.log", offsets[2]));
@@ -31,10 +60,13 @@ class QueueDamageTest {
 
             List<BatchHeader> headers = new ArrayList<>();
             host.log().log().view().forEachHeader(offsets[2], headers::add);
-            assertThat(headers.get(0).isControl()).as("a walk over headers believes the bit").isTrue();
+            assertThat(headers.get(0).isControl())
+                    .as("a walk over headers believes the bit")
+                    .isTrue();
 
             Queues queues = queues(host, replica);
-            assertThat(fetch(queues, 0).delivered()).containsExactly(new ShareResponse.Delivered(offsets[0], offsets[1], 1));
+            assertThat(fetch(queues, 0).delivered())
+                    .containsExactly(new ShareResponse.Delivered(offsets[0], offsets[1], 1));
             ShareResponse.Partition atTheDamage = fetch(queues, 1);
             assertThat(atTheDamage.delivered()).isEmpty();
             assertThat(atTheDamage.error()).isIn(Errors.KAFKA_STORAGE_ERROR, Errors.NOT_LEADER_OR_FOLLOWER);
@@ -57,29 +89,40 @@ class QueueDamageTest {
                 return CompletableFuture.completedFuture(Errors.NONE);
             }
         };
-        return new Queues(host.kit.system(), new QueueContext(metadata, partition -> replica, new QueueConfigs(Map.of(), 1 << 20), store,
-                (group, source, records, settings) -> new CompletableFuture<>(), host.shared.clock(), host.shared.blocking(), event -> {}, new Meters()));
+        return new Queues(
+                host.kit.system(),
+                new QueueContext(
+                        metadata,
+                        partition -> replica,
+                        new QueueConfigs(Map.of(), 1 << 20),
+                        store,
+                        (group, source, records, settings) -> new CompletableFuture<>(),
+                        host.shared.clock(),
+                        host.shared.blocking(),
+                        event -> {},
+                        new Meters()));
     }
 
     private static ShareResponse.Partition fetch(Queues queues, int epoch) {
         CompletableFuture<ShareResponse> response = new CompletableFuture<>();
         ShareRequest.Fetch fetch = new ShareRequest.Fetch(List.of(ORDERS), List.of(), 10, 1 << 20, 10_000, true);
-        queues.handle("workers", new ShareRequest("a", 1, epoch, fetch, Map.of(), false, topic -> true), new ShareReply() {
-            @Override
-            public int recordBytesAvailable() {
-                return 1 << 20;
-            }
+        queues.handle(
+                "workers", new ShareRequest("a", 1, epoch, fetch, Map.of(), false, topic -> true), new ShareReply() {
+                    @Override
+                    public int recordBytesAvailable() {
+                        return 1 << 20;
+                    }
 
-            @Override
-            public void send(ShareResponse answer, Map<TopicIdPartition, ByteBuffer> batches) {
-                response.complete(answer);
-            }
+                    @Override
+                    public void send(ShareResponse answer, Map<TopicIdPartition, ByteBuffer> batches) {
+                        response.complete(answer);
+                    }
 
-            @Override
-            public void fail(Throwable cause) {
-                response.completeExceptionally(cause);
-            }
-        });
+                    @Override
+                    public void fail(Throwable cause) {
+                        response.completeExceptionally(cause);
+                    }
+                });
         return ReplicaHost.result(response).partitions().get(ORDERS);
     }
 }

@@ -1,8 +1,40 @@
 package barnabas.broker.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import barnabas.queue.Scan;
+
+import barnabas.log.AbortedTransaction;
+import barnabas.model.TopicIdPartition;
+import barnabas.model.TopicPartition;
+import barnabas.partition.FetchResult;
+import barnabas.partition.MemoryReplica;
+import barnabas.partition.Replica;
+import barnabas.queue.OffsetRange;
 import barnabas.queue.Read;
+import barnabas.queue.RecordFacts;
+import barnabas.queue.Scan;
+import barnabas.queue.Span;
+import barnabas.records.BatchFields;
+import barnabas.records.BatchHeader;
+import barnabas.records.CompactedBatch;
+import barnabas.records.LogRecord;
+import barnabas.records.RecordBatches;
+import barnabas.records.WireBytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What scans and reads find in a log (rules Q12, Q14, Q15 and Q33). */
 class LogReadsTest {
@@ -17,13 +49,17 @@ class LogReadsTest {
     private int fetches;
 
     /** Returns one batch at a time. */
-    private final Replica replica = new MemoryReplica(new TopicPartition("jobs", 0), LOG.partition().topicId()) {
+    private final Replica replica = new MemoryReplica(
+            new TopicPartition("jobs", 0), LOG.partition().topicId()) {
         @Override
         public FetchResult fetchToSend(long offset, int epoch, int maxBytes, boolean one, IsolationLevel isolation) {
             fetches++;
             Map.Entry<Long, ByteBuffer> next = batches.ceilingEntry(offset);
-            WireBytes bytes = next == null ? WireBytes.NOTHING : new WireBytes.InMemory(next.getValue().duplicate());
-            return new FetchResult(Errors.NONE, bytes, 0, 0, 0, isolation == IsolationLevel.READ_COMMITTED ? aborted : null);
+            WireBytes bytes = next == null
+                    ? WireBytes.NOTHING
+                    : new WireBytes.InMemory(next.getValue().duplicate());
+            return new FetchResult(
+                    Errors.NONE, bytes, 0, 0, 0, isolation == IsolationLevel.READ_COMMITTED ? aborted : null);
         }
 
         @Override
@@ -34,9 +70,15 @@ class LogReadsTest {
 
     private static ByteBuffer batch(BatchFields fields, String codec, int records) {
         Random random = new Random(records);
-        return RecordBatches.build(fields, codec, IntStream.range(0, records)
-                .mapToObj(n -> LogRecord.of(1000 + n, UTF_8.encode("key " + n), UTF_8.encode(new UUID(random.nextLong(), n).toString())))
-                .toList());
+        return RecordBatches.build(
+                fields,
+                codec,
+                IntStream.range(0, records)
+                        .mapToObj(n -> LogRecord.of(
+                                1000 + n,
+                                UTF_8.encode("key " + n),
+                                UTF_8.encode(new UUID(random.nextLong(), n).toString())))
+                        .toList());
     }
 
     private ByteBuffer append(ByteBuffer batch) {
@@ -99,12 +141,13 @@ class LogReadsTest {
 
     @Test
     void offsetsThatCompactionHasEmptiedAreNeitherTakenInNorNamed() {
-        append(CompactedBatch.of(batch(BatchFields.at(10, 1), "lz4", 10), record -> record.offset() % 4 == 0, false, 0));
+        append(CompactedBatch.of(
+                batch(BatchFields.at(10, 1), "lz4", 10), record -> record.offset() % 4 == 0, false, 0));
         Read.Found found = read(1 << 20, 8, 19).found();
 
         assertThat(offsets(scan(0, 19, false, false))).isEqualTo(ranges(12, 12, 16, 16));
         assertThat(found.contained()).isEqualTo(ranges(12, 12, 16, 16));
-        assertThat(found.gone()).isEqualTo(ranges(8, 9, 10, 11, 13, 15, 17, 19));
+        assertThat(found.gone()).isEqualTo(ranges(8, 11, 13, 15, 17, 19));
     }
 
     @Test
@@ -130,7 +173,8 @@ class LogReadsTest {
         ByteBuffer broken = append(0, "gzip", 1000);
         broken.putLong(BatchHeader.SIZE, 0);
 
-        assertThat(scan(0, 999, false, true).spans()).containsExactly(new Span(0, 999, true, 1999, Span.NO_KEY, Span.NO_TIME));
+        assertThat(scan(0, 999, false, true).spans())
+                .containsExactly(new Span(0, 999, true, 1999, Span.NO_KEY, Span.NO_TIME));
         assertThat(read(1 << 20, 5, 5).takeBytes()).isEqualTo(broken);
     }
 
@@ -141,7 +185,8 @@ class LogReadsTest {
 
         assertThat(first.spans()).hasSize(4096);
         assertThat(first.end()).isEqualTo(4096);
-        assertThat(scan(4096, 9999, false, true).spans().get(0).key()).isEqualTo(RecordFacts.hash(UTF_8.encode("key 4096")));
+        assertThat(scan(4096, 9999, false, true).spans().get(0).key())
+                .isEqualTo(RecordFacts.hash(UTF_8.encode("key 4096")));
     }
 
     @Test
