@@ -199,8 +199,8 @@ final class ClientRequests {
     }
 
     /** Refuses the requests that were not proposed. */
-    void refuseWaiting(ProduceResult refusal) {
-        waiting.forEach(next -> next.request().reply().complete(refusal));
+    void refuseWaiting() {
+        waiting.forEach(next -> next.request().reply().complete(ProduceResult.NOT_WRITTEN));
         waiting.clear();
     }
 

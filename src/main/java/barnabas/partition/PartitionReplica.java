@@ -170,7 +170,7 @@ public final class PartitionReplica {
 
     private BehaviorBuilder<ReplicaCommand> refusing(Errors error, String message) {
         return phase().onMessage(Produce.class, produce -> {
-                    produce.reply().complete(ProduceResult.refused(error, message));
+                    ClientRequests.refuse(produce, error, message);
                     return Behaviors.same();
                 })
                 .onMessage(RaftCommand.class, command -> {

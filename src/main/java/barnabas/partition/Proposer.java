@@ -98,7 +98,7 @@ final class Proposer {
     private void refuse() {
         requests.markers().refuseWaiting();
         if (requests.isLeaderKnown()) {
-            requests.refuseWaiting(ProduceResult.NOT_WRITTEN);
+            requests.refuseWaiting();
         } else {
             requests.refuseWaitingLater();
         }
