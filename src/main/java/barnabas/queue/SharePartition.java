@@ -82,14 +82,16 @@ public final class SharePartition {
     }
 
     /** Returns the error if it has not opened. */
-    Errors opened(OpenedShare answer, long latest) {
+    Errors opened(OpenedShare answer, LogState log) {
         asked = false;
         ShareState state = answer.state();
-        if (state == null) {
+        // Without a lease, the log may have grown under another leader. This one has the newest token, and would save a
+        // cursor that it has wrongly set back (rule Q11).
+        if (state == null || !log.ready()) {
             pausedUntilMs = group.ms() + backoff.next().toMillis();
-            return answer.error();
+            return state == null ? answer.error() : Errors.NOT_LEADER_OR_FOLLOWER;
         }
-        open = new OpenPartition(group, this, state, SavedRecords.of(state), latest);
+        open = new OpenPartition(group, this, state, SavedRecords.of(state), log.latest());
         return Errors.NONE;
     }
 

@@ -85,7 +85,7 @@ final class SharePartitions {
     Errors opened(SharePartition partition, OpenedShare answer) {
         LogState log = look(partition.key());
         changed.add(partition.key());
-        return partition.isDropped() ? Errors.NONE : partition.opened(answer, log.latest());
+        return partition.isDropped() ? Errors.NONE : partition.opened(answer, log);
     }
 
     void saved(SharePartition partition, Errors result) {
