@@ -129,7 +129,7 @@ final class SharePartitions {
 
     /** Ends what has waited long enough. */
     void tick(Predicate<TopicIdPartition> hasSession) {
-        closing.forEach(partition -> Objects.requireNonNull(partition.saves()).expireWaiters());
+
         for (SharePartition partition : List.copyOf(current.values())) {
             look(partition.key());
             OpenPartition open = partition.open();
@@ -144,5 +144,7 @@ final class SharePartitions {
             }
             changed.add(partition.key());
         }
+        // This comes last, so that it includes those that were dropped just now.
+        closing.forEach(partition -> Objects.requireNonNull(partition.saves()).expireWaiters());
     }
 }
