@@ -69,7 +69,7 @@ final class Locks {
                     : delivered.get(delivered.size() - 1).last();
             forEachLocked(ticket, locked, run -> {
                 if (run.first > reached) {
-                    records.makeAvailable(run, run.attempts);
+                    giveBack(run);
                 }
             });
         }
@@ -88,7 +88,16 @@ final class Locks {
 
     /** Ends the locks of a response that was never sent. That is no attempt (rule Q14). */
     void unlock(long ticket, List<OffsetRange> locked) {
-        forEachLocked(ticket, locked, run -> records.makeAvailable(run, run.attempts));
+        forEachLocked(ticket, locked, this::giveBack);
+    }
+
+    /** Ends a lock without an attempt. The limit of deliveries may have been lowered while the record was locked. */
+    private void giveBack(Run run) {
+        if (run.attempts >= group.settings.deliveryLimit()) {
+            exhaust(run, run.attempts);
+        } else {
+            records.makeAvailable(run, run.attempts);
+        }
     }
 
     private void forEachLocked(long ticket, List<OffsetRange> ranges, Consumer<Run> action) {
