@@ -27,7 +27,7 @@ class GroupFaultsIT {
     private static final Duration GOES_ON_MAX = Duration.ofSeconds(60);
     private static final int LOG_SHOWN = 12_000;
 
-    private static final Set<Fault> KINDS = EnumSet.of(
+    static final Set<Fault> KINDS = EnumSet.of(
             Fault.KILL_LEADER,
             Fault.PAUSE_LEADER,
             Fault.ISOLATE_LEADER,

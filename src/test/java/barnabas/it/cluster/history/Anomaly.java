@@ -39,5 +39,17 @@ public enum Anomaly {
     /** Transactions have read from each other, in a cycle (Adya's G1c). */
     READ_CYCLE,
     /** An input has not exactly one output although its offset is committed, or it has one without that. */
-    DIRTY_OFFSET_COMMIT
+    DIRTY_OFFSET_COMMIT,
+    /** A share group got a record again after its acceptance or rejection was confirmed. */
+    DELIVERED_AFTER_END,
+    /** A share group has finished a record that was neither accepted, nor rejected, nor out of attempts. */
+    LOST_JOB,
+    /** A record was rejected or out of attempts, but has no dead letter. */
+    LOST_DEAD_LETTER,
+    /** A record has a dead letter although it was accepted, or was not rejected and had attempts left. */
+    WRONG_DEAD_LETTER,
+    /** With order per key, a record was delivered before an earlier one of its key had ended. */
+    KEY_OVERTAKEN,
+    /** A delayed record was delivered before its time. */
+    EARLY_DELIVERY
 }
