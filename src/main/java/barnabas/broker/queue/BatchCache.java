@@ -1,6 +1,7 @@
 package barnabas.broker.queue;
 
 import barnabas.model.TopicIdPartition;
+import barnabas.records.BatchHeader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -77,7 +78,7 @@ final class BatchCache {
 
     synchronized void put(Log log, Collection<StoredBatch> batches) {
         for (StoredBatch batch : batches) {
-            remove(log, batch);
+            remove(log, batch.header());
             Entry entry = new Entry(log, batch);
             logs.computeIfAbsent(log, first -> new TreeMap<>())
                     .put(batch.header().lastOffset(), entry);
@@ -87,9 +88,9 @@ final class BatchCache {
         trim();
     }
 
-    synchronized void remove(Log log, StoredBatch batch) {
+    synchronized void remove(Log log, BatchHeader batch) {
         TreeMap<Long, Entry> batches = logs.get(log);
-        Entry entry = batches == null ? null : batches.remove(batch.header().lastOffset());
+        Entry entry = batches == null ? null : batches.remove(batch.lastOffset());
         if (batches != null && entry != null) {
             entries.remove(entry);
             batchBytes -= entry.batch.memoryBytes();
@@ -108,7 +109,7 @@ final class BatchCache {
             if (!needsRoom && nowNanos - oldest.usedNanos < UNUSED_NANOS) {
                 return;
             }
-            remove(oldest.log, oldest.batch);
+            remove(oldest.log, oldest.batch.header());
         }
     }
 }

@@ -144,13 +144,18 @@ final class BatchSource {
             return null;
         }
         StoredBatch opened = batch.open();
-        chunk.replace(opened.header().lastOffset(), opened);
+        // Not into the chunk: opened, its batches can take a thousand times their size.
         cache.put(log, List.of(opened));
         return opened.opened();
     }
 
     /** Nobody is likely to need this batch again. */
-    void forget(StoredBatch batch) {
+    void forget(BatchHeader batch) {
         cache.remove(log, batch);
+    }
+
+    /** Lets go of the last chunk. */
+    void release() {
+        chunk.clear();
     }
 }

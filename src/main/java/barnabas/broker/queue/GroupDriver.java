@@ -56,7 +56,7 @@ final class GroupDriver {
     GroupDriver(String group, QueueContext context, BatchCache cache, AtomicInteger sessions, Executor actor) {
         this.group = group;
         this.context = context;
-        this.reads = new LogReads(context, cache);
+        this.reads = new LogReads(context::replica, context.coldReads(), cache);
         this.actor = actor;
         this.clock = new QueueClock(context.clock());
         this.reports = new QueueReports(group, context);

@@ -1,6 +1,7 @@
 package barnabas.broker.queue;
 
 import barnabas.model.TopicIdPartition;
+import barnabas.partition.Replica;
 import barnabas.queue.OffsetRange;
 import barnabas.queue.Read;
 import barnabas.queue.Scan;
@@ -12,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out scans and reads: at once if that needs no disk and no decompression, and else on the cold pool. */
@@ -19,19 +23,33 @@ final class LogReads {
     /** Limit of one response. Its batches are in memory. */
     private static final int RESPONSE_BYTES_MAX = 8 << 20;
 
+    /** Clients ask again at once, and would have the same damaged batch read again and again (rule Q3). */
+    private static final Executor AFTER_A_FAILURE =
+            CompletableFuture.delayedExecutor(25, TimeUnit.MILLISECONDS, Runnable::run);
+
     /** The result of a {@link Read}: what each part has found, and the batches of each partition. */
-    record Batches(List<Read.Found> found, Map<TopicIdPartition, ByteBuffer> bytes) {}
+    record Batches(List<Read.Found> found, Map<TopicIdPartition, ByteBuffer> bytes) {
+        private boolean hasOnlyFailed() {
+            return found.stream().anyMatch(Read.Found::failed)
+                    && found.stream().allMatch(part -> part.contained().isEmpty());
+        }
+    }
+
+    /** The locked offsets of one log. */
+    record Part(BatchCache.Log log, List<OffsetRange> ranges) {}
 
     /** Work that returns null if it must not block, and would. */
     private interface Work<T> {
         @Nullable T run(boolean mayBlock);
     }
 
-    private final QueueContext context;
+    private final Function<TopicIdPartition, @Nullable Replica> replicas;
+    private final Executor coldReads;
     private final BatchCache cache;
 
-    LogReads(QueueContext context, BatchCache cache) {
-        this.context = context;
+    LogReads(Function<TopicIdPartition, @Nullable Replica> replicas, Executor coldReads, BatchCache cache) {
+        this.replicas = replicas;
+        this.coldReads = coldReads;
         this.cache = cache;
     }
 
@@ -51,32 +69,47 @@ final class LogReads {
 
     /** @param room the bytes that the connection can take now. With 0, nothing is read (rule Q4) */
     CompletableFuture<Batches> read(Read read, int room) {
-        return run(mayBlock -> {
-            int maxBytes = Math.min(Math.min(read.maxBytes(), room), RESPONSE_BYTES_MAX);
-            List<PartRead> parts = new ArrayList<>();
-            int size = 0;
-            for (Read.Part part : read.parts()) {
-                PartRead next = new PartRead(source(logOf(part.of()), mayBlock));
-                next.run(part.ranges(), maxBytes - size, room > 0 && size == 0);
-                if (next.wouldBlock()) {
-                    return null;
-                }
-                size += next.size();
-                parts.add(next);
+        List<Part> parts = read.parts().stream()
+                .map(part -> new Part(logOf(part.of()), part.ranges()))
+                .toList();
+        return read(parts, Math.min(Math.min(read.maxBytes(), room), RESPONSE_BYTES_MAX), room > 0);
+    }
+
+    /** @param atLeastOne whether the first batch may exceed {@code maxBytes} */
+    CompletableFuture<Batches> read(List<Part> parts, int maxBytes, boolean atLeastOne) {
+        return run(mayBlock -> tryRead(parts, maxBytes, atLeastOne, mayBlock))
+                .thenCompose(read -> read.hasOnlyFailed()
+                        ? CompletableFuture.supplyAsync(() -> read, AFTER_A_FAILURE)
+                        : CompletableFuture.completedFuture(read));
+    }
+
+    private @Nullable Batches tryRead(List<Part> parts, int maxBytes, boolean atLeastOne, boolean mayBlock) {
+        List<PartRead> reads = new ArrayList<>();
+        int size = 0;
+        // Hundreds of partitions may follow, and each would load a batch only to find that it does not fit.
+        boolean full = false;
+        for (Part part : parts) {
+            PartRead next = new PartRead(source(part.log(), mayBlock));
+            next.run(part.ranges(), full ? 0 : maxBytes - size, atLeastOne && size == 0);
+            if (next.wouldBlock()) {
+                return null;
             }
-            Map<TopicIdPartition, ByteBuffer> bytes = new HashMap<>();
-            for (int index = 0; index < parts.size(); index++) {
-                bytes.put(read.parts().get(index).of().key(), parts.get(index).takeBytes());
-            }
-            return new Batches(parts.stream().map(PartRead::found).toList(), bytes);
-        });
+            size += next.size();
+            full |= next.lackedRoom();
+            reads.add(next);
+        }
+        Map<TopicIdPartition, ByteBuffer> bytes = new HashMap<>();
+        for (int index = 0; index < parts.size(); index++) {
+            bytes.put(parts.get(index).log().partition(), reads.get(index).takeBytes());
+        }
+        return new Batches(reads.stream().map(PartRead::found).toList(), bytes);
     }
 
     private <T> CompletableFuture<T> run(Work<T> work) {
         T atOnce = work.run(false);
         return atOnce != null
                 ? CompletableFuture.completedFuture(atOnce)
-                : CompletableFuture.supplyAsync(() -> Objects.requireNonNull(work.run(true)), context.coldReads());
+                : CompletableFuture.supplyAsync(() -> Objects.requireNonNull(work.run(true)), coldReads);
     }
 
     private static BatchCache.Log logOf(SharePartition partition) {
@@ -84,6 +117,6 @@ final class LogReads {
     }
 
     private BatchSource source(BatchCache.Log log, boolean mayBlock) {
-        return new BatchSource(context.replica(log.partition()), log, cache, mayBlock);
+        return new BatchSource(replicas.apply(log.partition()), log, cache, mayBlock);
     }
 }

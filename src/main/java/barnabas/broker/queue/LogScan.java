@@ -23,6 +23,7 @@ final class LogScan {
     private final boolean opensBatches;
     private final List<Span> spans = new ArrayList<>();
     private long records;
+    private long bytes;
     private int badTimes;
 
     LogScan(BatchSource source, int recordsMax, boolean opensBatches) {
@@ -35,7 +36,7 @@ final class LogScan {
     Scan.Result run(List<OffsetRange> ranges, boolean readCommitted) {
         IsolationLevel isolation = readCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
         RangeCursor cursor = new RangeCursor(ranges);
-        long bytes = 0;
+
         while (cursor.hasNext() && records < recordsMax && bytes < BYTES_MAX && !source.wouldBlock()) {
             StoredBatch batch = source.at(cursor.offset(), Math.min(cursor.leftInRange(), recordsMax), isolation);
             if (batch == null) {
@@ -58,6 +59,7 @@ final class LogScan {
         BatchHeader header = batch.header();
         // Offsets that compaction has emptied must not count as records, or they would take locks.
         OpenedBatch opened = opensBatches || header.hasGaps() ? source.open(batch) : null;
+        bytes += opened != null && batch.needsOpening() ? opened.memoryBytes() : 0;
         long stopAt = records + Math.max(recordsMax, QueueLimits.DEFAULT.scanRecordsMax());
         for (OffsetRange range : ranges) {
             if (opened == null) {

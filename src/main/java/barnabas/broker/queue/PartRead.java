@@ -19,8 +19,9 @@ final class PartRead {
     private final List<OffsetRange> contained = new ArrayList<>();
     private final List<OffsetRange> gone = new ArrayList<>();
     private final List<ByteBuffer> batches = new ArrayList<>();
-    private final List<StoredBatch> usedUp = new ArrayList<>();
+    private final List<BatchHeader> usedUp = new ArrayList<>();
     private int size;
+    private boolean lackedRoom;
 
     PartRead(BatchSource source) {
         this.source = source;
@@ -32,6 +33,12 @@ final class PartRead {
      * @param atLeastOne whether the first batch may exceed {@code maxBytes}
      */
     void run(List<OffsetRange> ranges, int maxBytes, boolean atLeastOne) {
+        read(ranges, maxBytes, atLeastOne);
+        // A response may have small copies from hundreds of large batches. Only the cache may keep those (rule Q33).
+        source.release();
+    }
+
+    private void read(List<OffsetRange> ranges, int maxBytes, boolean atLeastOne) {
         RangeCursor cursor = new RangeCursor(ranges);
         while (cursor.hasNext() && (size < maxBytes || (atLeastOne && size == 0)) && !source.wouldBlock()) {
             StoredBatch batch = source.at(cursor.offset(), cursor.leftInRange(), IsolationLevel.READ_UNCOMMITTED);
@@ -62,6 +69,7 @@ final class PartRead {
         ByteBuffer copy = small && opened != null ? opened.copy(indexes) : null;
         ByteBuffer bytes = copy != null ? copy : batch.bytes();
         if (bytes.remaining() > room) {
+            lackedRoom = true;
             return false;
         }
         batches.add(bytes);
@@ -72,7 +80,7 @@ final class PartRead {
             locked.forEach(range -> OffsetRange.append(contained, range.first(), range.last()));
         }
         if (copy == null && locked.get(locked.size() - 1).last() == header.lastOffset()) {
-            usedUp.add(batch);
+            usedUp.add(header);
         }
         return true;
     }
@@ -95,6 +103,11 @@ final class PartRead {
 
     boolean wouldBlock() {
         return source.wouldBlock();
+    }
+
+    /** Whether it has ended at a batch that did not fit. */
+    boolean lackedRoom() {
+        return lackedRoom;
     }
 
     int size() {

@@ -52,7 +52,7 @@ public final class Queues implements ShareLeaders {
         this.system = system;
         this.context = context;
         this.cache = new BatchCache(context.configs().memoryBytesMax());
-        this.statuses = new ShareStatuses(context, new LogReads(context, cache));
+        this.statuses = new ShareStatuses(context, new LogReads(context::replica, context.coldReads(), cache));
     }
 
     /**

@@ -21,6 +21,7 @@ import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -214,5 +215,73 @@ class LogReadsTest {
         cache.recordMemoryChanged(90_000);
         assertThat(read(1 << 20, 0, 999).found().contained()).isEqualTo(ranges(0, 999));
         assertThat(cache.memoryBytes()).isLessThanOrEqualTo(100_000L);
+    }
+
+    private ByteBuffer appendZeros(long baseOffset, String codec, int bytes) {
+        return append(RecordBatches.build(
+                BatchFields.at(baseOffset, 1), codec, List.of(LogRecord.of(1000, null, ByteBuffer.allocate(bytes)))));
+    }
+
+    private static List<LogReads.Part> firstRecordOf(int partitions) {
+        return IntStream.range(0, partitions)
+                .mapToObj(n -> new LogReads.Part(
+                        new BatchCache.Log(new TopicIdPartition(LOG.partition().topicId(), n), 1), ranges(0, 0)))
+                .toList();
+    }
+
+    @Test
+    void aFullResponseLoadsNoBatchesOfFurtherPartitions() {
+        appendZeros(0, "none", 100_000);
+
+        LogReads.Batches read = new LogReads(partition -> replica, Runnable::run, cache)
+                .read(firstRecordOf(300), 250_000, true)
+                .join();
+
+        assertThat(read.found())
+                .hasSize(300)
+                .allMatch(part -> part.gone().isEmpty())
+                .filteredOn(part -> !part.contained().isEmpty())
+                .hasSize(2);
+        assertThat(fetches).isEqualTo(3);
+    }
+
+    @Test
+    void aReadKeepsNoBatchOfWhichItHasCopies() {
+        append(0, "lz4", 1000);
+        BatchSource source = source();
+        new PartRead(source).run(ranges(5, 5), 1 << 20, true);
+
+        cache.remove(LOG, BatchHeader.read(batches.firstEntry().getValue(), 0));
+        source.at(5, 1, IsolationLevel.READ_UNCOMMITTED);
+
+        assertThat(fetches).isEqualTo(2);
+    }
+
+    @Test
+    void aScanCountsWhatItDecompresses() {
+        LongStream.range(0, 20).forEach(n -> appendZeros(n, "zstd", 2 << 20));
+
+        assertThat(scan(0, 19, false, true).end()).isOne();
+    }
+
+    @Test
+    void aReadThatFindsOnlyDamageTakesItsTime() {
+        Replica damaged =
+                new MemoryReplica(new TopicPartition("jobs", 0), LOG.partition().topicId()) {
+                    @Override
+                    public FetchResult fetchToSend(
+                            long offset, int epoch, int maxBytes, boolean one, IsolationLevel isolation) {
+                        return FetchResult.refused(Errors.KAFKA_STORAGE_ERROR);
+                    }
+                };
+        LogReads reads = new LogReads(partition -> damaged, Runnable::run, cache);
+        long beganNanos = System.nanoTime();
+
+        for (int fetch = 0; fetch < 4; fetch++) {
+            assertThat(reads.read(firstRecordOf(1), 1 << 20, true).join().found())
+                    .containsExactly(new Read.Found(true, List.of(), List.of()));
+        }
+
+        assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
     }
 }
