@@ -127,7 +127,7 @@ public final class Deliveries {
 
     private void acknowledge(
             PendingShare share, ShareRequest request, TopicIdPartition key, List<Acknowledgement.Batch> batches) {
-        Errors error = share.mayRead(key) ? partitions.look(key).error() : Errors.TOPIC_AUTHORIZATION_FAILED;
+        Errors error = share.errorOf(key, partitions.look(key));
         Outcome outcome =
                 error == Errors.NONE ? Acknowledgement.validate(batches, request.mayRenew()) : new Outcome(error, null);
         OpenPartition open = partitions.open(key);

@@ -86,12 +86,10 @@ final class Fetches {
 
     /** Locks what a partition has for a fetch. Returns false if the next fetch would find nothing new there either. */
     private boolean lookAt(PendingShare fetch, TopicIdPartition key) {
-        if (!fetch.mayRead(key)) {
-            return refuse(fetch, key, Errors.TOPIC_AUTHORIZATION_FAILED);
-        }
         LogState log = partitions.look(key);
-        if (log.error() != Errors.NONE) {
-            return refuse(fetch, key, log.error());
+        Errors error = fetch.errorOf(key, log);
+        if (error != Errors.NONE) {
+            return refuse(fetch, key, error);
         }
         // Only a leader with a lease locks (rule Q13). If it gets none in time, the client should look for another.
         if (!log.ready()) {

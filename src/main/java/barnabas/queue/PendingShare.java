@@ -63,8 +63,11 @@ final class PendingShare {
         return request.member();
     }
 
-    boolean mayRead(TopicIdPartition partition) {
-        return readable.computeIfAbsent(partition.topicId(), request.mayRead()::test);
+    /** The error of a partition for this request. The permission for a topic can only be checked once its name is known. */
+    Errors errorOf(TopicIdPartition partition, LogState log) {
+        boolean allowed = log.error() == Errors.UNKNOWN_TOPIC_ID
+                || readable.computeIfAbsent(partition.topicId(), request.mayRead()::test);
+        return allowed ? log.error() : Errors.TOPIC_AUTHORIZATION_FAILED;
     }
 
     boolean hasAcknowledgements() {

@@ -194,6 +194,20 @@ class DeliveriesTest {
     }
 
     @Test
+    void aTopicThatTheBrokerLearnsOfWhileAFetchWaitsNeedsThePermissionToo() {
+        queue.mayRead = false;
+        queue.knowsTopic = false;
+        long ticket = queue.beginFetch("a", 1);
+
+        queue.knowsTopic = true;
+        queue.append(1);
+        queue.pass(100);
+
+        assertThat(queue.delivered(ticket)).isEmpty();
+        assertThat(queue.partition(ticket).error()).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    @Test
     void recordsThatAResponseDoesNotHaveComeAgainWithoutAnAttempt() {
         queue.append(6);
         queue.readsEndAt = 2;

@@ -61,6 +61,7 @@ final class QueueFixture implements QueueHost {
     boolean hasLease = true;
     boolean trustsClock = true;
     boolean mayRead = true;
+    boolean knowsTopic = true;
     long logStart;
     int sessionsMax = 100;
     int sessions;
@@ -155,7 +156,9 @@ final class QueueFixture implements QueueHost {
         Map<TopicIdPartition, List<Acknowledgement.Batch>> all =
                 batches.length == 0 ? Map.of() : Map.of(JOBS, List.of(batches));
         run(() -> deliveries.handle(
-                ticket, new ShareRequest(member, member.hashCode(), sessionEpoch, fetch, all, true, topic -> mayRead)));
+                ticket,
+                new ShareRequest(
+                        member, member.hashCode(), sessionEpoch, fetch, all, true, topic -> mayRead || !knowsTopic)));
         return ticket;
     }
 
@@ -256,6 +259,9 @@ final class QueueFixture implements QueueHost {
 
     @Override
     public LogState log(TopicIdPartition partition) {
+        if (!knowsTopic) {
+            return LogState.refused(Errors.UNKNOWN_TOPIC_ID);
+        }
         if (!partition.equals(JOBS)) {
             return LogState.refused(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
