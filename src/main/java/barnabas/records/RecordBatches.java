@@ -29,6 +29,9 @@ public final class RecordBatches {
     /** How much memory the broker spends at most on the decompressed records of one batch. */
     public static final int DECOMPRESSED_MAX = 64 * 1024 * 1024;
 
+    /** A record with more headers is refused. */
+    public static final int HEADERS_MAX = RecordWalk.HEADERS_MAX;
+
     private static final int CONTROL_BATCH_BYTES = 512;
 
     private RecordBatches() {}

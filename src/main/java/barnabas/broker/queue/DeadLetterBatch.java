@@ -6,6 +6,7 @@ import barnabas.model.PartitionId;
 import barnabas.queue.DeadRecord;
 import barnabas.records.BatchBuilder;
 import barnabas.records.LogRecord;
+import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -76,9 +77,9 @@ final class DeadLetterBatch {
                 Utils.toNullableArray(record.key()),
                 Utils.toNullableArray(record.value()),
                 DeadLetterHeaders.of(group, source, dead, record.headers(), null));
-        return BatchBuilder.sizeAtMost(letter.key(), letter.value(), letter.headers()) <= bytesMax
-                ? letter
-                : withoutCopy(dead, "too large");
+        boolean fits = letter.headers().length <= RecordBatches.HEADERS_MAX
+                && BatchBuilder.sizeAtMost(letter.key(), letter.value(), letter.headers()) <= bytesMax;
+        return fits ? letter : withoutCopy(dead, "too large");
     }
 
     private Letter withoutCopy(DeadRecord dead, @Nullable String reason) {

@@ -27,6 +27,7 @@ import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
 import java.nio.ByteBuffer;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -237,6 +238,23 @@ class DeadLetterWriterTest {
 
         assertThat(copies()).containsExactly("a".repeat(1000), "barnabas.copy.omitted=too large", "c".repeat(1000));
         assertThat(batches).allMatch(batch -> batch.remaining() <= 2000);
+    }
+
+    @Test
+    void aCopyWhoseHeadersWouldExceedTheirLimitIsLeftOut() {
+        List<Header> most = Collections.nCopies(100_000, new RecordHeader("", null));
+        ByteBuffer batch =
+                RecordBatches.build(BatchFields.at(0, 0), "none", List.of(new LogRecord(0, 1, null, null, most)));
+        assertThat(source.produce(batch, (short) -1, 1000)
+                        .toCompletableFuture()
+                        .join()
+                        .error())
+                .isEqualTo(Errors.NONE);
+        setTopic("max.message.bytes", "10000000");
+
+        write(0);
+
+        assertThat(copies()).containsExactly("barnabas.copy.omitted=too large");
     }
 
     @Test
