@@ -25,13 +25,13 @@ public final class OpenedBatch {
     /**
      * Opens the batch at the buffer's position. It keeps the buffer.
      *
-     * @throws CorruptBatchException if the records take more than {@link RecordBatches#DECOMPRESSED_MAX}, cannot be
-     *     read, or have impossible offsets
+     * @throws CorruptBatchException if the records take more than {@code decompressedMax}, cannot be read, or have
+     *     impossible offsets
      */
-    public OpenedBatch(ByteBuffer batch) {
+    public OpenedBatch(ByteBuffer batch, int decompressedMax) {
         this.header = RecordBatches.requireWholeBatch(batch);
         this.batch = batch;
-        RecordWalk walk = RecordBatches.walk(batch, header);
+        RecordWalk walk = RecordBatches.walk(batch, header, decompressedMax);
         this.records = walk.buffer();
         int count = header.recordCount();
         if (count < 0 || count > records.limit() / RECORD_BYTES_MIN) {

@@ -3,6 +3,7 @@ package barnabas.broker.queue;
 import barnabas.records.BatchHeader;
 import barnabas.records.CorruptBatchException;
 import barnabas.records.OpenedBatch;
+import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,12 @@ record StoredBatch(
     /** The objects that describe a batch, and its entries in the cache. */
     private static final int OVERHEAD_BYTES = 300;
 
+    /** Several threads open batches, and a small batch can expand to any size. Larger ones are opened one at a time. */
+    private static final int PARALLEL_BYTES_MAX =
+            (int) Math.min(RecordBatches.DECOMPRESSED_MAX, Runtime.getRuntime().maxMemory() / 64);
+
+    private static final Object LARGE = new Object();
+
     boolean hasRecords() {
         return !header.isControl() && header.recordCount() > 0;
     }
@@ -34,9 +41,20 @@ record StoredBatch(
     /** Decompresses the batch. One that cannot be read is left to the clients, as in a Fetch. */
     StoredBatch open() {
         try {
-            return new StoredBatch(from, header, bytes, aborted, new OpenedBatch(bytes), false);
+            return new StoredBatch(from, header, bytes, aborted, decompress(), false);
         } catch (CorruptBatchException broken) {
             return new StoredBatch(from, header, bytes, aborted, null, true);
+        }
+    }
+
+    /** The limit must not depend on the heap: the next leader has to find the same keys and times (rule Q26). */
+    private OpenedBatch decompress() {
+        try {
+            return new OpenedBatch(bytes, PARALLEL_BYTES_MAX);
+        } catch (CorruptBatchException largeOrBroken) {
+            synchronized (LARGE) {
+                return new OpenedBatch(bytes, RecordBatches.DECOMPRESSED_MAX);
+            }
         }
     }
 

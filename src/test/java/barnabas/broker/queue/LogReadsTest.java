@@ -258,6 +258,14 @@ class LogReadsTest {
     }
 
     @Test
+    void aBatchThatIsTooLargeToBeOpenedBesideOthersIsOpenedAllTheSame() {
+        appendZeros(0, "zstd", 20 << 20);
+
+        assertThat(source().open(source().at(0, 1, IsolationLevel.READ_UNCOMMITTED)))
+                .isNotNull();
+    }
+
+    @Test
     void aScanCountsWhatItDecompresses() {
         LongStream.range(0, 20).forEach(n -> appendZeros(n, "zstd", 2 << 20));
 
