@@ -69,7 +69,7 @@ class UseCasesIT {
     Stream<DynamicTest> everyUseCaseRunsAsDocumented() throws IOException {
         String page = Files.readString(Path.of("docs/use-cases.md"));
         var shown = SHOWN.matcher(page).results().toList();
-        assertThat(shown).hasSize(6);
+        assertThat(shown).hasSize(7);
         for (MatchResult program : PROGRAM.matcher(page).results().toList()) {
             Files.writeString(dir.resolve(program.group(2) + ".java"), program.group(1));
         }

@@ -218,6 +218,14 @@ abstract class AcknowledgementContract extends DeliveryContract {
         assertThat(other.consumer().poll(Duration.ofMillis(300))).isEmpty();
     }
 
+    @Test
+    void onlyKafkaExceedsTheLimitOfLocksToCompleteABatch() throws Exception {
+        queue.set("share.partition.max.record.locks", "100");
+        queue.send(queue.partition(), numbers(0, 150));
+
+        assertThat(queue.worker(EXPLICIT_BATCHES).take()).hasSize(isKafka() ? 150 : 100);
+    }
+
     /** Kafka exceeds the limit to complete a batch, so one ends there. */
     private void send150RecordsFor100Locks() throws Exception {
         queue.set("share.partition.max.record.locks", "100");

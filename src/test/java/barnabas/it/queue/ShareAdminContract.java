@@ -77,6 +77,14 @@ abstract class ShareAdminContract extends AcknowledgementContract {
     }
 
     @Test
+    void beforeTheFirstAcknowledgementOnlyBarnabasShowsOffsets() throws Exception {
+        queue.send("a");
+        queue.worker(EXPLICIT_BATCHES).take();
+
+        assertThat(queue.offsets()).hasSize(isKafka() ? 0 : 1);
+    }
+
+    @Test
     void aResetDeliversRecordsAgainWithoutTheirAttempts() throws Exception {
         queue.send("ACCEPT", "REJECT", "RELEASE");
         var records = queue.worker(EXPLICIT_BATCHES).answer(3, record -> AcknowledgeType.valueOf(record.value()));
