@@ -227,3 +227,15 @@ tests:
             exp_annotations: { summary: "Records in mails were deleted before share group late had finished them." }
       - eval_time: 50m
         alertname: BarnabasQueueRecordsExpired
+  - interval: 1m
+    input_series:
+      - series: barnabas_share_expired_offsets{job="barnabas",instance="one",group="idle",topic="mails"}
+        values: "0 0 9x5"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: BarnabasQueueRecordsExpired
+      - eval_time: 3m
+        alertname: BarnabasQueueRecordsExpired
+        exp_alerts:
+          - exp_labels: { severity: critical, group: idle, topic: mails }
+            exp_annotations: { summary: "Records in mails were deleted before share group idle had finished them." }

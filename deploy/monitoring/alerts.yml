@@ -78,12 +78,14 @@ groups:
           summary: "A record in {{ $labels.topic }} has waited for share group {{ $labels.group }} for {{ $value | humanizeDuration }}."
 
       # The second part covers a counter whose first sample is above 0 already, which increase() does not see.
+      # The third covers a group without consumers.
       - alert: BarnabasQueueRecordsExpired
         expr: >-
           sum by (group, topic) (
             increase(barnabas_share_outcomes_total{job="barnabas", outcome="expired"}[15m]) > 0
             or (barnabas_share_outcomes_total{job="barnabas", outcome="expired"} > 0
-              unless last_over_time(barnabas_share_outcomes_total{job="barnabas", outcome="expired"}[1h] offset 15m)))
+              unless last_over_time(barnabas_share_outcomes_total{job="barnabas", outcome="expired"}[1h] offset 15m))
+            or barnabas_share_expired_offsets{job="barnabas"} > 0)
         labels: { severity: critical }
         annotations:
           summary: "Records in {{ $labels.topic }} were deleted before share group {{ $labels.group }} had finished them."

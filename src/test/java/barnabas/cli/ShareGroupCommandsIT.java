@@ -12,11 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,6 +95,16 @@ class ShareGroupCommandsIT {
         assertThat(withoutManagement.succeeded()).containsPattern("idle +0 +4 +- +6 +-");
         assertThat(withoutManagement.err()).contains("Ages and states are unknown");
 
+        try (Admin admin = clients.admin()) {
+            admin.deleteRecords(Map.of(new TopicPartition("idle", 0), RecordsToDelete.beforeOffset(7)))
+                    .all()
+                    .get();
+        }
+        assertThat(lag("idlers").at("/records").asLong()).isEqualTo(3);
+        assertThat(why("idlers")).contains("3 offsets of idle-0 were deleted before the group had finished them");
+        assertThat(broker.get("/metrics"))
+                .contains("barnabas_share_expired_offsets{group=\"idlers\",topic=\"idle\"} 3.0");
+
         assertThat(run("group seek idlers --to end").succeeded()).containsPattern("idle +0 +4 +10");
         assertThat(lag("idlers").at("/records").asLong()).isZero();
         assertThat(run("group delete idlers --dry-run").succeeded()).contains("in 1 partitions would be deleted");
@@ -121,8 +134,8 @@ class ShareGroupCommandsIT {
 
             await().untilAsserted(() -> assertThat(why("mailers"))
                     .contains(
-                            "Held up: dead letters of mails-0 cannot be written",
-                            "group mailers in mails-0: cannot write dead letters"));
+                            "Problem: dead letters of mails-0 cannot be written",
+                            "group mailers in mails-0: failed to write dead letters"));
             assertThat(lag("mailers").at("/states").toString())
                     .isEqualTo("{\"unread\":0,\"available\":0,\"locked\":1,\"waiting\":1,\"delayed\":0,\"dead\":1}");
             assertThat(broker.get("/metrics").lines())

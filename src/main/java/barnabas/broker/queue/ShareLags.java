@@ -45,7 +45,12 @@ public final class ShareLags {
         }
         ShareStatus.Records open = status.records();
         return open == null
-                ? new Lag(stored.startOffset(), status.lag(stored.cursor(), stored.unfinished()), status)
+                ? new Lag(stored.startOffset(), status.lag(stored.cursor(), stillInLog(stored, status)), status)
                 : new Lag(open.startOffset(), status.lag(open.cursor(), open.unfinished()), status);
+    }
+
+    /** Only an open share partition finishes the records that retention has deleted (rule Q20). */
+    private static long stillInLog(ShareState stored, ShareStatus status) {
+        return Math.min(stored.unfinished(), Math.max(0, stored.cursor() - status.earliestOffset()));
     }
 }

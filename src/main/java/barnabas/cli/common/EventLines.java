@@ -66,8 +66,14 @@ public final class EventLines {
     private static String took(Event event) {
         return switch (event.kind()) {
             case LEADER_RESIGNED -> ", having led for " + duration(event.tookMs());
-            case REQUEST_REFUSED, CONNECTION_REFUSED, ACCESS_DENIED, LOGIN_FAILED, THROTTLED -> ", within "
-                    + duration(event.tookMs());
+            case REQUEST_REFUSED,
+                    CONNECTION_REFUSED,
+                    ACCESS_DENIED,
+                    LOGIN_FAILED,
+                    THROTTLED,
+                    SHARE_RECORDS_EXPIRED,
+                    SHARE_PARTITION_FULL,
+                    DEAD_LETTERS_BLOCKED -> ", within " + duration(event.tookMs());
             default -> ", after " + duration(event.tookMs());
         };
     }
@@ -103,9 +109,9 @@ public final class EventLines {
             case REBALANCE -> "has generation " + removeDetail(details, "generation");
             case TRANSACTION_TIMED_OUT -> "aborted transaction " + removeDetail(details, "transactionalId");
             case PRODUCER_FENCED -> "fenced the producer of transaction " + removeDetail(details, "transactionalId");
-            case SHARE_RECORDS_EXPIRED -> "has lost records";
-            case SHARE_PARTITION_FULL -> "takes in no more records";
-            case DEAD_LETTERS_BLOCKED -> "cannot write dead letters";
+            case SHARE_RECORDS_EXPIRED -> "lost records" + times(details);
+            case SHARE_PARTITION_FULL -> "was full" + times(details);
+            case DEAD_LETTERS_BLOCKED -> "failed to write dead letters" + times(details);
             case CONFIG_CHANGED -> "has new settings (" + removeDetail(details, "keys") + ")";
             case REPLICAS_MOVED -> "its replicas move to " + removeDetail(details, "to") + " ("
                     + removeDetail(details, "state") + ")";

@@ -26,6 +26,7 @@ public record QueueState(String group, int members, List<Partition> partitions) 
             @Nullable Long lag,
             @Nullable Double oldestSeconds,
             @Nullable Records records,
+            long expired,
             @Nullable String full,
             @Nullable String deadLettersBlocked) {
         public String name() {
@@ -39,6 +40,9 @@ public record QueueState(String group, int members, List<Partition> partitions) 
             }
             if (full != null) {
                 problems.add("no further records are taken in: " + full);
+            }
+            if (expired > 0) {
+                problems.add("records were deleted before the group had finished them");
             }
             return problems;
         }
@@ -78,6 +82,7 @@ public record QueueState(String group, int members, List<Partition> partitions) 
                 json.hasNonNull("lagRecords") ? json.get("lagRecords").asLong() : null,
                 json.hasNonNull("oldestSeconds") ? json.get("oldestSeconds").asDouble() : null,
                 json.hasNonNull("records") ? records(json.get("records")) : null,
+                json.path("expired").asLong(),
                 json.path("full").asText(null),
                 json.path("deadLettersBlocked").asText(null));
     }

@@ -19,7 +19,6 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -96,7 +95,7 @@ final class GroupSeekCommand extends KafkaCommand {
                     ? ofOtherGroup(admin, String.valueOf(toGroup))
                     : resolveOffsets(admin, before, position);
             if (!dryRun && (share || createShare)) {
-                admin.alterShareGroupOffsets(group, after).all().get();
+                ShareGroups.reset(admin, group, after);
             } else if (!dryRun) {
                 Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
                 after.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
@@ -105,8 +104,7 @@ final class GroupSeekCommand extends KafkaCommand {
             List<Entry> entries = entries(before, after);
             terminal.print(format.of(entries, () -> table(entries)));
             if (dryRun && GroupStates.read(admin).hasMembers(group)) {
-                // As the brokers refuse the change.
-                throw share ? new GroupNotEmptyException("") : new UnknownMemberIdException();
+                throw new UnknownMemberIdException(); // as the brokers refuse the change
             }
             return 0;
         }

@@ -1,5 +1,6 @@
 package barnabas.cli.group;
 
+import barnabas.cli.common.CommandFailure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,11 +12,12 @@ import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads share groups, for which Kafka's protocol has other requests than for consumer groups. */
+/** Reads and resets share groups, for which Kafka's protocol has other requests than for consumer groups. */
 final class ShareGroups {
     private ShareGroups() {}
 
@@ -60,5 +62,18 @@ final class ShareGroups {
         Map<TopicPartition, Long> starts = new HashMap<>();
         offsets(admin, group).forEach((partition, info) -> starts.put(partition, info.startOffset()));
         return starts;
+    }
+
+    /** Sets the start offsets, and creates the group if there is none (rule Q8). */
+    static void reset(Admin admin, String group, Map<TopicPartition, Long> offsets)
+            throws ExecutionException, InterruptedException {
+        try {
+            admin.alterShareGroupOffsets(group, offsets).all().get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof GroupNotEmptyException) {
+                throw CommandFailure.failed("The group has members; stop them first.", e);
+            }
+            throw e;
+        }
     }
 }

@@ -8,6 +8,7 @@ import barnabas.events.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -122,7 +123,7 @@ record ShareLag(List<Entry> entries, @Nullable String note) {
                 "WAITING",
                 "DELAYED",
                 "DEAD");
-        StringBuilder problems = new StringBuilder();
+        Map<String, List<String>> problems = new LinkedHashMap<>();
         for (Entry entry : entries) {
             QueueState.Records states = entry.states();
             table.row(
@@ -138,10 +139,15 @@ record ShareLag(List<Entry> entries, @Nullable String note) {
                     states == null ? "-" : states.waiting(),
                     states == null ? "-" : states.delayed(),
                     states == null ? "-" : states.dead());
-            entry.problems()
-                    .forEach(problem -> problems.append(
-                            entry.topic() + "-" + entry.partition() + ": " + Printable.of(problem) + "\n"));
+            entry.problems().forEach(problem -> problems.computeIfAbsent(problem, first -> new ArrayList<>())
+                    .add(entry.topic() + "-" + entry.partition()));
         }
-        return table.toString() + problems;
+        StringBuilder text = new StringBuilder(table.toString());
+        problems.forEach((problem, partitions) -> text.append(partitions.get(0))
+                .append(partitions.size() == 1 ? "" : " and " + (partitions.size() - 1) + " more")
+                .append(": ")
+                .append(Printable.of(problem))
+                .append('\n'));
+        return text.toString();
     }
 }

@@ -29,6 +29,7 @@ record QueueChecks(ManagementAddress management, DoctorReport findings) {
     private static final Duration RECENT = Duration.ofHours(1);
 
     void run(Admin admin) throws InterruptedException {
+        String step = "queues";
         try {
             List<String> groups =
                     admin.listGroups(new ListGroupsOptions().timeoutMs(LIST_MAX_MS)).valid().get().stream()
@@ -38,10 +39,11 @@ record QueueChecks(ManagementAddress management, DoctorReport findings) {
                             .toList();
             if (!groups.isEmpty()) {
                 checkGroups(groups);
+                step = "records that queues have lost";
                 checkExpired();
             }
         } catch (ExecutionException | CommandFailure unavailable) {
-            findings.addUnchecked("queues", ErrorMessages.sentence(unavailable));
+            findings.addUnchecked(step, ErrorMessages.sentence(unavailable));
         }
     }
 
@@ -66,7 +68,7 @@ record QueueChecks(ManagementAddress management, DoctorReport findings) {
         }
     }
 
-    /** Lost records leave no trace in the state of a group, so only the events show them (rule Q20). */
+    /** Once a consumer has fetched, lost records leave no trace in the state of a group, so only the events show them (rule Q20). */
     private void checkExpired() throws InterruptedException {
         Map<String, Event> latest = new TreeMap<>();
         new EventQuery()

@@ -43,6 +43,11 @@ final class StuckQueue {
                     "no further records of " + name + " are taken in: " + partition.full(),
                     "`barnabas group lag` shows what the records wait for; the queue goes on when some are finished");
         }
+        if (partition.expired() > 0) {
+            return new Obstacle(
+                    partition.expired() + " offsets of " + name + " were deleted before the group had finished them",
+                    "nobody fetches, and retention does not wait: start a consumer, or delete the group");
+        }
         if (partition.start() != null && partition.end() == null) {
             return new Obstacle(
                     "the leader of " + name + " does not answer", "`barnabas why` with the partition shows the reason");
@@ -79,7 +84,7 @@ final class StuckQueue {
         StringBuilder text = new StringBuilder(
                 "Share group " + Printable.of(queue.group()) + " has " + queue.members() + " members, and a lag of "
                         + lag + " records in " + queue.partitions().size() + " partitions.\n");
-        summaries(queue).forEach(each -> text.append("Held up: ")
+        summaries(queue).forEach(each -> text.append("Problem: ")
                 .append(each.found())
                 .append("\n  -> ")
                 .append(each.advice())

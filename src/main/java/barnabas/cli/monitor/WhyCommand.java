@@ -65,23 +65,22 @@ public final class WhyCommand extends Subcommand {
         return group.isEmpty() ? explainPartition() : explainGroup();
     }
 
+    /** The state comes first, because it needs only DESCRIBE on the group. The events are of use without it too. */
     private int explainGroup() throws IOException, InterruptedException {
-        EventQuery.Answer history =
-                new EventQuery().with("group", group).with("limit", limit).ask(management);
-        terminal.print(queueState());
-        printHistory("group " + group, history.events(), history.silent());
-        return 0;
-    }
-
-    /** Empty for other kinds of groups. The events are of use also if the coordinator cannot be asked. */
-    private String queueState() throws InterruptedException {
+        CommandFailure unavailable = null;
         try {
             QueueState queue = QueueState.read(management, group);
-            return queue == null ? "" : StuckQueue.text(queue);
-        } catch (CommandFailure unavailable) {
-            terminal.err().println("barnabas: The group's current state is unknown: " + unavailable.getMessage());
-            return "";
+            terminal.print(queue == null ? "" : StuckQueue.text(queue));
+        } catch (CommandFailure e) {
+            unavailable = e;
         }
+        EventQuery.Answer history =
+                new EventQuery().with("group", group).with("limit", limit).ask(management);
+        if (unavailable != null) {
+            terminal.err().println("barnabas: The group's current state is unknown: " + unavailable.getMessage());
+        }
+        printHistory("group " + group, history.events(), history.silent());
+        return 0;
     }
 
     private int explainPartition() throws IOException, InterruptedException {

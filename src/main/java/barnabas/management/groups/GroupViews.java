@@ -44,7 +44,7 @@ public final class GroupViews {
     /**
      * {@code start} is the first unfinished offset, and null if the group has not begun here. All that follows is from
      * the partition's leader, and null if that does not answer. {@code oldestSeconds} is 0 if no record is due.
-     * {@code records} is also null while no consumer fetches. The last two name the cause of a problem, if there is one.
+     * {@code records} is also null while no consumer fetches. {@code expired} counts the offsets that were deleted meanwhile, from {@code start} on. The last two name the cause of a problem, if there is one.
      */
     public record SharePartition(
             String topic,
@@ -55,6 +55,7 @@ public final class GroupViews {
             @Nullable Long lagRecords,
             @Nullable Double oldestSeconds,
             @Nullable ShareRecords records,
+            long expired,
             @Nullable String full,
             @Nullable String deadLettersBlocked) {
         static final Comparator<SharePartition> IN_ORDER =
@@ -62,12 +63,12 @@ public final class GroupViews {
 
         static SharePartition withoutStatus(TopicImage topic, int partition, @Nullable Long start) {
             return new SharePartition(
-                    topic.name(), topic.id().toString(), partition, start, null, null, null, null, null, null);
+                    topic.name(), topic.id().toString(), partition, start, null, null, null, null, 0, null, null);
         }
 
         SharePartition blockedBecause(String cause) {
             return new SharePartition(
-                    topic, topicId, partition, start, end, lagRecords, oldestSeconds, records, full, cause);
+                    topic, topicId, partition, start, end, lagRecords, oldestSeconds, records, expired, full, cause);
         }
     }
 

@@ -117,6 +117,8 @@ public final class SharesReader {
                                 open.waiting(),
                                 open.delayed(),
                                 open.dead()),
+                // The event for these comes only when a consumer returns (rule Q20).
+                open == null ? Math.max(0, status.earliestOffset() - lag.startOffset()) : 0,
                 status.full(),
                 status.deadLettersBlocked());
     }

@@ -83,6 +83,11 @@ final class ShareMetrics {
 
     private static void addProblems(Families families, List<SharePartition> partitions, String... labels) {
         families.gauge(
+                "barnabas_share_expired_offsets",
+                "Unfinished offsets that were deleted while no consumer fetched. The next fetch counts them as expired.",
+                partitions.stream().mapToLong(SharePartition::expired).sum(),
+                labels);
+        families.gauge(
                 "barnabas_share_partitions_full",
                 "Partitions in which a share group takes in no further records.",
                 partitions.stream().filter(each -> each.full() != null).count(),

@@ -36,7 +36,7 @@ class EventLinesTest {
                         .ofGroup("mailers"));
 
         assertThat(List.of(lines.line(full), lines.lineWithoutSubject(full)))
-                .allMatch(line -> line.endsWith("group mailers in mails-3: takes in no more records: too many\n"));
+                .allMatch(line -> line.endsWith("group mailers in mails-3: was full: too many\n"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.ShareState;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -25,13 +26,16 @@ import org.junit.jupiter.api.Test;
 class SharesReaderTest {
     private static final TopicIdPartition MAILS = new TopicIdPartition(new Uuid(1, 1), 0);
 
+    /** The offsets 0 to 3 are unfinished. */
+    private static final ShareState STORED = new ShareState(1, 1, 0, 4, 4, ByteBuffer.allocate(0), null);
+
     @Test
     void aScrapeAsksForFewGroupsAtATimeAndEndsWithAll() {
         MetadataCache metadata = new MetadataCache();
         metadata.publish(MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
                 MAILS.topicId(), "mails", List.of(new PartitionImage(0, List.of(new BrokerId(1)))), Map.of())));
         FakeShareLeaders leaders = new FakeShareLeaders();
-        leaders.statuses.put(MAILS, new ShareStatus(0, 7, -1, null, null, null));
+        leaders.statuses.put(MAILS, new ShareStatus(2, 7, -1, null, null, null));
         Deque<Runnable> answers = new ArrayDeque<>();
         List<GroupView> groups =
                 IntStream.range(0, 100).mapToObj(SharesReaderTest::group).toList();
@@ -46,6 +50,7 @@ class SharesReaderTest {
         assertThat(all).isDone();
         assertThat(all.join()).hasSize(100);
         assertThat(all.join().get("group-0").partitions())
+                .as("the log begins at 2 and ends at 7")
                 .extracting(GroupViews.SharePartition::lagRecords)
                 .containsExactly(5L);
     }
@@ -59,7 +64,7 @@ class SharesReaderTest {
                 1,
                 new DescribedGroup(),
                 Map.of(),
-                Map.of(MAILS, ShareState.at(2, 1)),
+                Map.of(MAILS, STORED),
                 List.of());
     }
 }
