@@ -113,6 +113,10 @@ class RollingUpgradeIT {
         if (oldLevel < FeatureLevel.FLUSH_LOG) {
             assertNoFlushLog(cluster);
         }
+        QueuesByLevel queues = new QueuesByLevel(cluster);
+        if (oldLevel < FeatureLevel.QUEUES) {
+            queues.assertRefused();
+        }
         Node last = cluster.node(3);
         assertThat(brokers.run(last, "cluster finalize").out())
                 .contains("The feature level is " + FeatureLevel.NEWEST + " now, and was " + oldLevel);
@@ -120,6 +124,7 @@ class RollingUpgradeIT {
         for (Node node : cluster.nodes()) {
             cluster.flushLog(node).awaitInUse(ClientsAtWork.TOPIC, ClientsAtWork.PARTITIONS);
         }
+        queues.assertWorks();
         theOldVersionRefusesTheData(brokers, last, old);
     }
 
