@@ -1,10 +1,8 @@
 package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import barnabas.simulation.Mutant;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,21 +54,10 @@ class FlushLogMutationTest {
     @ParameterizedTest
     @EnumSource(Flaw.class)
     void theSimulationDetectsABrokenRule(Flaw flaw, @TempDir Path scratch) throws Exception {
-        Method simulation = Mutant.of(flaw.type, flaw.method, flaw.text, flaw.replacement, scratch)
-                .loadClass(FlushLogSimulation.class.getName())
-                .getDeclaredMethod("withRandomFaults", long.class);
-        simulation.setAccessible(true);
-        for (long seed = 1; seed <= FlushLogSimulationTest.SEEDS_OF_MUTATIONS; seed++) {
-            try {
-                simulation.invoke(null, seed);
-            } catch (InvocationTargetException failure) {
-                assertThat(failure.getCause()).isInstanceOf(AssertionError.class);
-                String finding =
-                        failure.getCause().getMessage().lines().findFirst().orElseThrow();
-                System.out.println(flaw + " seed=" + seed + " " + finding);
-                return;
-            }
-        }
-        fail("no seed detects " + flaw);
+        String finding = Mutant.of(flaw.type, flaw.method, flaw.text, flaw.replacement, scratch)
+                .firstFinding(FlushLogSimulation.class, "withRandomFaults", FlushLogSimulationTest.SEEDS_OF_MUTATIONS);
+
+        assertThat(finding).as("what the simulation finds").isNotNull();
+        System.out.println(flaw + " " + finding);
     }
 }

@@ -6,6 +6,7 @@ import barnabas.coordinator.Origin;
 import barnabas.coordinator.Work;
 import barnabas.events.Events;
 import barnabas.group.CommittedOffset;
+import barnabas.group.GroupRecord;
 import barnabas.group.GroupRecord.OffsetCommitted;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
@@ -14,6 +15,7 @@ import barnabas.metadata.MetadataImage;
 import barnabas.model.TopicPartition;
 import barnabas.partition.Replica;
 import barnabas.partition.TransactionCoordination;
+import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
 import barnabas.transaction.EndRequest;
 import java.nio.ByteBuffer;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -210,5 +213,14 @@ public final class SimulatedGroups {
             }
         });
         return offsets;
+    }
+
+    /** A record as it is in the log, for simulations that run the groups without this class. */
+    public static LogRecord encode(GroupRecord record) {
+        return GroupRecordCodec.encode(record, 0);
+    }
+
+    public static GroupRecord decode(LogRecord record) {
+        return Objects.requireNonNull(GroupRecordCodec.decode(record));
     }
 }

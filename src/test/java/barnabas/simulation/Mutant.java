@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +8,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Loads the package {@code barnabas.log} once more, with its tests, and with one class compiled from a changed copy of
- * its source. So the main code needs no switches that break its rules.
+ * Loads all classes once more, with their tests, and with one class compiled from a changed copy of its source. So the
+ * main code needs no switches that break its rules.
  */
-final class Mutant extends ClassLoader {
-    private static final String PACKAGE = "barnabas.log.";
-    private static final Path SOURCES = Path.of("src/main/java/barnabas/log");
+public final class Mutant extends ClassLoader {
+    private static final String PACKAGE = "barnabas.";
+    private static final Path SOURCES = Path.of("src/main/java");
 
     private final Path compiled;
 
@@ -39,9 +41,10 @@ final class Mutant extends ClassLoader {
      * @param method the beginning of the method's declaration, as far as needed to find it
      * @param scratch an empty folder
      */
-    static Mutant of(Class<?> type, String method, String text, String replacement, Path scratch) throws IOException {
+    public static Mutant of(Class<?> type, String method, String text, String replacement, Path scratch)
+            throws IOException {
         String name = type.getSimpleName() + ".java";
-        String source = Files.readString(SOURCES.resolve(name));
+        String source = Files.readString(SOURCES.resolve(type.getName().replace('.', '/') + ".java"));
         assertThat(source).as(name).containsOnlyOnce(method);
         int begin = source.indexOf(method);
         assertThat(source.substring(begin, source.indexOf("\n    }\n", begin)))
@@ -52,16 +55,37 @@ final class Mutant extends ClassLoader {
         Files.writeString(changed, source.substring(0, at) + replacement + source.substring(at + text.length()));
         ByteArrayOutputStream complaints = new ByteArrayOutputStream();
         String[] arguments = {
-            "-proc:none", "-XDstringConcat=inline", "-cp", classPath(), "-d", scratch.toString(), changed.toString()
+            "-proc:none", "-XDstringConcat=inline", "-cp", classPath(type), "-d", scratch.toString(), changed.toString()
         };
         int status = ToolProvider.getSystemJavaCompiler().run(null, null, complaints, arguments);
         assertThat(status).as(complaints.toString(UTF_8)).isZero();
         return new Mutant(scratch);
     }
 
-    /** Only what the package needs, because the compiler opens each archive. */
-    private static String classPath() {
-        return Stream.of(PartitionLog.class, Logger.class, Nullable.class, Uuid.class)
+    /**
+     * Runs a simulation with one seed after the other, and returns the first finding. Null if all seeds pass.
+     *
+     * @param method static, and takes the seed
+     */
+    public @Nullable String firstFinding(Class<?> simulation, String method, long seeds)
+            throws ReflectiveOperationException {
+        Method play = loadClass(simulation.getName()).getDeclaredMethod(method, long.class);
+        play.setAccessible(true);
+        for (long seed = 1; seed <= seeds; seed++) {
+            try {
+                play.invoke(null, seed);
+            } catch (InvocationTargetException failure) {
+                assertThat(failure.getCause()).isInstanceOf(AssertionError.class);
+                return "seed=" + seed + " "
+                        + failure.getCause().getMessage().lines().findFirst().orElseThrow();
+            }
+        }
+        return null;
+    }
+
+    /** Only what the changed classes need, because the compiler opens each archive. */
+    private static String classPath(Class<?> changed) {
+        return Stream.of(changed, Logger.class, Nullable.class, Uuid.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .map(location -> Path.of(URI.create(location.toString())).toString())
                 .collect(Collectors.joining(File.pathSeparator));
