@@ -19,14 +19,14 @@ final class ShareSessions {
     private static final int UNKNOWN_PARTITIONS_MAX = 1000;
 
     private final QueueHost host;
-    private final Consumer<TopicIdPartition> firstUse;
+    private final Consumer<TopicIdPartition> onAdded;
     private final Map<String, ShareSession> byMember = new LinkedHashMap<>();
     private final Map<TopicIdPartition, Integer> counts = new HashMap<>();
 
-    /** @param firstUse gets each partition that a session takes while no other has it */
-    ShareSessions(QueueHost host, Consumer<TopicIdPartition> firstUse) {
+    /** @param onAdded gets each partition that is added to a session */
+    ShareSessions(QueueHost host, Consumer<TopicIdPartition> onAdded) {
         this.host = host;
-        this.firstUse = firstUse;
+        this.onAdded = onAdded;
     }
 
     boolean isEmpty() {
@@ -121,8 +121,9 @@ final class ShareSessions {
 
     private void update(ShareSession session, ShareRequest.Fetch fetch) {
         for (TopicIdPartition partition : fetch.added()) {
-            if (session.add(partition) && counts.merge(partition, 1, Integer::sum) == 1) {
-                firstUse.accept(partition);
+            if (session.add(partition)) {
+                counts.merge(partition, 1, Integer::sum);
+                onAdded.accept(partition);
             }
         }
         if (!fetch.forgotten().isEmpty()) {

@@ -64,6 +64,7 @@ class DeliveriesTest {
         queue.append(3);
         queue.fetch("a", 1);
         queue.fetch("b", 1);
+        queue.commit();
         long first = queue.acknowledge("a", say(ACCEPT, 0, 0));
         long second = queue.beginFetch("b", 1, say(ACCEPT, 1, 1));
         queue.endSave(Errors.NONE);
@@ -250,6 +251,7 @@ class DeliveriesTest {
         queue.fetch("a", 1);
         queue.fetch("b", 1);
         long waiting = queue.beginFetch("c", 1);
+        queue.commit();
         queue.pass(100);
         long saving = queue.acknowledge("a", say(ACCEPT, 0, 0));
         long unsent = queue.acknowledge("b", say(ACCEPT, 1, 1));
@@ -278,11 +280,10 @@ class DeliveriesTest {
     }
 
     @Test
-    void aLeaderThatMissedAResetNoticesItWhenAMemberComes() {
+    void aLeaderThatMissedAResetNoticesItWhenAMemberComesBesideTheSessionOfAFormerOne() {
         queue.append(1);
         queue.fetch("a", 1);
         queue.confirm("a", say(ACCEPT, 0, 0));
-        queue.disconnect("a");
         queue.stored = ShareState.at(0, 99);
         long ticket = queue.beginFetch("b", 1);
         queue.endSave(Errors.FENCED_STATE_EPOCH);
