@@ -491,9 +491,9 @@ public final class Groups {
                 .toList();
     }
 
-    /** Null if there is no such group. */
+    /** Null if there is no such group. While its first write is under way, its kind is not known yet. */
     public @Nullable GroupView view(String id) {
         Group group = groups.get(id);
-        return group == null || group.hasNoState() ? null : GroupView.of(group, topics.get());
+        return group == null || group.isUnused() ? null : GroupView.of(group, topics.get());
     }
 }

@@ -68,6 +68,14 @@ class ShareGroupTest {
     }
 
     @Test
+    void aNewGroupIsNotShownAsAConsumerGroupWhileItsFirstMemberIsWritten() {
+        groups.hold();
+        groups.ask(ShareHeartbeats.request(heartbeat("a", 0, "mail")));
+
+        assertThat(groups.view()).isNull();
+    }
+
+    @Test
     void aMemberLosesAPartitionWithoutRevokingIt() {
         var first = share.join("a", "jobs");
         var second = share.join("b", "jobs");

@@ -13,6 +13,7 @@ import barnabas.model.ShareState;
 import barnabas.model.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,14 +55,29 @@ final class DescribeShareGroupOffsetsHandler
             Reply<DescribeShareGroupOffsetsResponseData> reply) {
         CompletionStage<List<DescribeShareGroupOffsetsResponseGroup>> all =
                 CompletableFuture.completedFuture(new ArrayList<>());
+        Set<String> named = new HashSet<>();
         for (DescribeShareGroupOffsetsRequestGroup group : request.body().groups()) {
             all = all.thenCombine(
-                    context.view(group.groupId()).thenCompose(view -> describe(group, view)), (groups, next) -> {
+                    named.add(group.groupId()) ? describe(group) : refuseRepeated(group), (groups, next) -> {
                         groups.add(next);
                         return groups;
                     });
         }
         Answers.send(all, groups -> new DescribeShareGroupOffsetsResponseData().setGroups(groups), reply);
+    }
+
+    /** Each description makes the leaders read their logs, so a small request could queue any number of reads. */
+    private static CompletionStage<DescribeShareGroupOffsetsResponseGroup> refuseRepeated(
+            DescribeShareGroupOffsetsRequestGroup asked) {
+        return CompletableFuture.completedFuture(new DescribeShareGroupOffsetsResponseGroup()
+                .setGroupId(asked.groupId())
+                .setErrorCode(Errors.INVALID_REQUEST.code())
+                .setErrorMessage("The request names this group more than once."));
+    }
+
+    private CompletionStage<DescribeShareGroupOffsetsResponseGroup> describe(
+            DescribeShareGroupOffsetsRequestGroup asked) {
+        return context.view(asked.groupId()).thenCompose(view -> describe(asked, view));
     }
 
     private CompletionStage<DescribeShareGroupOffsetsResponseGroup> describe(

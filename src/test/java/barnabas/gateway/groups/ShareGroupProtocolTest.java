@@ -191,6 +191,18 @@ class ShareGroupProtocolTest {
     }
 
     @Test
+    void aRepeatedGroupIsDescribedOnce() {
+        var workers = new DescribeShareGroupOffsetsRequestGroup()
+                .setGroupId("workers")
+                .setTopics(null);
+        var request = new DescribeShareGroupOffsetsRequestData().setGroups(List.of(workers, workers));
+
+        assertThat(ask(1, request, new DescribeShareGroupOffsetsResponseData()).groups())
+                .extracting(group -> Errors.forCode(group.errorCode()))
+                .containsExactly(Errors.NONE, Errors.INVALID_REQUEST);
+    }
+
+    @Test
     void listGroupsTellsTheKindsApart() {
         var listed = ask(5, new ListGroupsRequestData().setTypesFilter(List.of("Share")), new ListGroupsResponseData());
 
