@@ -15,7 +15,7 @@ import org.HdrHistogram.Histogram;
 
 /** Writes delayed records to one partition, all before the first is due, and measures how late they are delivered. */
 record Lateness(int records, int duePerSecond) implements QueueExercise {
-    private static final int WRITING_MS = 10_000;
+    private static final int WRITING_MS = 25_000;
 
     /** Each time is later by a random part of this, so neighbours in a batch are not due together. */
     private static final int SCATTER_MS = 1000;

@@ -21,6 +21,12 @@ import org.HdrHistogram.Histogram;
 record QueueLatency(int partitions, Workers.Plan plan, int perSecond) implements QueueExercise {
     private static final int LEAD_IN_SECONDS = 2;
 
+    /** The rows with a backlog do not warm up the code for small writes and for fetches that wait. */
+    @Override
+    public String load() {
+        return "";
+    }
+
     @Override
     public Outcome turn(Bout bout) throws Exception {
         String topic = bout.createTopic(partitions);
