@@ -33,6 +33,9 @@ class UseCasesIT {
     @TempDir
     private static Path dir;
 
+    /** A script that fails must not leave its programs running. */
+    private static final String ENDS_ITS_JOBS = "trap 'kill $(jobs -p) 2>/dev/null || true' EXIT\n";
+
     private static Node broker;
 
     @BeforeAll
@@ -43,7 +46,7 @@ class UseCasesIT {
                 """
                 barnabas {
                   data-dir = "%s", kafka.port = 0, management.port = 0, cluster.port = 0, replication.port = 0, threads = 2
-                  groups.offsets-partitions = 2
+                  groups.offsets-partitions = 2, management.writable = true
                 }
                 """
                         .formatted(dir.resolve("data")));
@@ -127,7 +130,7 @@ class UseCasesIT {
 
     private static String run(String script) throws Exception {
         Path out = dir.resolve("out");
-        ProcessBuilder shell = new ProcessBuilder("bash", "-e", "-o", "pipefail", "-c", script)
+        ProcessBuilder shell = new ProcessBuilder("bash", "-e", "-o", "pipefail", "-c", ENDS_ITS_JOBS + script)
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile());
         Path java = Path.of(System.getProperty("java.home"), "bin");
