@@ -366,7 +366,7 @@ class ConsumerGroupTest {
         GroupsFixture.Asked join = group.ask(new GroupRequest.ConsumerHeartbeat(one.joining()));
         GroupsFixture.Asked again = group.ask(new GroupRequest.ConsumerHeartbeat(one.joining()));
         assertThat(join.isAnswered()).isFalse();
-        assertThat(group.view().description().members()).isEmpty();
+        assertThat(group.view()).isNull();
 
         group.commitHeld();
         assertThat(join.error()).isEqualTo(Errors.NONE);
