@@ -212,7 +212,8 @@ public final class Deliveries {
 
     /**
      * The group may have been reset while it had no members, and DROP may have been lost (rule Q8). A leader at the end
-     * of the log would have nothing to save, and would never learn of that. The sessions of former members may still be open.
+     * of the log would have nothing to save, and would never learn of that. The sessions of former members may
+     * still be open.
      */
     private void checkToken(TopicIdPartition key) {
         OpenPartition open = partitions.open(key);

@@ -68,7 +68,10 @@ record QueueChecks(ManagementAddress management, DoctorReport findings) {
         }
     }
 
-    /** Once a consumer has fetched, lost records leave no trace in the state of a group, so only the events show them (rule Q20). */
+    /**
+     * Once a consumer has fetched, lost records leave no trace in the state of a group, so only the events show them
+     * (rule Q20).
+     */
     private void checkExpired() throws InterruptedException {
         Map<String, Event> latest = new TreeMap<>();
         new EventQuery()

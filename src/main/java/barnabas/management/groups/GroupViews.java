@@ -44,7 +44,8 @@ public final class GroupViews {
     /**
      * {@code start} is the first unfinished offset, and null if the group has not begun here. All that follows is from
      * the partition's leader, and null if that does not answer. {@code oldestSeconds} is 0 if no record is due.
-     * {@code records} is also null while no consumer fetches. {@code expired} counts the offsets that were deleted meanwhile, from {@code start} on. The last two name the cause of a problem, if there is one.
+     * {@code records} is also null while no consumer fetches. {@code expired} counts the offsets that were deleted
+     * meanwhile, from {@code start} on. The last two name the cause of a problem, if there is one.
      */
     public record SharePartition(
             String topic,
