@@ -283,7 +283,7 @@ public final class Cluster implements AutoCloseable {
                 .atMost(atMost)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptions()
-                .until(() -> inSync(describe(topic).partitions()));
+                .until(() -> describe(topic).partitions(), Cluster::inSync);
     }
 
     private static boolean inSync(Collection<TopicPartitionInfo> partitions) {
