@@ -486,7 +486,7 @@ public final class Groups {
         Collection<Group> all = groups.values();
         Topics now = topics.get();
         return all.stream()
-                .filter(group -> !group.hasNoState())
+                .filter(group -> !group.isUnused())
                 .map(group -> GroupView.of(group, now))
                 .toList();
     }

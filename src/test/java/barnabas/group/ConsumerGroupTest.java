@@ -367,6 +367,7 @@ class ConsumerGroupTest {
         GroupsFixture.Asked again = group.ask(new GroupRequest.ConsumerHeartbeat(one.joining()));
         assertThat(join.isAnswered()).isFalse();
         assertThat(group.view()).isNull();
+        assertThat(group.views()).isEmpty();
 
         group.commitHeld();
         assertThat(join.error()).isEqualTo(Errors.NONE);

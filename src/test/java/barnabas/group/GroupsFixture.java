@@ -315,6 +315,10 @@ final class GroupsFixture {
         nowMs = until;
     }
 
+    List<GroupView> views() {
+        return groups.views();
+    }
+
     @Nullable GroupView view() {
         return groups.view(GROUP);
     }
