@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas that a partition is to have, the preferred leader first. The metadata contain neither the leader, which
@@ -19,6 +20,8 @@ import org.apache.kafka.common.Uuid;
  * @param removing those of {@code replicas} that are removed once the others have been added. One that is also in
  *     {@code adding} belonged to a target that was given up
  * @param epoch how often the replicas have been changed. A report about one epoch is void in the next
+ * @param reason why the balancer moves the replicas; null if no move is under way, or if it is an operator's
+ * @param manual whether an operator has placed the replicas, so that the balancer leaves them alone (rule W3)
  */
 public record PartitionImage(
         int partition,
@@ -26,7 +29,9 @@ public record PartitionImage(
         List<Founder> founders,
         List<BrokerId> adding,
         List<BrokerId> removing,
-        int epoch) {
+        int epoch,
+        @Nullable MoveReason reason,
+        boolean manual) {
     /**
      * An initial voter of the partition.
      *
@@ -42,6 +47,17 @@ public record PartitionImage(
         if (!replicas.containsAll(adding) || !replicas.containsAll(removing)) {
             throw new IllegalArgumentException("replicas=" + replicas + " adding=" + adding + " removing=" + removing);
         }
+    }
+
+    /** A partition without the fields of feature level 3. */
+    public PartitionImage(
+            int partition,
+            List<BrokerId> replicas,
+            List<Founder> founders,
+            List<BrokerId> adding,
+            List<BrokerId> removing,
+            int epoch) {
+        this(partition, replicas, founders, adding, removing, epoch, null, false);
     }
 
     /** A new partition with these replicas and their data directories, as in Kafka's PartitionRegistration. */

@@ -21,6 +21,9 @@ public final class FeatureLevel {
     /** From this level on, there are share groups (rule Q1). */
     public static final int QUEUES = 3;
 
+    /** From this level on, the cluster balances itself (rule W1). */
+    public static final int BALANCING = 3;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 3;
 

@@ -1,0 +1,12 @@
+package barnabas.balance;
+
+/** A registered broker, as the balancer sees it. */
+public enum BrokerStatus {
+    /** It is within reach, and a member of the Akka cluster that is up. */
+    UP,
+    /** It is within reach, but still joins the Akka cluster, or leaves it. */
+    NOT_UP,
+    UNREACHABLE,
+    /** It has been out of reach for so long that it is replaced (rule W8). */
+    GONE
+}

@@ -1,0 +1,54 @@
+package barnabas.balance;
+
+import barnabas.config.BalanceMode;
+import barnabas.metadata.MoveReason;
+import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the balancer does and would do (rule W17).
+ *
+ * @param paused why some of the moves do not begin now; null if nothing holds them back
+ * @param moving the reassignments under way, also those of operators
+ * @param moves what is left to do, in every mode, in its order
+ * @param stuck what cannot be mended
+ * @param brokers all registered brokers, by their ids
+ */
+public record Plan(
+        BalanceMode mode,
+        @Nullable String paused,
+        List<Moving> moving,
+        List<Move> moves,
+        List<Stuck> stuck,
+        List<Broker> brokers) {
+
+    /** A reassignment. That of an operator has no reason. */
+    public record Moving(
+            PartitionId partition, List<BrokerId> from, List<BrokerId> to, long bytes, @Nullable MoveReason reason) {}
+
+    /** What the balancer wants to mend and cannot. It has no partition if it concerns only brokers. */
+    public record Stuck(@Nullable PartitionId partition, MoveReason reason, String detail) {}
+
+    /**
+     * A broker with its load.
+     *
+     * @param rack empty if it has none
+     * @param diskBytes the size of its disk; 0 if it has not reported one
+     * @param now its load without the moves under way
+     * @param after its load after those, and after the plan
+     */
+    public record Broker(
+            BrokerId id,
+            String rack,
+            BrokerStatus status,
+            boolean draining,
+            boolean noLeaders,
+            long diskBytes,
+            Load now,
+            Load after) {}
+
+    /** The rates are bytes per second: into all its replicas, and out of the partitions that it leads. */
+    public record Load(int replicas, int leaders, long usedBytes, double bytesIn, double bytesOut) {}
+}

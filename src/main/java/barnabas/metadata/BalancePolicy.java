@@ -1,0 +1,55 @@
+package barnabas.metadata;
+
+import barnabas.config.BalanceMode;
+import barnabas.config.BalanceRows;
+import barnabas.config.BrokerConfigLayers;
+import barnabas.model.BrokerId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What operators have set for the balancer in the cluster's metadata (rules W1, W9, W14).
+ *
+ * @param draining the brokers that get nothing new, and lose their leaderships, replicas and votes
+ * @param noLeaders the brokers that lose only their leaderships
+ * @param bytesPerSecond how fast each broker sends the replicas that the balancer moves
+ */
+public record BalancePolicy(BalanceMode mode, Set<BrokerId> draining, Set<BrokerId> noLeaders, long bytesPerSecond) {
+    public BalancePolicy {
+        draining = Set.copyOf(draining);
+        noLeaders = Set.copyOf(noLeaders);
+    }
+
+    public static BalancePolicy of(MetadataImage image) {
+        BrokerConfigLayers cluster = new BrokerConfigLayers(Map.of(), image.clusterConfigs(), Map.of());
+        return new BalancePolicy(
+                BalanceMode.of(cluster.value(BalanceRows.MODE)).orElse(BalanceMode.OFF),
+                brokers(cluster.value(BalanceRows.DRAINING)),
+                brokers(cluster.value(BalanceRows.NO_LEADERS)),
+                cluster.value(BalanceRows.BYTES_PER_SECOND));
+    }
+
+    private static Set<BrokerId> brokers(List<String> numbers) {
+        return numbers.stream()
+                .map(number -> new BrokerId(Integer.parseInt(number)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a broker may be given leaderships. */
+    public boolean mayLead(BrokerId broker) {
+        return !draining.contains(broker) && !noLeaders.contains(broker);
+    }
+
+    /** The least number of replicas that an operator wants for a topic; 0 if none is set (rule W11). */
+    public static int replicationFactor(TopicImage topic) {
+        return Objects.requireNonNullElse(BalanceRows.REPLICATION_FACTOR.ofTopic(topic.configs()), 0);
+    }
+
+    /** The racks in which an operator wants the leaders of a topic, by preference (rule W12). */
+    public static List<String> leaderRacks(TopicImage topic) {
+        return Objects.requireNonNullElse(BalanceRows.LEADER_RACKS.ofTopic(topic.configs()), List.of());
+    }
+}
