@@ -9,6 +9,7 @@ import barnabas.log.FoundBatches;
 import barnabas.log.LogScrub;
 import barnabas.log.LogView;
 import barnabas.log.ReadResult;
+import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
@@ -56,6 +57,9 @@ final class LocalReplica implements Replica {
     private final WaitingReaders readers = new WaitingReaders();
     /** Those that wait for the last stable offset. One open transaction must not wake them at each batch (rule X27). */
     private final WaitingReaders stableReaders = new WaitingReaders();
+
+    private final ByteMeter bytesIn = new ByteMeter(System::nanoTime);
+    private final ByteMeter bytesOut = new ByteMeter(System::nanoTime);
 
     private volatile Published published;
     private volatile @Nullable RaftLink link;
@@ -506,5 +510,15 @@ final class LocalReplica implements Replica {
     @Override
     public long sizeBytes() {
         return published.log().sizeBytes();
+    }
+
+    @Override
+    public ByteMeter bytesIn() {
+        return bytesIn;
+    }
+
+    @Override
+    public ByteMeter bytesOut() {
+        return bytesOut;
     }
 }

@@ -88,6 +88,10 @@ final class Proposal implements BatchBytes {
         return requests;
     }
 
+    int bytes() {
+        return bytes;
+    }
+
     List<Integer> recordCounts() {
         List<Integer> counts = new ArrayList<>(requests.size());
         requests.forEach(request -> counts.add(request.header().lastOffsetDelta() + 1));

@@ -134,6 +134,7 @@ final class Proposer {
             throw bug;
         }
         if (proposal.isPlaced()) {
+            outputs.readers().countAppended(proposal.bytes());
             for (int i = 0; i < proposal.requests().size(); i++) {
                 await(proposal.requests().get(i), proposal.baseOffset(i), appendTimeMs);
             }

@@ -85,4 +85,11 @@ final class ReaderView {
     void reportUnreadable(Throwable cause) {
         mailbox.tell(new PhaseCommand.Unreadable(replica, cause));
     }
+
+    /** Counts the batches that this leader has appended (rule W2). */
+    void countAppended(int bytes) {
+        if (replica != null) {
+            replica.bytesIn().add(bytes);
+        }
+    }
 }

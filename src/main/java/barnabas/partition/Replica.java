@@ -2,6 +2,7 @@ package barnabas.partition;
 
 import barnabas.log.LogScrub;
 import barnabas.log.producer.ProducerStates;
+import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import barnabas.transaction.EndRequest;
@@ -214,6 +215,12 @@ public interface Replica {
 
     /** The size of the log on disk. */
     long sizeBytes();
+
+    /** What this replica has appended as the leader. */
+    ByteMeter bytesIn();
+
+    /** What consumers have got from this replica. Whoever sends them records counts these here. */
+    ByteMeter bytesOut();
 
     record EpochEnd(Errors error, int leaderEpoch, long endOffset) {}
 

@@ -23,12 +23,14 @@ import barnabas.broker.ReplicationQuotas;
 import barnabas.broker.Scrubber;
 import barnabas.broker.Shards;
 import barnabas.broker.balance.ClusterTransfers;
+import barnabas.broker.balance.ClusterUsage;
 import barnabas.broker.balance.HandOver;
 import barnabas.broker.balance.LeaderBalance;
 import barnabas.broker.balance.ReplicaMoves;
 import barnabas.broker.balance.SuccessorChoice;
 import barnabas.broker.balance.TransferResponder;
 import barnabas.broker.balance.Transfers;
+import barnabas.broker.balance.UsageResponder;
 import barnabas.broker.transaction.TransactionRepair;
 import barnabas.cluster.ClusterFormationActor;
 import barnabas.cluster.Joining;
@@ -89,6 +91,10 @@ final class NodeParts {
     private final BrokerActors actors;
     private final ClusterView cluster;
     private final Transfers transfers;
+
+    @SuppressWarnings("UnusedVariable")
+    private final ClusterUsage usage;
+
     private final long incarnation = clock.millis();
     private final Meters meters = new Meters();
     private final NodeCoordinators coordinators;
@@ -127,6 +133,8 @@ final class NodeParts {
                 () -> metadata.controller() == null ? MetadataImage.EMPTY : cache.image(),
                 storage.events());
         this.transfers = new ClusterTransfers(cluster, system.executionContext());
+        this.usage = new ClusterUsage(cluster, links::ask, links::nowMs);
+        UsageResponder.serve(links, directory::all, config.dataDir());
         this.blocking = AkkaSettings.blocking(system);
         this.coordinators =
                 new NodeCoordinators(config, cache, directory, leaders, links, clockWatch, storage.events(), meters);

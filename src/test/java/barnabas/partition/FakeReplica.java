@@ -1,6 +1,7 @@
 package barnabas.partition;
 
 import barnabas.log.LogScrub;
+import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
 import barnabas.transaction.EndRequest;
 import java.nio.ByteBuffer;
@@ -71,4 +72,14 @@ public interface FakeReplica extends Replica {
 
     @Override
     default void scrub(LogScrub.Progress progress) {}
+
+    @Override
+    default ByteMeter bytesIn() {
+        return new ByteMeter(System::nanoTime);
+    }
+
+    @Override
+    default ByteMeter bytesOut() {
+        return new ByteMeter(System::nanoTime);
+    }
 }

@@ -162,6 +162,7 @@ final class FetchReader {
                 TopicMeter meter = meters.topic(topic.name());
                 if (error == Errors.NONE.code()) {
                     meter.fetched(result.bytes());
+                    partitions.countRead(topic, result.key().partition(), result.bytes());
                 } else {
                     meter.fetchFailed();
                 }

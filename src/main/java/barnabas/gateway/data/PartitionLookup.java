@@ -62,6 +62,14 @@ public final class PartitionLookup {
         return key.topicId().equals(Uuid.ZERO_UUID) ? image.topic(key.topic()) : image.topic(key.topicId());
     }
 
+    /** Counts the records of a partition that are about to be sent to a consumer (rule W2). */
+    void countRead(TopicImage topic, int partition, int bytes) {
+        Replica replica = bytes == 0 ? null : replicas.find(new PartitionId(topic.name(), partition, topic.id()));
+        if (replica != null) {
+            replica.bytesOut().add(bytes);
+        }
+    }
+
     boolean isAlive(BrokerId broker) {
         return leaders.isAlive(broker);
     }

@@ -6,6 +6,7 @@ import barnabas.broker.queue.ShareReply;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
 import barnabas.metadata.TopicImage;
+import barnabas.metrics.Meters;
 import barnabas.model.Outcome;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Acknowledgement;
@@ -107,10 +108,13 @@ public final class ShareCalls {
         return new LeaderHints(partitions);
     }
 
-    /** Null if there is no such topic. */
-    @Nullable String topicName(Uuid topicId) {
-        TopicImage topic = partitions.image().topic(topicId);
-        return topic == null ? null : topic.name();
+    /** Counts the records of a partition that are about to be sent. */
+    void countRead(TopicIdPartition key, int bytes, Meters meters) {
+        TopicImage topic = bytes == 0 ? null : partitions.image().topic(key.topicId());
+        if (topic != null) {
+            meters.topic(topic.name()).fetched(bytes);
+            partitions.countRead(topic, key.partition(), bytes);
+        }
     }
 
     private record Encoding<A extends ApiMessage>(

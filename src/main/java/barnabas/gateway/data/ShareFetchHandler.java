@@ -122,7 +122,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
                 data.responses().add(topic);
             }
             ByteBuffer bytes = result.delivered().isEmpty() ? NOTHING : Objects.requireNonNull(batches.get(key));
-            count(key, bytes);
+            calls.countRead(key, bytes.remaining(), meters);
             topic.partitions().add(encode(key, result, bytes, hints));
         });
         for (BrokerImage broker : hints.endpoints()) {
@@ -155,12 +155,5 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
                 .setLeaderId(leader == null ? -1 : leader.broker().value())
                 .setLeaderEpoch(leader == null ? -1 : leader.epoch());
         return data;
-    }
-
-    private void count(TopicIdPartition key, ByteBuffer batches) {
-        String topic = batches.hasRemaining() ? calls.topicName(key.topicId()) : null;
-        if (topic != null) {
-            meters.topic(topic).fetched(batches.remaining());
-        }
     }
 }
