@@ -118,6 +118,11 @@ public record Setting<T>(
         return brokerKeys.isEmpty() ? null : brokerKeys.keySet().iterator().next();
     }
 
+    /** The same for a setting that has such a name. */
+    public String requiredBrokerName() {
+        return Objects.requireNonNull(brokerName());
+    }
+
     /** The name of the setting of a group in Kafka's tools. */
     public String groupName() {
         return Objects.requireNonNull(groupKey).name;

@@ -24,6 +24,7 @@ public final class Settings {
                     GroupRows.all(),
                     ShareRows.all(),
                     TransactionRows.all(),
+                    BalanceRows.all(),
                     StoredRows.all())
             .flatMap(Collection::stream)
             .toList();
@@ -47,10 +48,19 @@ public final class Settings {
 
     /** Whether this key of a broker, topic or group belongs to share groups, which need a feature level (rule Q1). */
     public static boolean isOfShareGroups(String key) {
+        return isAmong(ShareRows.all(), key);
+    }
+
+    /** Whether this key of a broker or topic belongs to the balancer, which needs a feature level (rule W1). */
+    public static boolean isOfBalancer(String key) {
+        return isAmong(BalanceRows.all(), key);
+    }
+
+    private static boolean isAmong(List<Setting<?>> rows, String key) {
         return Stream.of(OF_BROKER, OF_TOPIC, OF_GROUP)
                 .map(names -> names.get(key))
                 .filter(Objects::nonNull)
-                .anyMatch(ShareRows.all()::contains);
+                .anyMatch(rows::contains);
     }
 
     private static Collection<String> name(@Nullable ConfigKey key) {

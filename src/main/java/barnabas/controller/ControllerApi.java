@@ -1,6 +1,7 @@
 package barnabas.controller;
 
 import barnabas.metadata.AccessChange;
+import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.CreatedTopic;
@@ -72,4 +73,14 @@ public interface ControllerApi {
      * {@code level} is in force already.
      */
     CompletionStage<Outcome> raiseFeatureLevel(int level, Duration timeout);
+
+    /**
+     * Begins or cancels moves of the balancer. The outcomes are in the order of {@code moves}, and arrive when the new
+     * targets are committed. INVALID_UPDATE_VERSION means that a move was planned for another state.
+     * Call it only from {@link barnabas.model.FeatureLevel#BALANCING} on, because older controllers do not answer.
+     */
+    CompletionStage<List<Outcome>> moveReplicas(List<BalancerMove> moves, Duration timeout);
+
+    /** Lets the balancer move the replicas of a topic that an operator has placed (rule W3). It needs the same level. */
+    CompletionStage<Outcome> releasePlacements(String topic, Duration timeout);
 }

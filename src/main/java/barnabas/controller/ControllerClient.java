@@ -8,6 +8,7 @@ import barnabas.controller.ControllerAnswer.Outcomes;
 import barnabas.controller.ControllerAnswer.ProducerIds;
 import barnabas.controller.ControllerAnswer.Refused;
 import barnabas.metadata.AccessChange;
+import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.CreatedTopic;
@@ -150,6 +151,21 @@ public final class ControllerClient implements ControllerApi {
     @Override
     public CompletionStage<Outcome> raiseFeatureLevel(int level, Duration timeout) {
         return askForOutcomes(new ControllerRequest.RaiseFeatureLevel(level), 1, timeout)
+                .thenApply(outcomes -> outcomes.get(0));
+    }
+
+    @Override
+    public CompletionStage<List<Outcome>> moveReplicas(List<BalancerMove> moves, Duration timeout) {
+        return askInChunks(
+                moves,
+                RequestBytes::of,
+                timeout,
+                (piece, left) -> askForOutcomes(new ControllerRequest.MoveReplicas(piece), piece.size(), left));
+    }
+
+    @Override
+    public CompletionStage<Outcome> releasePlacements(String topic, Duration timeout) {
+        return askForOutcomes(new ControllerRequest.ReleasePlacements(topic), 1, timeout)
                 .thenApply(outcomes -> outcomes.get(0));
     }
 

@@ -1,6 +1,7 @@
 package barnabas.controller;
 
 import barnabas.metadata.AccessChange;
+import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.MorePartitions;
@@ -29,7 +30,9 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = ControllerRequest.EndReassignments.class, name = "end-reassignments"),
     @JsonSubTypes.Type(value = ControllerRequest.ChangeMetadataVoters.class, name = "change-metadata-voters"),
     @JsonSubTypes.Type(value = ControllerRequest.RaiseFeatureLevel.class, name = "raise-feature-level"),
-    @JsonSubTypes.Type(value = ControllerRequest.ChangeAccess.class, name = "change-access")
+    @JsonSubTypes.Type(value = ControllerRequest.ChangeAccess.class, name = "change-access"),
+    @JsonSubTypes.Type(value = ControllerRequest.MoveReplicas.class, name = "move-replicas"),
+    @JsonSubTypes.Type(value = ControllerRequest.ReleasePlacements.class, name = "release-placements")
 })
 public sealed interface ControllerRequest {
     /**
@@ -108,6 +111,17 @@ public sealed interface ControllerRequest {
      * request.
      */
     record RaiseFeatureLevel(int level) implements ControllerRequest {
+        @Override
+        public boolean repeatable() {
+            return true;
+        }
+    }
+
+    /** The balancer's moves. Like the requests below, a broker sends this only from feature level 3 on. */
+    record MoveReplicas(List<BalancerMove> moves) implements ControllerRequest {}
+
+    /** Clears the operator's marks of a topic (rule W3). */
+    record ReleasePlacements(String topic) implements ControllerRequest {
         @Override
         public boolean repeatable() {
             return true;

@@ -1,5 +1,6 @@
 package barnabas.controller;
 
+import barnabas.config.BalanceMode;
 import barnabas.events.Events;
 import barnabas.metadata.FeatureSupport;
 import barnabas.metadata.InternalTopics;
@@ -12,6 +13,7 @@ import java.util.Map;
  * What the controller needs to start.
  *
  * @param self this broker
+ * @param initialMode the balancer's mode, if this controller forms a new cluster (rule W1)
  * @param founders the brokers that created the metadata log (rule M2)
  * @param nodeConfigs the settings in this broker's configuration file, by Kafka's names
  * @param features the feature levels that the brokers announce; called on the controller's thread
@@ -21,6 +23,7 @@ public record ControllerSettings(
         BrokerId self,
         TopicDefaults defaults,
         InternalTopics internalTopics,
+        BalanceMode initialMode,
         List<BrokerId> founders,
         Map<String, String> nodeConfigs,
         FeatureSupport features,

@@ -1,6 +1,8 @@
 package barnabas.controller;
 
+import barnabas.config.BalanceMode;
 import barnabas.metadata.AccessUpdates;
+import barnabas.metadata.BalancerMoves;
 import barnabas.metadata.ClusterChanges;
 import barnabas.metadata.ConfigUpdates;
 import barnabas.metadata.Decision;
@@ -29,6 +31,7 @@ final class Decider {
     private final List<BrokerId> initialVoters;
     private final Map<String, String> nodeConfigs;
     private final FeatureSupport features;
+    private final BalanceMode initialMode;
     private final Placement placement;
 
     Decider(ControllerSettings settings, Placement placement) {
@@ -36,6 +39,7 @@ final class Decider {
         this.initialVoters = settings.founders();
         this.nodeConfigs = settings.nodeConfigs();
         this.features = settings.features();
+        this.initialMode = settings.initialMode();
         this.placement = placement;
     }
 
@@ -94,13 +98,21 @@ final class Decider {
                     new AccessUpdates(image, Decider::newSecret).decide(change.changes()),
                     ControllerAnswer.Outcomes::new);
         }
+        if (request instanceof ControllerRequest.MoveReplicas move) {
+            return mapAnswer(
+                    new BalancerMoves(image, initialVoters).decide(move.moves()), ControllerAnswer.Outcomes::new);
+        }
+        if (request instanceof ControllerRequest.ReleasePlacements release) {
+            return mapAnswer(BalancerMoves.release(image, release.topic()), Decider::singleOutcome);
+        }
         throw new IllegalArgumentException(
                 "unknown request=" + request.getClass().getName());
     }
 
     /**
-     * Registers a broker. The first one decides on the feature level of the new cluster. When a cluster that one broker has created gets its third broker, all three become voters of
-     * the metadata log, and internal topics get three replicas (rule M2).
+     * Registers a broker. The first one decides on the feature level and the balancer's mode of the new cluster. When a
+     * cluster that one broker has created gets its third broker, all three become voters of the metadata log, and
+     * internal topics get three replicas (rule M2).
      */
     private Decision<Outcome> register(MetadataImage image, ControllerRequest.RegisterBroker register) {
         Decision<Outcome> registered = ClusterChanges.registerBroker(image, register.clusterId(), register.broker());
@@ -110,7 +122,7 @@ final class Decider {
         }
         List<MetadataRecord> records = new ArrayList<>(registered.records());
         if (image.brokers().isEmpty() && registered.answer().succeeded()) {
-            records.addAll(FeatureLevelChange.ofNewCluster(initialVoters, features));
+            records.addAll(FeatureLevelChange.ofNewCluster(initialVoters, features, initialMode));
         }
         records.addAll(MetadataVoters.changesAtThreeBrokers(after, initialVoters));
         return new Decision<>(records, registered.answer());

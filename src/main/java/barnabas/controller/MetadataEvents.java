@@ -2,18 +2,22 @@ package barnabas.controller;
 
 import barnabas.events.Event;
 import barnabas.events.EventKind;
+import barnabas.metadata.BalancerMove;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
+import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +30,36 @@ final class MetadataEvents {
     /** One event for each change that {@code request} has led to. */
     static List<Event> changes(
             ControllerRequest request, List<MetadataRecord> records, MetadataImage before, long nowMs) {
+        if (request instanceof ControllerRequest.MoveReplicas balancing) {
+            return balancerMoves(balancing.moves(), records, before, nowMs);
+        }
         String cause = cause(request);
         List<Event> events = new ArrayList<>();
         for (MetadataRecord record : records) {
             Event event = change(record, before, cause, nowMs);
+            if (event != null) {
+                events.add(event);
+            }
+        }
+        return events;
+    }
+
+    /** The cause is the balancer's reason (rule W18). The balancer itself reports a leadership that it has moved. */
+    private static List<Event> balancerMoves(
+            List<BalancerMove> moves, List<MetadataRecord> records, MetadataImage before, long nowMs) {
+        Map<List<Object>, String> causes = new HashMap<>();
+        moves.forEach(move -> causes.putIfAbsent(
+                List.of(move.topicId(), move.partition()), move.reason().label() + ": " + move.detail()));
+        List<Event> events = new ArrayList<>();
+        for (MetadataRecord record : records) {
+            List<Object> partition = List.of(Uuid.METADATA_TOPIC_ID, 0);
+            if (record instanceof MetadataRecord.PartitionReassigned moved) {
+                if (moved.reason() == null) {
+                    continue;
+                }
+                partition = List.of(moved.topicId(), moved.partition());
+            }
+            Event event = change(record, before, causes.getOrDefault(partition, "requested by the balancer"), nowMs);
             if (event != null) {
                 events.add(event);
             }
@@ -55,7 +85,8 @@ final class MetadataEvents {
             return Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
                     .at(name(before, changed.topicId()))
                     .with("keys", keys(changed.changes()));
-        } else if (record instanceof MetadataRecord.BrokerConfigChanged changed) {
+        } else if (record instanceof MetadataRecord.BrokerConfigChanged changed
+                && !before.brokers().isEmpty()) {
             return Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
                     .with("of", changed.broker() == null ? "all brokers" : "broker " + changed.broker())
                     .with("keys", keys(changed.changes()));
@@ -106,12 +137,20 @@ final class MetadataEvents {
         return null; // Producer ids and snapshots make no events.
     }
 
-    private static Event moved(
+    private static @Nullable Event moved(
             MetadataRecord.PartitionReassigned moved, MetadataImage before, String cause, long nowMs) {
         TopicImage topic = before.topic(moved.topicId());
         PartitionImage was = topic == null ? null : topic.partition(moved.partition());
         boolean ended = moved.adding().isEmpty() && moved.removing().isEmpty();
-        Event event = Event.of(EventKind.REPLICAS_MOVED, nowMs, cause)
+        if (was != null
+                && was.replicas().equals(moved.replicas())
+                && was.removing().equals(moved.removing())
+                && was.adding().equals(moved.adding())) {
+            return null; // Only the operator's mark has changed.
+        }
+        MoveReason finished = ended && was != null ? was.reason() : null;
+        Event event = Event.of(
+                        EventKind.REPLICAS_MOVED, nowMs, finished == null ? cause : finished.label() + ": " + cause)
                 .at(name(before, moved.topicId()), moved.partition())
                 .with("to", moved.replicas())
                 .with("state", ended ? "done" : "under way");
@@ -161,12 +200,17 @@ final class MetadataEvents {
             }
         } else if (answer instanceof ControllerAnswer.Outcomes outcomes) {
             outcomes.outcomes().stream()
-                    .filter(outcome -> !outcome.succeeded())
+                    .filter(outcome -> !outcome.succeeded() && !isOutdatedPlan(request, outcome))
                     .forEach(outcome -> events.add(refusal(request, outcome, nowMs)));
         } else if (answer instanceof ControllerAnswer.Refused refused) {
             events.add(refusal(request, refused.outcome(), nowMs));
         }
         return events;
+    }
+
+    /** The balancer plans anew, and nobody needs to know. */
+    private static boolean isOutdatedPlan(ControllerRequest request, Outcome outcome) {
+        return request instanceof ControllerRequest.MoveReplicas && outcome.error() == Errors.INVALID_UPDATE_VERSION;
     }
 
     private static Event refusal(ControllerRequest request, Outcome outcome, long nowMs) {

@@ -1,5 +1,6 @@
 package barnabas.controller;
 
+import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.PartitionImage.Founder;
 import barnabas.model.BrokerId;
@@ -123,7 +124,8 @@ final class MetadataFields extends SimpleModule {
             for (BrokerId replica : partition.replicas()) {
                 out.writeNumber(replica.value());
             }
-            boolean moved = partition.epoch() > 0;
+            boolean marked = partition.manual() || partition.reason() != null;
+            boolean moved = partition.epoch() > 0 || marked;
             if (moved
                     || partition.founders().stream()
                             .anyMatch(founder -> !founder.directory().equals(Uuid.ZERO_UUID))) {
@@ -137,6 +139,10 @@ final class MetadataFields extends SimpleModule {
                 write(partition.adding(), out);
                 write(partition.removing(), out);
                 out.writeNumber(partition.epoch());
+            }
+            if (marked) {
+                out.writeBoolean(partition.manual());
+                provider.defaultSerializeValue(partition.reason(), out);
             }
             out.writeEndArray();
         }
@@ -178,18 +184,26 @@ final class MetadataFields extends SimpleModule {
                         ids.length);
             }
             PartitionImage founded = new PartitionImage(number, initialVoters, directories(ByteBuffer.wrap(ids)));
-            return moved ? readReassignment(founded, replicas, in) : founded;
+            return moved ? readReassignment(founded, replicas, in, context) : founded;
         }
 
-        private static PartitionImage readReassignment(PartitionImage founded, List<BrokerId> replicas, JsonParser in)
+        private static PartitionImage readReassignment(
+                PartitionImage founded, List<BrokerId> replicas, JsonParser in, DeserializationContext context)
                 throws IOException {
             in.nextToken();
             List<BrokerId> adding = readBrokerIds(in);
             in.nextToken();
             List<BrokerId> removing = readBrokerIds(in);
             int epoch = in.nextIntValue(0);
-            in.nextToken();
-            return new PartitionImage(founded.partition(), replicas, founded.founders(), adding, removing, epoch);
+            boolean manual = false;
+            MoveReason reason = null;
+            if (in.nextToken() != JsonToken.END_ARRAY) {
+                manual = in.getBooleanValue();
+                reason = in.nextToken() == JsonToken.VALUE_NULL ? null : context.readValue(in, MoveReason.class);
+                in.nextToken();
+            }
+            return new PartitionImage(
+                    founded.partition(), replicas, founded.founders(), adding, removing, epoch, reason, manual);
         }
 
         /** Reads numbers up to the first token that is none. The parser stays at that token. */

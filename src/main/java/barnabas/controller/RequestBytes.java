@@ -2,6 +2,7 @@ package barnabas.controller;
 
 import barnabas.access.Acl;
 import barnabas.metadata.AccessChange;
+import barnabas.metadata.BalancerMove;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
@@ -49,7 +50,18 @@ final class RequestBytes {
             return OBJECT_BYTES
                     + end.moved().stream().mapToLong(RequestBytes::of).sum();
         }
+        if (request instanceof ControllerRequest.MoveReplicas move) {
+            return OBJECT_BYTES
+                    + move.moves().stream().mapToLong(RequestBytes::of).sum();
+        }
+        if (request instanceof ControllerRequest.ReleasePlacements release) {
+            return OBJECT_BYTES + release.topic().length();
+        }
         return OBJECT_BYTES;
+    }
+
+    static long of(BalancerMove move) {
+        return 2 * OBJECT_BYTES + move.detail().length() + ofBrokers(List.of(move.from(), move.to()));
     }
 
     static long of(AccessChange change) {

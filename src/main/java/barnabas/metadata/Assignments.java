@@ -9,42 +9,51 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Validates the replicas that a client has assigned to brokers by hand. The error messages are those of Kafka's
- * ReplicationControlManager.
+ * Validates the replicas that a client or the balancer has assigned to brokers. Each method returns
+ * INVALID_REPLICA_ASSIGNMENT with the reason, or {@link Outcome#DONE}.
  */
-final class Assignments {
-    private Assignments() {}
+record Assignments(MetadataImage image, BalancePolicy policy) {
+    Assignments(MetadataImage image) {
+        this(image, BalancePolicy.of(image));
+    }
 
-    /**
-     * Validates the replicas of several partitions together. Returns INVALID_REPLICA_ASSIGNMENT with the reason, or
-     * {@link Outcome#DONE}.
-     */
-    static Outcome validate(Collection<List<BrokerId>> partitions, int replicationFactor, Set<BrokerId> registered) {
+    /** Validates the replicas of several new partitions together. */
+    Outcome validateNew(Collection<List<BrokerId>> partitions, int replicationFactor) {
         for (List<BrokerId> brokers : partitions) {
-            String fault = describeProblem(brokers, replicationFactor, registered);
-            if (!fault.isEmpty()) {
-                return Outcome.refused(Errors.INVALID_REPLICA_ASSIGNMENT, "The assignment has " + fault);
+            Outcome valid = validateChange(List.of(), brokers);
+            if (!valid.succeeded()) {
+                return valid;
+            }
+            if (brokers.size() != replicationFactor) {
+                return invalid(
+                        brokers.size() + " replicas for one partition and " + replicationFactor + " for others.");
             }
         }
         return Outcome.DONE;
     }
 
-    private static String describeProblem(List<BrokerId> brokers, int replicationFactor, Set<BrokerId> registered) {
-        if (brokers.isEmpty()) {
-            return "a partition without replicas.";
+    /** A draining broker may keep a replica that it has, but gets no new one (rule W9). */
+    Outcome validateChange(List<BrokerId> before, List<BrokerId> after) {
+        if (after.isEmpty()) {
+            return invalid("a partition without replicas.");
         }
         Set<BrokerId> seen = new HashSet<>();
-        for (BrokerId broker : brokers) {
-            if (!registered.contains(broker)) {
-                return "a replica on broker " + broker + ", which is not in the cluster.";
+        for (BrokerId broker : after) {
+            if (!image.brokers().containsKey(broker) && !before.contains(broker)) {
+                return invalid("a replica on broker " + broker + ", which is not in the cluster.");
+            }
+            if (policy.draining().contains(broker) && !before.contains(broker)) {
+                return invalid("a new replica on broker " + broker + ", which is draining: choose another broker,"
+                        + " or run 'barnabas cluster drain " + broker + " --cancel'.");
             }
             if (!seen.add(broker)) {
-                return "two replicas of a partition on broker " + broker + ".";
+                return invalid("two replicas of a partition on broker " + broker + ".");
             }
         }
-        if (brokers.size() != replicationFactor) {
-            return brokers.size() + " replicas for one partition and " + replicationFactor + " for others.";
-        }
-        return "";
+        return Outcome.DONE;
+    }
+
+    private static Outcome invalid(String fault) {
+        return Outcome.refused(Errors.INVALID_REPLICA_ASSIGNMENT, "The assignment has " + fault);
     }
 }

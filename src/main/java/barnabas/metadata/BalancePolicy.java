@@ -4,6 +4,7 @@ import barnabas.config.BalanceMode;
 import barnabas.config.BalanceRows;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,13 +19,19 @@ import java.util.stream.Collectors;
  * @param bytesPerSecond how fast each broker sends the replicas that the balancer moves
  */
 public record BalancePolicy(BalanceMode mode, Set<BrokerId> draining, Set<BrokerId> noLeaders, long bytesPerSecond) {
+    /** The names of the settings that list brokers. */
+    public static final List<String> BROKER_LISTS =
+            List.of(BalanceRows.DRAINING.requiredBrokerName(), BalanceRows.NO_LEADERS.requiredBrokerName());
+
     public BalancePolicy {
         draining = Set.copyOf(draining);
         noLeaders = Set.copyOf(noLeaders);
     }
 
+    /** Below the balancer's feature level, the policy has the defaults: older versions store any text under any name. */
     public static BalancePolicy of(MetadataImage image) {
-        BrokerConfigLayers cluster = new BrokerConfigLayers(Map.of(), image.clusterConfigs(), Map.of());
+        Map<String, String> configs = image.featureLevel() < FeatureLevel.BALANCING ? Map.of() : image.clusterConfigs();
+        BrokerConfigLayers cluster = new BrokerConfigLayers(Map.of(), configs, Map.of());
         return new BalancePolicy(
                 BalanceMode.of(cluster.value(BalanceRows.MODE)).orElse(BalanceMode.OFF),
                 brokers(cluster.value(BalanceRows.DRAINING)),
@@ -36,6 +43,14 @@ public record BalancePolicy(BalanceMode mode, Set<BrokerId> draining, Set<Broker
         return numbers.stream()
                 .map(number -> new BrokerId(Integer.parseInt(number)))
                 .collect(Collectors.toSet());
+    }
+
+    /** The registered brokers that may be given replicas, in the order of their ids. */
+    public List<BrokerId> usable(MetadataImage image) {
+        return image.brokers().keySet().stream()
+                .filter(broker -> !draining.contains(broker))
+                .sorted()
+                .toList();
     }
 
     /** Whether a broker may be given leaderships. */

@@ -136,14 +136,38 @@ public final class ConfigUpdates {
         }
         Map<String, String> before = broker == null ? image.clusterConfigs() : image.brokerConfigs(broker);
         Result result = apply(changes, before, BrokerConfigs::key);
-        Outcome outcome = result.fault().succeeded() ? BrokerConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(before, result.after());
+        // What an older version has stored under the balancer's names must not block other changes.
+        Map<String, String> checked = new HashMap<>(result.after());
+        checked.keySet().removeIf(key -> !difference.containsKey(key) && Settings.isOfBalancer(key));
+        Outcome outcome = result.fault().succeeded() ? BrokerConfigs.validate(checked) : result.fault();
         outcome = outcome.succeeded() ? validateForOlderBrokers(difference) : outcome;
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
+        outcome = outcome.succeeded() ? validateForBalancer(broker, difference) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new BrokerConfigChanged(broker, difference));
         }
         return outcome;
+    }
+
+    /** The balancer reads only what is set for all brokers. A mistyped id in its lists would go unnoticed. */
+    private Outcome validateForBalancer(@Nullable BrokerId broker, Map<String, @Nullable String> difference) {
+        if (broker != null) {
+            return difference.keySet().stream()
+                    .filter(key -> difference.get(key) != null && Settings.isOfBalancer(key))
+                    .findFirst()
+                    .map(key -> Outcome.refused(
+                            Errors.INVALID_CONFIG, key + " can only be set for all brokers: use --entity-default."))
+                    .orElse(Outcome.DONE);
+        }
+        for (String key : BalancePolicy.BROKER_LISTS) {
+            for (String number : split(Objects.requireNonNullElse(difference.get(key), ""))) {
+                if (!image.brokers().containsKey(new BrokerId(Integer.parseInt(number)))) {
+                    return Outcome.refused(Errors.INVALID_CONFIG, key + ": there is no broker " + number + ".");
+                }
+            }
+        }
+        return Outcome.DONE;
     }
 
     private Outcome validateForOlderBrokers(Map<String, @Nullable String> difference) {
@@ -196,24 +220,26 @@ public final class ConfigUpdates {
     }
 
     /**
-     * Refuses settings of share groups while the cluster has none (rule Q1). An older controller would refuse every
-     * other change of a group or topic that has one.
+     * Refuses settings of share groups and of the balancer while the cluster has neither (rules Q1, W1). An older
+     * controller would refuse every other change of a group or topic that has one.
      *
      * @param changes a null value removes a setting
      */
     static Outcome validateLevel(MetadataImage image, Map<String, ? extends @Nullable String> changes) {
-        if (image.featureLevel() >= FeatureLevel.QUEUES) {
-            return Outcome.DONE;
+        for (String key : changes.keySet()) {
+            Outcome level = FeatureLevelChange.require(image, levelOf(key), key);
+            if (changes.get(key) != null && !level.succeeded()) {
+                return new Outcome(Errors.INVALID_CONFIG, level.message());
+            }
         }
-        return changes.keySet().stream()
-                .filter(key -> changes.get(key) != null && Settings.isOfShareGroups(key))
-                .findFirst()
-                .map(key -> Outcome.refused(
-                        Errors.INVALID_CONFIG,
-                        key + " needs feature level " + FeatureLevel.QUEUES + ", and the cluster has level "
-                                + image.featureLevel()
-                                + ": upgrade all brokers, then run 'barnabas cluster finalize'."))
-                .orElse(Outcome.DONE);
+        return Outcome.DONE;
+    }
+
+    private static int levelOf(String key) {
+        if (Settings.isOfShareGroups(key)) {
+            return FeatureLevel.QUEUES;
+        }
+        return Settings.isOfBalancer(key) ? FeatureLevel.BALANCING : FeatureLevel.FIRST;
     }
 
     private static @Nullable Integer number(String name) {

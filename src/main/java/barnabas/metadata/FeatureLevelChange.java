@@ -1,15 +1,22 @@
 package barnabas.metadata;
 
+import barnabas.config.BalanceMode;
+import barnabas.config.BalanceRows;
+import barnabas.config.Settings;
+import barnabas.metadata.MetadataRecord.BrokerConfigChanged;
 import barnabas.metadata.MetadataRecord.FeatureLevelRaised;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the cluster's {@link FeatureLevel} may be raised, and whether a broker that registers supports the
@@ -50,21 +57,52 @@ public final class FeatureLevelChange {
         }
         List<MetadataRecord> records = new ArrayList<>(List.of(new FeatureLevelRaised(level)));
         records.addAll(InternalTopics.changesAt(level, image));
+        if (image.featureLevel() < FeatureLevel.BALANCING && level >= FeatureLevel.BALANCING) {
+            records.addAll(withoutBalancerKeys(image));
+        }
         return new Decision<>(records, Outcome.DONE);
+    }
+
+    /** Older versions store keys that they do not know. Raising the level must not let these move data (rule W1). */
+    private static List<MetadataRecord> withoutBalancerKeys(MetadataImage image) {
+        Map<String, @Nullable String> removed = new HashMap<>();
+        image.clusterConfigs().keySet().stream().filter(Settings::isOfBalancer).forEach(key -> removed.put(key, null));
+        return removed.isEmpty() ? List.of() : List.of(new BrokerConfigChanged(null, removed));
+    }
+
+    /**
+     * Returns UNSUPPORTED_VERSION if the cluster has not reached a level, or {@link Outcome#DONE}.
+     *
+     * @param subject what needs the level, as the beginning of a sentence
+     */
+    public static Outcome require(MetadataImage image, int level, String subject) {
+        return image.featureLevel() >= level
+                ? Outcome.DONE
+                : Outcome.refused(
+                        Errors.UNSUPPORTED_VERSION,
+                        subject + " needs feature level " + level + ", and the cluster has level "
+                                + image.featureLevel()
+                                + ": upgrade all brokers, then run 'barnabas cluster finalize'.");
     }
 
     /**
      * A new cluster begins with the newest level that all its founders support. Nobody has written anything yet that an
-     * older version would have to read.
+     * older version would have to read. Only a new cluster gets its {@code mode} from the configuration file (rule W1).
      */
-    public static List<MetadataRecord> ofNewCluster(List<BrokerId> initialVoters, FeatureSupport support) {
+    public static List<MetadataRecord> ofNewCluster(
+            List<BrokerId> initialVoters, FeatureSupport support, BalanceMode mode) {
         int level = initialVoters.stream()
                 .mapToInt(broker -> support.highestLevel(broker).orElse(FeatureLevel.NEWEST))
                 .min()
                 .orElse(FeatureLevel.NEWEST);
-        return level <= FeatureLevel.FIRST
-                ? List.of()
-                : List.of(new FeatureLevelRaised(Math.min(level, FeatureLevel.NEWEST)));
+        List<MetadataRecord> records = new ArrayList<>();
+        if (level > FeatureLevel.FIRST) {
+            records.add(new FeatureLevelRaised(Math.min(level, FeatureLevel.NEWEST)));
+        }
+        if (level >= FeatureLevel.BALANCING && mode != BalanceMode.OFF) {
+            records.add(new BrokerConfigChanged(null, Map.of(BalanceRows.MODE.requiredBrokerName(), mode.label())));
+        }
+        return records;
     }
 
     /**

@@ -42,10 +42,11 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
      * registered.
      */
     public Optional<NewTopic> missing(MetadataImage image, TopicDefaults defaults) {
-        int brokers = image.brokers().size();
-        if (offsetsPartitions == 0
-                || brokers < defaults.brokersExpected()
-                || image.topic(Topic.GROUP_METADATA_TOPIC_NAME) != null) {
+        if (offsetsPartitions == 0 || image.topic(Topic.GROUP_METADATA_TOPIC_NAME) != null) {
+            return Optional.empty();
+        }
+        int brokers = BalancePolicy.of(image).usable(image).size();
+        if (brokers < defaults.brokersExpected(image)) {
             return Optional.empty();
         }
         return Optional.of(new NewTopic(

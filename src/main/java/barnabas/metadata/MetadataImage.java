@@ -5,6 +5,7 @@ import barnabas.access.Users;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
+import barnabas.model.PartitionId;
 import barnabas.quota.Quotas;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ public final class MetadataImage {
     private final Users users;
     private final Acls acls;
     private final Quotas quotas;
+    private final ReplicaIndex index;
 
     private MetadataImage(Draft draft) {
         this.clusterId = draft.clusterId;
@@ -54,6 +56,7 @@ public final class MetadataImage {
         this.users = draft.users;
         this.acls = draft.acls;
         this.quotas = draft.quotas;
+        this.index = draft.index;
     }
 
     /** The fields of an image that is being built. It begins empty, or as a copy of another image. */
@@ -71,6 +74,7 @@ public final class MetadataImage {
         private Users users = Users.NONE;
         private Acls acls = Acls.NONE;
         private Quotas quotas = Quotas.NONE;
+        private ReplicaIndex index = ReplicaIndex.EMPTY;
     }
 
     /** Returns this image with a change. */
@@ -89,6 +93,7 @@ public final class MetadataImage {
         draft.users = users;
         draft.acls = acls;
         draft.quotas = quotas;
+        draft.index = index;
         change.accept(draft);
         return new MetadataImage(draft);
     }
@@ -127,6 +132,15 @@ public final class MetadataImage {
             count += topic.partitions().size();
         }
         return count;
+    }
+
+    /** The partitions whose replicas are being moved, in no order. */
+    public Set<PartitionId> moving() {
+        return index.moving();
+    }
+
+    ReplicaIndex index() {
+        return index;
     }
 
     /** What is set for one broker. */
@@ -201,11 +215,12 @@ public final class MetadataImage {
             return withBroker(r.image());
         }
         if (record instanceof MetadataRecord.TopicCreated created) {
-            return withTopic(new TopicImage(created.id(), created.name(), created.partitions(), created.configs()));
+            TopicImage topic = new TopicImage(created.id(), created.name(), created.partitions(), created.configs());
+            return withTopic(topic, index.plus(topic, topic.partitions()));
         }
         if (record instanceof MetadataRecord.PartitionsAdded added) {
             TopicImage topic = topicsById.get(added.topicId());
-            return topic == null ? this : withTopic(withPartitions(topic, added.partitions()));
+            return topic == null ? this : withPartitions(topic, added.partitions());
         }
         if (record instanceof MetadataRecord.TopicDeleted deleted) {
             TopicImage topic = topicsById.get(deleted.topicId());
@@ -213,7 +228,7 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.TopicConfigChanged changed) {
             TopicImage topic = topicsById.get(changed.topicId());
-            return topic == null ? this : withTopic(withConfigChanges(topic, changed.changes()));
+            return topic == null ? this : withTopic(withConfigChanges(topic, changed.changes()), index);
         }
         if (record instanceof MetadataRecord.BrokerConfigChanged changed) {
             return withBrokerConfig(changed);
@@ -226,7 +241,7 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.PartitionReassigned moved) {
             TopicImage topic = topicsById.get(moved.topicId());
-            return topic == null ? this : withTopic(withReassignment(topic, moved));
+            return topic == null ? this : withReassignment(topic, moved);
         }
         if (record instanceof MetadataRecord.MetadataVotersChosen chosen) {
             return with(draft -> draft.metadataVoters = List.copyOf(chosen.voters()));
@@ -258,20 +273,22 @@ public final class MetadataImage {
         throw new IllegalStateException("unknown metadata record=" + record);
     }
 
-    private static TopicImage withPartitions(TopicImage topic, List<PartitionImage> added) {
+    private MetadataImage withPartitions(TopicImage topic, List<PartitionImage> added) {
         List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
         partitions.addAll(added);
-        return new TopicImage(topic.id(), topic.name(), partitions, topic.configs());
+        return withTopic(
+                new TopicImage(topic.id(), topic.name(), partitions, topic.configs()), index.plus(topic, added));
     }
 
-    private static TopicImage withReassignment(TopicImage topic, MetadataRecord.PartitionReassigned moved) {
+    private MetadataImage withReassignment(TopicImage topic, MetadataRecord.PartitionReassigned moved) {
         PartitionImage before = topic.partition(moved.partition());
         if (before == null) {
-            return topic;
+            return this;
         }
-        List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
-        partitions.set(moved.partition(), before.withReassignment(moved));
-        return new TopicImage(topic.id(), topic.name(), partitions, topic.configs());
+        PartitionImage after = before.withReassignment(moved);
+        return withTopic(
+                topic.withPartition(moved.partition(), after),
+                index.minus(topic, List.of(before)).plus(topic, List.of(after)));
     }
 
     private static TopicImage withConfigChanges(TopicImage topic, Map<String, @Nullable String> changes) {
@@ -302,8 +319,9 @@ public final class MetadataImage {
         return with(draft -> draft.brokers = brokers.plus(broker.id(), broker));
     }
 
-    private MetadataImage withTopic(TopicImage topic) {
+    private MetadataImage withTopic(TopicImage topic, ReplicaIndex changed) {
         return with(draft -> {
+            draft.index = changed;
             draft.topicsByName = topicsByName.plus(topic.name(), topic);
             draft.topicsById = topicsById.plus(topic.id(), topic);
         });
@@ -313,6 +331,7 @@ public final class MetadataImage {
         return with(draft -> {
             draft.topicsByName = topicsByName.minus(topic.name());
             draft.topicsById = topicsById.minus(topic.id());
+            draft.index = index.minus(topic, topic.partitions());
         });
     }
 

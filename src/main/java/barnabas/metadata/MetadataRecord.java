@@ -68,8 +68,20 @@ public sealed interface MetadataRecord {
      * {@link PartitionImage}. A broker that is no longer in {@code replicas} deletes its replica.
      */
     record PartitionReassigned(
-            Uuid topicId, int partition, List<BrokerId> replicas, List<BrokerId> adding, List<BrokerId> removing)
-            implements MetadataRecord {}
+            Uuid topicId,
+            int partition,
+            List<BrokerId> replicas,
+            List<BrokerId> adding,
+            List<BrokerId> removing,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MoveReason reason,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean manual)
+            implements MetadataRecord {
+        /** A record without the fields of feature level 3. */
+        public PartitionReassigned(
+                Uuid topicId, int partition, List<BrokerId> replicas, List<BrokerId> adding, List<BrokerId> removing) {
+            this(topicId, partition, replicas, adding, removing, null, false);
+        }
+    }
 
     record TopicDeleted(Uuid topicId) implements MetadataRecord {}
 

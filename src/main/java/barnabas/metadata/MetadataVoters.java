@@ -4,7 +4,6 @@ import barnabas.metadata.MetadataRecord.MetadataVotersChosen;
 import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -28,19 +27,32 @@ public final class MetadataVoters {
         return image.metadataVoters().isEmpty() ? initialVoters : image.metadataVoters();
     }
 
-    /** Adds a voter. Refused if the broker is not registered, or votes already. */
+    /** Adds a voter. Refused if the broker is not registered, is draining, or votes already. */
     public static Decision<Outcome> add(MetadataImage image, List<BrokerId> initialVoters, BrokerId broker) {
         List<BrokerId> voters = new ArrayList<>(of(image, initialVoters));
-        if (!hasDataDirectory(image, broker)) {
-            return Decision.withoutRecords(Outcome.refused(
-                    Errors.BROKER_ID_NOT_REGISTERED, "No broker with id " + broker + " is registered."));
-        }
         if (voters.contains(broker)) {
             return Decision.withoutRecords(
                     Outcome.refused(Errors.DUPLICATE_VOTER, "Broker " + broker + " is already a voter."));
         }
+        Outcome valid = validateNew(image, broker);
+        if (!valid.succeeded()) {
+            return Decision.withoutRecords(valid);
+        }
         voters.add(broker);
         return new Decision<>(List.of(new MetadataVotersChosen(voters)), Outcome.DONE);
+    }
+
+    /** Whether a broker can become a voter. Returns {@link Outcome#DONE}, or the reason why not. */
+    static Outcome validateNew(MetadataImage image, BrokerId broker) {
+        if (!hasDataDirectory(image, broker)) {
+            return Outcome.refused(Errors.BROKER_ID_NOT_REGISTERED, "No broker with id " + broker + " is registered.");
+        }
+        return BalancePolicy.of(image).draining().contains(broker)
+                ? Outcome.refused(
+                        Errors.INVALID_REQUEST,
+                        "Broker " + broker + " is draining: run 'barnabas cluster drain " + broker
+                                + " --cancel' first.")
+                : Outcome.DONE;
     }
 
     /** Removes a voter. Refused if the broker does not vote, or if it is the only voter. */
@@ -63,13 +75,14 @@ public final class MetadataVoters {
      * Empty in all other cases.
      */
     public static List<MetadataRecord> changesAtThreeBrokers(MetadataImage image, List<BrokerId> initialVoters) {
-        List<BrokerId> others = image.brokers().keySet().stream()
+        List<BrokerId> usable = BalancePolicy.of(image).usable(image);
+        List<BrokerId> others = usable.stream()
                 .filter(broker -> !initialVoters.contains(broker) && hasDataDirectory(image, broker))
-                .sorted(Comparator.naturalOrder())
                 .toList();
         boolean chosen = !image.metadataVoters().isEmpty();
         if (chosen
                 || initialVoters.size() != 1
+                || !usable.contains(initialVoters.get(0))
                 || !hasDataDirectory(image, initialVoters.get(0))
                 || others.size() + 1 < TARGET_COUNT) {
             return List.of();
@@ -78,9 +91,7 @@ public final class MetadataVoters {
         voters.addAll(others.subList(0, TARGET_COUNT - 1));
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataVotersChosen(voters));
-        records.addAll(new Reassignments(image)
-                .alter(internalTopicReassignments(image, voters), true)
-                .records());
+        records.addAll(internalTopicReassignments(image, voters));
         return records;
     }
 
@@ -89,8 +100,8 @@ public final class MetadataVoters {
         return registered != null && !registered.directory().equals(Uuid.ZERO_UUID);
     }
 
-    private static List<Reassignment> internalTopicReassignments(MetadataImage image, List<BrokerId> brokers) {
-        List<Reassignment> more = new ArrayList<>();
+    private static List<MetadataRecord> internalTopicReassignments(MetadataImage image, List<BrokerId> brokers) {
+        List<MetadataRecord> more = new ArrayList<>();
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition :
                     Topic.isInternal(topic.name()) ? topic.partitions() : List.<PartitionImage>of()) {
@@ -99,7 +110,7 @@ public final class MetadataVoters {
                         .filter(broker -> replicas.size() < TARGET_COUNT && !replicas.contains(broker))
                         .forEach(replicas::add);
                 if (replicas.size() > partition.target().size()) {
-                    more.add(new Reassignment(topic.name(), partition.partition(), replicas));
+                    more.add(partition.towards(topic.id(), replicas, null, partition.manual()));
                 }
             }
         }

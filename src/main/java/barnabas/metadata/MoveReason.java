@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +20,7 @@ public enum MoveReason {
     LEADER_COUNT;
 
     /** The name in the metadata log, in responses and in metrics, such as {@code broker-gone}. It never changes. */
+    @JsonValue
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -37,5 +39,10 @@ public enum MoveReason {
     /** Whether such a move empties a broker. It needs only a majority, and may weaken the racks (rule W4). */
     public boolean emptiesBroker() {
         return this == BROKER_GONE || this == DRAINING;
+    }
+
+    /** Whether such a move may change a partition that an operator has placed (rule W3). */
+    public boolean overridesOperator() {
+        return emptiesBroker() || this == REPLICATION_FACTOR || this == LEADER_RACK;
     }
 }

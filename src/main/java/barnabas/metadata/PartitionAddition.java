@@ -1,7 +1,6 @@
 package barnabas.metadata;
 
 import barnabas.metadata.MetadataRecord.PartitionsAdded;
-import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class PartitionAddition {
     private final MetadataImage image;
-    private final Placement placement;
+    private final ReplicaPlacer placer;
     private final List<MetadataRecord> records = new ArrayList<>();
     private final int existingPartitions;
     private int createdPartitions;
@@ -23,7 +22,7 @@ public final class PartitionAddition {
     /** @param placement how brokers are chosen for new replicas */
     public PartitionAddition(MetadataImage image, Placement placement) {
         this.image = image;
-        this.placement = placement;
+        this.placer = new ReplicaPlacer(image, placement);
         this.existingPartitions = image.partitionCount();
     }
 
@@ -56,14 +55,17 @@ public final class PartitionAddition {
         }
         int replicationFactor = topic.partitions().get(0).target().size();
         Outcome placementCheck = more.assignment().isEmpty()
-                ? validateEnoughBrokers(replicationFactor)
-                : Assignments.validate(
-                        more.assignment(), replicationFactor, image.brokers().keySet());
+                ? placer.validate(replicationFactor)
+                : new Assignments(image).validateNew(more.assignment(), replicationFactor);
         if (!placementCheck.succeeded()) {
             return placementCheck;
         }
         createdPartitions += more.totalCount() - present;
-        records.add(new PartitionsAdded(topic.id(), placeReplicas(topic, more, replicationFactor)));
+        records.add(new PartitionsAdded(
+                topic.id(),
+                more.assignment().isEmpty()
+                        ? placer.place(topic.partitions(), more.totalCount() - present, replicationFactor)
+                        : placer.assign(present, more.assignment())));
         return Outcome.DONE;
     }
 
@@ -92,29 +94,5 @@ public final class PartitionAddition {
                             + " partitions, and a cluster can have " + TopicCreation.PARTITIONS_PER_CLUSTER_MAX + ".");
         }
         return Outcome.DONE;
-    }
-
-    private Outcome validateEnoughBrokers(int replicationFactor) {
-        int brokers = image.brokers().size();
-        if (replicationFactor <= brokers) {
-            return Outcome.DONE;
-        }
-        return Outcome.refused(
-                Errors.INVALID_REPLICATION_FACTOR,
-                replicationFactor + " replicas need as many brokers, and the cluster has " + brokers + ".");
-    }
-
-    private List<PartitionImage> placeReplicas(TopicImage topic, MorePartitions more, int replicationFactor) {
-        ReplicaPlacer placer = new ReplicaPlacer(image.brokers().values(), placement);
-        topic.partitions().forEach(partition -> placer.count(partition.replicas()));
-        List<PartitionImage> added = new ArrayList<>();
-        int present = topic.partitions().size();
-        for (int partition = present; partition < more.totalCount(); partition++) {
-            List<BrokerId> replicas = more.assignment().isEmpty()
-                    ? placer.place(replicationFactor)
-                    : more.assignment().get(partition - present);
-            added.add(PartitionImage.on(image.brokers(), partition, replicas));
-        }
-        return added;
     }
 }

@@ -77,19 +77,19 @@ public record PartitionImage(
      * A new partition on the current data directories of {@code brokers}, which must include the brokers of all
      * replicas.
      */
-    static PartitionImage on(Map<BrokerId, BrokerImage> brokers, int partition, List<BrokerId> replicas) {
+    static PartitionImage on(
+            Map<BrokerId, BrokerImage> brokers, int partition, List<BrokerId> replicas, boolean manual) {
+        List<Uuid> directories = replicas.stream()
+                .map(replica -> {
+                    BrokerImage broker = brokers.get(replica);
+                    if (broker == null) {
+                        throw new IllegalArgumentException("broker=" + replica + " is not registered");
+                    }
+                    return broker.directory();
+                })
+                .toList();
         return new PartitionImage(
-                partition,
-                replicas,
-                replicas.stream()
-                        .map(replica -> {
-                            BrokerImage broker = brokers.get(replica);
-                            if (broker == null) {
-                                throw new IllegalArgumentException("broker=" + replica + " is not registered");
-                            }
-                            return broker.directory();
-                        })
-                        .toList());
+                partition, replicas, founders(replicas, directories), List.of(), List.of(), 0, null, manual);
     }
 
     private static List<Founder> founders(List<BrokerId> replicas, List<Uuid> directories) {
@@ -125,7 +125,31 @@ public record PartitionImage(
         return others;
     }
 
+    /**
+     * The record that gives this partition another target. It keeps the replicas that are to be removed in the list,
+     * because they may have data. They are dropped only after the partition's log has removed them from the membership.
+     *
+     * @param why the balancer's reason. A mere change of the order is over at once, and keeps none
+     */
+    PartitionReassigned towards(Uuid topicId, List<BrokerId> target, @Nullable MoveReason why, boolean marked) {
+        List<BrokerId> leaving = without(target);
+        List<BrokerId> all = new ArrayList<>(target);
+        all.addAll(leaving);
+        List<BrokerId> joining = new ArrayList<>(all);
+        joining.removeAll(original());
+        boolean moves = !joining.isEmpty() || !leaving.isEmpty();
+        return new PartitionReassigned(topicId, partition, all, joining, leaving, moves ? why : null, marked);
+    }
+
     PartitionImage withReassignment(PartitionReassigned moved) {
-        return new PartitionImage(partition, moved.replicas(), founders, moved.adding(), moved.removing(), epoch + 1);
+        return new PartitionImage(
+                partition,
+                moved.replicas(),
+                founders,
+                moved.adding(),
+                moved.removing(),
+                epoch + 1,
+                moved.reason(),
+                moved.manual());
     }
 }

@@ -2,6 +2,7 @@ package barnabas.metadata;
 
 import barnabas.metadata.MetadataRecord.PartitionReassigned;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,11 +21,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reassignments {
     private final MetadataImage image;
+    private final Assignments assignments;
     private final List<MetadataRecord> records = new ArrayList<>();
     private final Map<List<Object>, PartitionImage> changed = new HashMap<>();
 
     public Reassignments(MetadataImage image) {
         this.image = image;
+        this.assignments = new Assignments(image);
+    }
+
+    /** Whether what a client places is marked as {@link PartitionImage#manual}. Older versions cannot read the mark. */
+    static boolean marks(MetadataImage image) {
+        return image.featureLevel() >= FeatureLevel.BALANCING;
     }
 
     /**
@@ -55,8 +63,7 @@ public final class Reassignments {
         if (target == null) {
             return cancel(topic, assignment);
         }
-        Outcome valid = Assignments.validate(
-                List.of(target), target.size(), image.brokers().keySet());
+        Outcome valid = assignments.validateChange(assignment.replicas(), target);
         if (!valid.succeeded()) {
             return valid;
         }
@@ -79,34 +86,19 @@ public final class Reassignments {
         return Outcome.DONE;
     }
 
-    /**
-     * Keeps the replicas that are to be removed in the list, because they may have data. They are dropped only after
-     * the partition's log has removed them from the membership.
-     */
     private void move(TopicImage topic, PartitionImage assignment, List<BrokerId> target) {
-        List<BrokerId> replicas = new ArrayList<>(target);
-        List<BrokerId> removing = new ArrayList<>(assignment.replicas());
-        removing.removeAll(target);
-        replicas.addAll(removing);
-        List<BrokerId> adding = new ArrayList<>(replicas);
-        adding.removeAll(assignment.original());
-        addRecord(topic, assignment, replicas, adding, removing);
+        addRecord(assignment, assignment.towards(topic.id(), target, null, marks(image)));
     }
 
-    private void addRecord(
-            TopicImage topic,
-            PartitionImage assignment,
-            List<BrokerId> replicas,
-            List<BrokerId> adding,
-            List<BrokerId> removing) {
-        boolean same = replicas.equals(assignment.replicas())
-                && adding.equals(assignment.adding())
-                && removing.equals(assignment.removing());
+    private void addRecord(PartitionImage assignment, PartitionReassigned moved) {
+        boolean same = moved.replicas().equals(assignment.replicas())
+                && moved.adding().equals(assignment.adding())
+                && moved.removing().equals(assignment.removing())
+                && moved.reason() == assignment.reason()
+                && moved.manual() == assignment.manual();
         if (!same) {
-            PartitionReassigned moved =
-                    new PartitionReassigned(topic.id(), assignment.partition(), replicas, adding, removing);
             records.add(moved);
-            changed.put(List.of(topic.id(), assignment.partition()), assignment.withReassignment(moved));
+            changed.put(List.of(moved.topicId(), moved.partition()), assignment.withReassignment(moved));
         }
     }
 
@@ -139,7 +131,16 @@ public final class Reassignments {
             return Outcome.refused(
                     Errors.INVALID_REQUEST, "The target of the reassignment has changed in the meantime.");
         }
-        addRecord(topic, assignment, assignment.target(), List.of(), List.of());
+        addRecord(
+                assignment,
+                new PartitionReassigned(
+                        topic.id(),
+                        moved.partition(),
+                        assignment.target(),
+                        List.of(),
+                        List.of(),
+                        null,
+                        assignment.manual()));
         return Outcome.DONE;
     }
 }

@@ -1,83 +1,133 @@
 package barnabas.metadata;
 
 import barnabas.model.BrokerId;
+import barnabas.model.Outcome;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Places the replicas of one topic on brokers. Preferred leaders are spread evenly over all brokers. The replicas of a
- * partition are on as many racks as there are. As far as the racks allow, replicas are spread evenly over brokers.
- * Offline brokers are used only if there are not enough others. Which brokers share partitions is random, so that the
- * load of a dead broker is spread over the others.
+ * Places the replicas of new partitions on brokers. A topic's preferred leaders are spread evenly over the brokers that
+ * may lead. The replicas of a partition are spread evenly over the {@link Racks}. As far as the racks allow, a topic's
+ * replicas are spread evenly over brokers. What the brokers have of all topics breaks ties (rule W16). Draining brokers
+ * are never used (rule W9), and offline brokers only if there are not enough others. Beyond that, which brokers share
+ * partitions is random, so that the load of a dead broker is spread over the others.
  *
- * <p>Kafka's StripedReplicaPlacer has the same aims. This class also balances racks of different sizes. As in Kafka,
- * all brokers without a rack count as one rack.
+ * <p>Kafka's StripedReplicaPlacer has the same aims. This class also balances racks of different sizes.
  */
 final class ReplicaPlacer {
-    private final List<BrokerImage> brokers;
+    private final MetadataImage image;
+    private final BalancePolicy policy;
+    private final Racks racks;
+    private final List<BrokerId> brokers;
     private final Set<BrokerId> offline;
     private final Random random;
-    private final Map<BrokerId, Integer> leaders = new HashMap<>();
-    private final Map<BrokerId, Integer> replicas = new HashMap<>();
+    private final Counts ofAll;
 
-    ReplicaPlacer(Collection<BrokerImage> brokers, Placement placement) {
-        this.brokers = new ArrayList<>(brokers);
-        this.brokers.sort(Comparator.comparing(BrokerImage::id));
-        this.offline = this.brokers.stream()
-                .map(BrokerImage::id)
-                .filter(placement.alive().negate())
-                .collect(Collectors.toUnmodifiableSet());
-        this.random = placement.random();
+    /** The preferred leaders and the replicas of each broker. */
+    private static final class Counts {
+        private final Map<BrokerId, Integer> leaders;
+        private final Map<BrokerId, Integer> replicas;
+
+        Counts(Map<BrokerId, Integer> leaders, Map<BrokerId, Integer> replicas) {
+            this.leaders = new HashMap<>(leaders);
+            this.replicas = new HashMap<>(replicas);
+        }
+
+        void add(List<BrokerId> placed) {
+            leaders.merge(placed.get(0), 1, Integer::sum);
+            placed.forEach(broker -> replicas.merge(broker, 1, Integer::sum));
+        }
+
+        int leaders(BrokerId broker) {
+            return leaders.getOrDefault(broker, 0);
+        }
+
+        int replicas(BrokerId broker) {
+            return replicas.getOrDefault(broker, 0);
+        }
     }
 
-    /** Counts a partition that has its replicas already, so that new ones balance it. */
-    void count(List<BrokerId> placed) {
-        if (!placed.isEmpty()) {
-            leaders.merge(placed.get(0), 1, Integer::sum);
+    /** One placer serves all topics of a request, because the image does not contain them yet. */
+    ReplicaPlacer(MetadataImage image, Placement placement) {
+        this.image = image;
+        this.policy = BalancePolicy.of(image);
+        this.racks = Racks.of(image);
+        this.brokers = new ArrayList<>(policy.usable(image));
+        this.offline = brokers.stream().filter(placement.alive().negate()).collect(Collectors.toUnmodifiableSet());
+        this.random = placement.random();
+        this.ofAll = new Counts(image.index().leaders(), image.index().replicas());
+    }
+
+    /** Returns INVALID_REPLICATION_FACTOR with the reason if there are too few brokers, or {@link Outcome#DONE}. */
+    Outcome validate(int replicationFactor) {
+        if (replicationFactor <= brokers.size()) {
+            return Outcome.DONE;
         }
-        placed.forEach(broker -> replicas.merge(broker, 1, Integer::sum));
+        int draining = image.brokers().size() - brokers.size();
+        return Outcome.refused(
+                Errors.INVALID_REPLICATION_FACTOR,
+                replicationFactor + " replicas need as many brokers, and the cluster has " + brokers.size()
+                        + (draining == 0 ? "." : " besides " + draining + " draining."));
     }
 
     /**
-     * Chooses brokers for one partition, the preferred leader first. {@code replicationFactor} must be between 1 and
-     * the number of brokers.
+     * Chooses brokers for further partitions of one topic, the preferred leader first. {@link #validate} must have
+     * accepted the {@code replicationFactor}.
+     *
+     * @param present the partitions that the topic has already, which the new ones balance
      */
-    List<BrokerId> place(int replicationFactor) {
-        Collections.shuffle(brokers, random);
-        List<BrokerId> placed = new ArrayList<>(replicationFactor);
-        Set<String> racksUsed = new HashSet<>();
-        Comparator<BrokerImage> byReplicas = Comparator.comparing(broker -> replicas.getOrDefault(broker.id(), 0));
-        Comparator<BrokerImage> byLeaders = Comparator.comparing(broker -> leaders.getOrDefault(broker.id(), 0));
-        Comparator<BrokerImage> presentFirst = Comparator.comparing(broker -> offline.contains(broker.id()));
-        placeOne(presentFirst.thenComparing(byLeaders).thenComparing(byReplicas), placed, racksUsed);
-        while (placed.size() < replicationFactor) {
-            Comparator<BrokerImage> newRackFirst = Comparator.comparing(broker -> racksUsed.contains(rack(broker)));
-            placeOne(presentFirst.thenComparing(newRackFirst).thenComparing(byReplicas), placed, racksUsed);
+    List<PartitionImage> place(List<PartitionImage> present, int count, int replicationFactor) {
+        Counts ofTopic = new Counts(Map.of(), Map.of());
+        present.forEach(partition -> ofTopic.add(partition.target()));
+        List<PartitionImage> added = new ArrayList<>(count);
+        while (added.size() < count) {
+            List<BrokerId> placed = placeOne(ofTopic, replicationFactor);
+            ofTopic.add(placed);
+            ofAll.add(placed);
+            added.add(PartitionImage.on(image.brokers(), present.size() + added.size(), placed, false));
         }
-        count(placed);
+        return added;
+    }
+
+    private List<BrokerId> placeOne(Counts ofTopic, int replicationFactor) {
+        Collections.shuffle(brokers, random);
+        Comparator<BrokerId> onlineFirst = Comparator.comparing(offline::contains);
+        List<BrokerId> placed = new ArrayList<>(replicationFactor);
+        placed.add(Collections.min(
+                brokers,
+                onlineFirst
+                        .thenComparing(broker -> !policy.mayLead(broker))
+                        .thenComparingInt(ofTopic::leaders)
+                        .thenComparingInt(ofTopic::replicas)
+                        .thenComparingInt(ofAll::replicas)
+                        .thenComparingInt(ofAll::leaders)));
+        while (placed.size() < replicationFactor) {
+            placed.add(brokers.stream()
+                    .filter(broker -> !placed.contains(broker))
+                    .min(onlineFirst
+                            .thenComparing(racks.preference(placed, ofTopic::replicas))
+                            .thenComparingInt(ofAll::replicas))
+                    .orElseThrow());
+        }
         return placed;
     }
 
-    private void placeOne(Comparator<BrokerImage> preference, List<BrokerId> placed, Set<String> racksUsed) {
-        BrokerImage best = brokers.stream()
-                .filter(broker -> !placed.contains(broker.id()))
-                .min(preference)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "replicas=" + (placed.size() + 1) + " do not fit on brokers=" + brokers.size()));
-        placed.add(best.id());
-        racksUsed.add(rack(best));
-    }
-
-    private static String rack(BrokerImage broker) {
-        return broker.rack() == null ? "" : broker.rack();
+    /** The partitions that a client has assigned to brokers by hand. The balancer leaves them alone (rule W3). */
+    List<PartitionImage> assign(int firstPartition, List<List<BrokerId>> assignment) {
+        List<PartitionImage> added = new ArrayList<>(assignment.size());
+        for (List<BrokerId> replicas : assignment) {
+            ofAll.add(replicas);
+            added.add(PartitionImage.on(
+                    image.brokers(), firstPartition + added.size(), replicas, Reassignments.marks(image)));
+        }
+        return added;
     }
 }

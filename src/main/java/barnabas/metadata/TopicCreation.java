@@ -7,6 +7,7 @@ import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,7 +28,8 @@ public final class TopicCreation {
     private final MetadataImage image;
     private final TopicDefaults defaults;
     private final Supplier<Uuid> ids;
-    private final Placement placement;
+    private final ReplicaPlacer placer;
+    private final Assignments assignments;
     private final TopicNames names;
     private final List<MetadataRecord> records = new ArrayList<>();
     private final int existingPartitions;
@@ -41,7 +43,8 @@ public final class TopicCreation {
         this.image = image;
         this.defaults = defaults;
         this.ids = ids;
-        this.placement = placement;
+        this.placer = new ReplicaPlacer(image, placement);
+        this.assignments = new Assignments(image);
         this.existingPartitions = image.partitionCount();
         this.names = new TopicNames(image.topics().keySet());
     }
@@ -89,7 +92,9 @@ public final class TopicCreation {
     }
 
     private CreatedTopic accept(NewTopic topic, Uuid id) {
-        List<PartitionImage> partitions = topic.assignment().isEmpty() ? placeReplicas(topic) : manualAssignment(topic);
+        List<PartitionImage> partitions = topic.assignment().isEmpty()
+                ? placer.place(List.of(), partitions(topic), replicationFactor(topic))
+                : placer.assign(0, List.copyOf(new TreeMap<>(topic.assignment()).values()));
         names.add(topic.name());
         createdPartitions += partitions.size();
         records.add(new TopicCreated(id, topic.name(), partitions, topic.configs()));
@@ -106,14 +111,7 @@ public final class TopicCreation {
             return Outcome.refused(
                     Errors.INVALID_PARTITIONS, "A topic needs at least one partition; -1 chooses the default.");
         }
-        int asked = replicationFactor(topic);
-        int brokers = image.brokers().size();
-        if (asked <= brokers) {
-            return Outcome.DONE;
-        }
-        return Outcome.refused(
-                Errors.INVALID_REPLICATION_FACTOR,
-                asked + " replicas need as many brokers, and the cluster has " + brokers + ".");
+        return placer.validate(replicationFactor(topic));
     }
 
     private Outcome validateAssignment(NewTopic topic) {
@@ -132,8 +130,7 @@ public final class TopicCreation {
                     Errors.INVALID_REPLICA_ASSIGNMENT,
                     "The assignment must number the partitions from 0 on, without gaps.");
         }
-        return Assignments.validate(
-                assignment.values(), first.size(), image.brokers().keySet());
+        return assignments.validateNew(assignment.values(), first.size());
     }
 
     private Outcome validatePartitionLimit(int partitions) {
@@ -159,24 +156,7 @@ public final class TopicCreation {
     }
 
     private int replicationFactor(NewTopic topic) {
-        return topic.replicationFactor() == -1
-                ? defaults.replicationFactor(image.brokers().size())
-                : topic.replicationFactor();
-    }
-
-    private List<PartitionImage> placeReplicas(NewTopic topic) {
-        int replicationFactor = replicationFactor(topic);
-        ReplicaPlacer placer = new ReplicaPlacer(image.brokers().values(), placement);
-        return IntStream.range(0, partitions(topic))
-                .mapToObj(partition -> PartitionImage.on(image.brokers(), partition, placer.place(replicationFactor)))
-                .toList();
-    }
-
-    private List<PartitionImage> manualAssignment(NewTopic topic) {
-        return topic.assignment().entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> PartitionImage.on(image.brokers(), entry.getKey(), entry.getValue()))
-                .toList();
+        return topic.replicationFactor() == -1 ? defaults.replicationFactor(image) : topic.replicationFactor();
     }
 
     private static CreatedTopic refused(NewTopic topic, Errors error, String message) {

@@ -11,10 +11,17 @@ package barnabas.metadata;
  */
 public record TopicDefaults(int partitions, int replicationFactor, int brokersExpected) {
     /**
-     * The replication factor of a topic that does not set one. It may exceed {@code brokers}: the topic cannot be
-     * created then.
+     * The replication factor of a topic that does not set one. Draining brokers do not count. The result may still exceed
+     * the brokers that can be used: the topic cannot be created then.
      */
-    int replicationFactor(int brokers) {
-        return Math.min(replicationFactor, Math.max(brokers, brokersExpected));
+    int replicationFactor(MetadataImage image) {
+        int usable = BalancePolicy.of(image).usable(image).size();
+        return Math.min(replicationFactor, Math.max(usable, brokersExpected(image)));
+    }
+
+    /** A cluster that has given up voters does not wait for all the brokers that have formed it (rule W10). */
+    int brokersExpected(MetadataImage image) {
+        int voters = image.metadataVoters().size();
+        return voters == 0 ? brokersExpected : Math.min(brokersExpected, voters);
     }
 }

@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record TopicImage(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs) {
     public TopicImage {
-        partitions = List.copyOf(partitions);
+        partitions = PartitionList.copyOf(partitions);
         configs = Map.copyOf(configs);
     }
 
     /** Null if there is no partition with this number. */
     public @Nullable PartitionImage partition(int number) {
         return number < 0 || number >= partitions.size() ? null : partitions.get(number);
+    }
+
+    TopicImage withPartition(int number, PartitionImage changed) {
+        return new TopicImage(id, name, PartitionList.copyOf(partitions).with(number, changed), configs);
     }
 }

@@ -100,6 +100,7 @@ final class NodeMetadata {
                         Math.max(1, config.voters().size())),
                 new InternalTopics(
                         config.groups().offsetsPartitions(), config.groups().offsetsReplicationFactor()),
+                config.balance().initialMode(),
                 founders(),
                 brokerKeys,
                 cluster.features(),

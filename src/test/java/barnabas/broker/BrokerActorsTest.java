@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.JoinSeedNodes;
+import barnabas.config.BalanceMode;
 import barnabas.controller.Controller;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ControllerClient;
@@ -73,6 +74,7 @@ class BrokerActorsTest {
                                 ONE,
                                 new TopicDefaults(1, 1, 1),
                                 InternalTopics.NONE,
+                                BalanceMode.OFF,
                                 List.of(ONE),
                                 Map.of(),
                                 broker -> OptionalInt.of(FeatureLevel.NEWEST),

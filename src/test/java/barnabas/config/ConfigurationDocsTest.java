@@ -44,9 +44,9 @@ class ConfigurationDocsTest {
 
     @BeforeAll
     static void read() throws IOException {
-        // The table of a group's own settings has no counterpart in the configuration file.
+        // The tables of the settings in the metadata have no counterpart in the configuration file.
         ROW.matcher(Files.readString(Path.of("docs/configuration.md"))
-                        .replaceAll("(?m)^\\| setting of a group (.+\n)+", ""))
+                        .replaceAll("(?m)^\\| setting of (a group|a topic|the cluster) (.+\n)+", ""))
                 .results()
                 .forEach(row -> assertThat(MANUAL.put(row.group(1), row))
                         .as(row.group(1))

@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.AskPattern;
+import barnabas.config.BalanceMode;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.metadata.BrokerImage;
@@ -553,6 +554,7 @@ class ControllerTest {
                         self.id(),
                         new TopicDefaults(1, 3, 1),
                         internalTopics,
+                        BalanceMode.OFF,
                         List.of(self.id()),
                         Map.of(),
                         broker -> OptionalInt.of(FeatureLevel.NEWEST),

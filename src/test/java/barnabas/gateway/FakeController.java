@@ -4,6 +4,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.controller.ControllerApi;
 import barnabas.metadata.AccessChange;
+import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.CreatedTopic;
@@ -129,6 +130,16 @@ public final class FakeController implements ControllerApi {
 
     @Override
     public CompletionStage<Outcome> raiseFeatureLevel(int level, Duration timeout) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<List<Outcome>> moveReplicas(List<BalancerMove> moves, Duration timeout) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Outcome> releasePlacements(String topic, Duration timeout) {
         throw new UnsupportedOperationException();
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.metadata;
 
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,16 @@ final class Clusters {
                     new BrokerId(broker), 1, directory(broker), "host", 9092, null));
         }
         return image;
+    }
+
+    /** A cluster with the balancer's feature level. */
+    static MetadataImage balancing(int... brokers) {
+        return of(brokers).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING));
+    }
+
+    /** Sets a key for all brokers. */
+    static MetadataImage withSetting(MetadataImage image, String key, String value) {
+        return image.replay(new MetadataRecord.BrokerConfigChanged(null, Map.of(key, value)));
     }
 
     static BrokerImage broker(int id, @Nullable String rack) {

@@ -3,7 +3,6 @@ package barnabas.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.model.BrokerId;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,19 +73,15 @@ class ReplicaPlacerTest {
     @Test
     void anOfflineBrokerGetsNoReplicasWhileThereAreEnoughOthers() {
         Placement placement = new Placement(broker -> broker.value() != 2, new Random(1));
-        ReplicaPlacer placer = new ReplicaPlacer(racks(4, 2), placement);
-        for (int partition = 0; partition < 30; partition++) {
-            assertThat(placer.place(3)).doesNotContain(new BrokerId(2));
-        }
+        assertThat(place(image(racks(4, 2)), placement, 3, 30))
+                .allSatisfy(replicas -> assertThat(replicas).doesNotContain(new BrokerId(2)));
     }
 
     @Test
     void anOfflineBrokerIsTheLastChoiceAndNotThePreferredLeader() {
         Placement placement = new Placement(broker -> broker.value() != 2, new Random(1));
-        ReplicaPlacer placer = new ReplicaPlacer(racks(3, 3), placement);
-        for (int partition = 0; partition < 30; partition++) {
-            assertThat(placer.place(3)).hasSize(3).last().isEqualTo(new BrokerId(2));
-        }
+        assertThat(place(image(racks(3, 3)), placement, 3, 30))
+                .allSatisfy(replicas -> assertThat(replicas).hasSize(3).last().isEqualTo(new BrokerId(2)));
     }
 
     private static List<BrokerImage> racks(int brokers, int racks) {
@@ -97,12 +92,23 @@ class ReplicaPlacerTest {
 
     private static List<List<BrokerId>> place(
             Collection<BrokerImage> brokers, int replicationFactor, int partitions, long seed) {
-        ReplicaPlacer placer = new ReplicaPlacer(brokers, Clusters.placement(seed));
-        List<List<BrokerId>> placed = new ArrayList<>();
-        for (int partition = 0; partition < partitions; partition++) {
-            placed.add(placer.place(replicationFactor));
+        return place(image(brokers), Clusters.placement(seed), replicationFactor, partitions);
+    }
+
+    private static List<List<BrokerId>> place(
+            MetadataImage image, Placement placement, int replicationFactor, int partitions) {
+        return new ReplicaPlacer(image, placement)
+                .place(List.of(), partitions, replicationFactor).stream()
+                        .map(PartitionImage::replicas)
+                        .toList();
+    }
+
+    private static MetadataImage image(Collection<BrokerImage> brokers) {
+        MetadataImage image = Clusters.balancing();
+        for (BrokerImage broker : brokers) {
+            image = image.replay(MetadataRecord.BrokerRegistered.of(broker));
         }
-        return placed;
+        return image;
     }
 
     /** The difference between the largest and the smallest number of replicas on a broker. */

@@ -3,7 +3,6 @@ package barnabas.broker.balance;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.ReplicasMoved;
-import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
@@ -44,11 +43,6 @@ final class CompletedMoves {
 
     private CompletedMoves() {}
 
-    static boolean isAnyUnderWay(MetadataImage image) {
-        return image.topics().values().stream()
-                .anyMatch(topic -> topic.partitions().stream().anyMatch(PartitionImage::isMoving));
-    }
-
     /**
      * The partitions that are being reassigned and that {@code leads} accepts, at most {@link #PARTITIONS_MAX}. Those behind
      * {@code last} come first, so that moves that never end do not hold up the others.
@@ -57,14 +51,10 @@ final class CompletedMoves {
      */
     static List<Move> underWay(MetadataImage image, Predicate<PartitionId> leads, @Nullable TopicPartition last) {
         List<Move> moves = new ArrayList<>();
-        for (TopicImage topic : image.topics().values()) {
-            for (PartitionImage partition : topic.partitions()) {
-                if (partition.isMoving()) {
-                    PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-                    if (leads.test(id)) {
-                        moves.add(new Move(id, partition));
-                    }
-                }
+        for (PartitionId id : image.moving()) {
+            PartitionImage partition = image.partition(id.topicId(), id.partition());
+            if (partition != null && leads.test(id)) {
+                moves.add(new Move(id, partition));
             }
         }
         moves.sort(Comparator.comparing(Move::name));

@@ -8,7 +8,6 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.CompletedMoves.Move;
 import barnabas.controller.ControllerApi;
-import barnabas.metadata.MetadataImage;
 import barnabas.metadata.ReplicasMoved;
 import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
@@ -55,8 +54,6 @@ public final class ReplicaMoves {
     private final MetadataCache metadata;
     private final ReplicaDirectory replicas;
     private final ControllerApi controller;
-    /** An image without any reassignment under way. It need not be searched again. */
-    private @Nullable MetadataImage imageWithoutMoves;
     /** The partition that was checked last. */
     private @Nullable TopicPartition last;
 
@@ -91,15 +88,7 @@ public final class ReplicaMoves {
     }
 
     private Behavior<Command> check() {
-        MetadataImage image = metadata.image();
-        if (image == imageWithoutMoves) {
-            return watching();
-        }
-        if (!CompletedMoves.isAnyUnderWay(image)) {
-            imageWithoutMoves = image;
-            return watching();
-        }
-        List<Move> moves = CompletedMoves.underWay(image, this::leads, last);
+        List<Move> moves = CompletedMoves.underWay(metadata.image(), this::leads, last);
         if (moves.isEmpty()) {
             return watching();
         }

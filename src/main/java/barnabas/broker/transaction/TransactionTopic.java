@@ -1,6 +1,7 @@
 package barnabas.broker.transaction;
 
 import barnabas.controller.ControllerApi;
+import barnabas.metadata.BalancePolicy;
 import barnabas.metadata.InternalTopics;
 import barnabas.metadata.MetadataImage;
 import java.time.Duration;
@@ -20,7 +21,7 @@ public final class TransactionTopic {
     private final int replicationFactor;
     private final AtomicBoolean creating = new AtomicBoolean();
 
-    /** @param replicationFactor limited by the number of brokers */
+    /** @param replicationFactor limited by the number of brokers that are not draining */
     public TransactionTopic(ControllerApi controller, int partitions, int replicationFactor) {
         this.controller = controller;
         this.partitions = partitions;
@@ -34,7 +35,11 @@ public final class TransactionTopic {
                     .createTopics(
                             List.of(InternalTopics.transactionState(
                                     partitions,
-                                    Math.min(replicationFactor, image.brokers().size()))),
+                                    Math.min(
+                                            replicationFactor,
+                                            BalancePolicy.of(image)
+                                                    .usable(image)
+                                                    .size()))),
                             false,
                             TIMEOUT)
                     .whenComplete((created, failed) -> creating.set(false));

@@ -6,6 +6,7 @@ import barnabas.access.Users;
 import barnabas.access.oauth.BearerTokens;
 import barnabas.broker.Scrubber;
 import barnabas.broker.transaction.TransactionRepair;
+import barnabas.config.BalanceSettings;
 import barnabas.config.ConfigException;
 import barnabas.config.KnownKeys;
 import barnabas.config.TopicSettings.Flush;
@@ -58,6 +59,7 @@ public record NodeConfig(
         Topics topics,
         Groups groups,
         Transactions transactions,
+        BalanceSettings balance,
         LogDefaults log,
         Limits limits,
         long eventsBytes,

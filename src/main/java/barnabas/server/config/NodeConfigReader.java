@@ -3,6 +3,9 @@ package barnabas.server.config;
 import barnabas.broker.Scrubber;
 import barnabas.broker.transaction.TransactionRepair;
 import barnabas.config.AccessRows;
+import barnabas.config.BalanceMode;
+import barnabas.config.BalanceRows;
+import barnabas.config.BalanceSettings;
 import barnabas.config.ConfigException;
 import barnabas.config.DoubtfulTimes;
 import barnabas.config.GroupConfigs;
@@ -104,6 +107,7 @@ record NodeConfigReader(Config node) {
                         read(TopicRows.DEFAULT_REPLICATION_FACTOR)),
                 groups(),
                 transactions(),
+                balance(),
                 log(),
                 limits(),
                 read(NodeRows.EVENTS_BYTES),
@@ -344,6 +348,15 @@ record NodeConfigReader(Config node) {
                         read(TransactionRows.REPAIR_ENABLED),
                         read(TransactionRows.REPAIR_INTERVAL),
                         read(TransactionRows.TIMEOUT_MAX)));
+    }
+
+    private BalanceSettings balance() {
+        return new BalanceSettings(
+                BalanceMode.of(read(BalanceRows.INITIAL_MODE)).orElseThrow(),
+                read(BalanceRows.INTERVAL),
+                read(BalanceRows.SETTLE),
+                read(BalanceRows.REPLACE_AFTER),
+                read(BalanceRows.DISK_LIMIT));
     }
 
     private LogDefaults log() {

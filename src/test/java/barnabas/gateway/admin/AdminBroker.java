@@ -12,6 +12,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.ClusterTransfers;
 import barnabas.broker.balance.TransferResponder;
 import barnabas.broker.transaction.LocalMarkers;
+import barnabas.config.BalanceMode;
 import barnabas.controller.Controller;
 import barnabas.controller.ControllerClient;
 import barnabas.controller.ControllerLocation;
@@ -107,6 +108,7 @@ public final class AdminBroker implements AutoCloseable {
                                 SELF,
                                 new TopicDefaults(2, 3, 1),
                                 InternalTopics.NONE,
+                                BalanceMode.OFF,
                                 List.of(SELF),
                                 Map.of(),
                                 broker -> features.highestLevel(broker),
