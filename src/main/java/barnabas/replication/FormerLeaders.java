@@ -13,21 +13,25 @@ import org.apache.kafka.common.Uuid;
  * ends. Thread-safe.
  */
 final class FormerLeaders {
-    private final Map<TopicIdPartition, ReplicationLinks.AnnouncedLeader> formerLeaders = new ConcurrentHashMap<>();
+    private final Map<Uuid, Map<Integer, ReplicationLinks.AnnouncedLeader>> byTopic = new ConcurrentHashMap<>();
 
     /** A broker no longer leads a partition. */
     void record(BrokerId broker, Frame.InSync announcement) {
         ReplicationLinks.AnnouncedLeader led =
                 new ReplicationLinks.AnnouncedLeader(broker, announcement.epoch(), announcement.brokers());
-        formerLeaders.merge(
-                announcement.partition(), led, (known, next) -> next.epoch() >= known.epoch() ? next : known);
+        byTopic.computeIfAbsent(announcement.partition().topicId(), topic -> new ConcurrentHashMap<>())
+                .merge(
+                        announcement.partition().partition(),
+                        led,
+                        (known, next) -> next.epoch() >= known.epoch() ? next : known);
     }
 
     Optional<ReplicationLinks.AnnouncedLeader> of(TopicIdPartition partition) {
-        return Optional.ofNullable(formerLeaders.get(partition));
+        return Optional.ofNullable(
+                byTopic.getOrDefault(partition.topicId(), Map.of()).get(partition.partition()));
     }
 
     void forget(Uuid topic) {
-        formerLeaders.keySet().removeIf(partition -> partition.topicId().equals(topic));
+        byTopic.remove(topic);
     }
 }

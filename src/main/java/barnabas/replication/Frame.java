@@ -68,7 +68,7 @@ sealed interface Frame {
     }
 
     /**
-     * All brokers that the sender knows but is not connected to. The receiver answers with {@link Relayed}
+     * The brokers that the sender is not connected to, and for which it asks this receiver. The receiver answers with {@link Relayed}
      * announcements of those that it is connected to. Sent whenever they change.
      */
     record Unreachable(Set<BrokerId> brokers) implements Frame {
@@ -97,7 +97,7 @@ sealed interface Frame {
     /** The echo of a ping, with the same time. */
     record Echo(long sentMs) implements Frame {}
 
-    /** How many bytes of this session's messages the sender has processed, in total. */
+    /** How many bytes of this session's messages the sender has processed or has room for, in total (rule A8). */
     record Credit(long doneBytes) implements Frame {}
 
     /**

@@ -50,8 +50,6 @@ final class LinkConnection extends AbstractActorWithTimers {
     private static final Duration AKKA_CONNECT_MAX = CONNECT_MAX.multipliedBy(10);
     /** Limit for the time from there to the session. An overloaded broker needs longer than a second. */
     private static final Duration OPEN_MAX = Duration.ofSeconds(3);
-    /** How much a broker may send even if bytes of its earlier sessions are still held. */
-    private static final long WINDOW_MIN = 1 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkConnection.class);
 
@@ -113,7 +111,7 @@ final class LinkConnection extends AbstractActorWithTimers {
         LinkSettings settings = router.settings();
         ActorRef self = getSelf();
         this.session = new LinkSession(
-                command -> self.tell(command, ActorRef.noSender()), dialed != null, settings.outgoingBytes());
+                command -> self.tell(command, ActorRef.noSender()), dialed != null, router.outgoingBudget());
         this.frames = new FrameReader(settings.recordsBytes());
         this.entry =
                 Optional.ofNullable(accepted).map(it -> it.unauthenticated().add(it.from(), session::abort));
@@ -154,8 +152,7 @@ final class LinkConnection extends AbstractActorWithTimers {
         }
         router.announcements().removeSession(session);
         router.relay().removeSession(session);
-        session.outbox().close();
-        session.requests().end();
+        session.close();
         Peer remote = dialed != null ? dialed : peer;
         if (remote != null && remote.onConnectionEnded(session, refused, router.nowAfterPauseCheckMs())) {
             LOG.info(
@@ -209,9 +206,8 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private void sendHello(Peer to) {
-        long window = Math.max(
-                WINDOW_MIN, router.settings().incomingBytes() - to.heldBytes().get());
-        session.setWindow(window);
+        long window = router.windowBytes();
+        session.setWindow(new ReceiveWindow(to.incoming(), window));
         session.sendControl(router.hello(window));
     }
 
@@ -355,7 +351,7 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private @Nullable Refusal acceptHello(Frame.Hello remoteHello, Peer remote, long now) {
-        session.onHello(remoteHello, remote.heldBytes());
+        session.onHello(remoteHello);
         Refusal refusal = remote.onHello(session, remoteHello, now);
         if (refusal == null) {
             entry.ifPresent(Unauthenticated.Entry::remove);
@@ -366,7 +362,7 @@ final class LinkConnection extends AbstractActorWithTimers {
                 sendHello(remote);
             }
             router.announcements().addSession(session);
-            router.relay().addSession(session);
+            router.relay().addSession(remote.id(), session);
         }
         return refusal;
     }

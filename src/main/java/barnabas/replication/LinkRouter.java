@@ -39,6 +39,10 @@ final class LinkRouter {
     private final FormerLeaders formerLeaders = new FormerLeaders();
     private final Announcements announcements;
     private final Relay relay = new Relay(this::allAnnouncementsOf);
+    private final RelayChoice relayChoice;
+    private final LeaderIndex leaderIndex = new LeaderIndex();
+    private final LinkBudget outgoingBudget;
+    private final LinkBudget incomingBudget;
     private final BrokerRequests requests;
     private final List<Consumer<TopicIdPartition>> leaderListeners = new CopyOnWriteArrayList<>();
     private final ConcurrentHashMap<BrokerId, Peer> peers = new ConcurrentHashMap<>();
@@ -55,6 +59,11 @@ final class LinkRouter {
     LinkRouter(LinkSettings settings, LongSupplier clock) {
         this.settings = settings;
         this.announcements = new Announcements(settings.self(), formerLeaders);
+        this.relayChoice = new RelayChoice(
+                settings.self(),
+                (via, origin) -> peer(via).relayedBrokers(nowMs()).contains(origin));
+        this.outgoingBudget = settings.newOutgoingBudget();
+        this.incomingBudget = settings.newIncomingBudget();
         this.clock = clock;
         this.tickedMs = clock.getAsLong();
         this.observedSince = new ObservedSince(settings.electionTimeoutMs(), tickedMs);
@@ -77,6 +86,15 @@ final class LinkRouter {
 
     BrokerRequests requests() {
         return requests;
+    }
+
+    LinkBudget outgoingBudget() {
+        return outgoingBudget;
+    }
+
+    /** The window for a new session. */
+    long windowBytes() {
+        return ReceiveWindow.size(incomingBudget, ids(Peer::isKnown).size());
     }
 
     private List<Frame.InSync> allAnnouncementsOf(BrokerId origin) {
@@ -126,8 +144,9 @@ final class LinkRouter {
         }
         // A broker without a lease may already count as dead elsewhere. Passing on its announcements would revive it
         // there.
-        relay.update(
-                ids(peer -> peer.isConnected(now) && !peer.isWithoutLease(now)), ids(peer -> !peer.isConnected(now)));
+        Set<BrokerId> connected = ids(peer -> peer.isConnected(now) && !peer.isWithoutLease(now));
+        Set<BrokerId> missing = ids(peer -> peer.isKnown() && !peer.isConnected(now));
+        relay.update(connected, relayChoice.choose(connected, missing, now));
         requests.expire(peers.values(), now);
         return now;
     }
@@ -152,7 +171,12 @@ final class LinkRouter {
     }
 
     Peer peer(BrokerId broker) {
-        return peers.computeIfAbsent(broker, id -> new Peer(id, settings, silenceTimeout, formerLeaders));
+        Peer known = peers.get(broker);
+        return known != null
+                ? known
+                : peers.computeIfAbsent(
+                        broker,
+                        id -> new Peer(id, settings, silenceTimeout, formerLeaders, leaderIndex, incomingBudget));
     }
 
     Collection<Peer> peers() {
@@ -196,7 +220,11 @@ final class LinkRouter {
         }
         // The replica has not seen the earlier announcements.
         long now = nowAfterPauseCheckMs();
-        for (Peer peer : peers.values()) {
+        for (LeaderIndex.Source source : leaderIndex.sourcesOf(partition)) {
+            if (source.isRelayed()) {
+                continue;
+            }
+            Peer peer = peer(source.via());
             Optional<UUID> directory = peer.directory();
             Optional<Frame.InSync> led = peer.announcement(partition, now);
             if (directory.isPresent() && led.isPresent()) {
@@ -226,17 +254,20 @@ final class LinkRouter {
     Optional<ReplicationLinks.AnnouncedLeader> leader(TopicIdPartition partition, long nowMs) {
         Optional<ReplicationLinks.AnnouncedLeader> newest =
                 Optional.ofNullable(announcements.announcement(partition)).map(led -> toLeader(settings.self(), led));
-        for (Peer peer : peers.values()) {
-            newest = newer(newest, peer.announcement(partition, nowMs).map(led -> toLeader(peer.id(), led)));
-            for (BrokerId origin : peer.relayedBrokers(nowMs)) {
-                if (hasNoDirectLink(origin, nowMs)) {
-                    newest = newer(
-                            newest,
-                            peer.relayedAnnouncement(origin, partition, nowMs).map(led -> toLeader(origin, led)));
-                }
-            }
+        for (LeaderIndex.Source source : leaderIndex.sourcesOf(partition)) {
+            newest = newer(newest, announcement(source, partition, nowMs).map(led -> toLeader(source.leader(), led)));
         }
         return newest.filter(led -> !isWithoutLease(led.broker(), nowMs));
+    }
+
+    private Optional<Frame.InSync> announcement(LeaderIndex.Source source, TopicIdPartition partition, long nowMs) {
+        Peer via = peer(source.via());
+        if (!source.isRelayed()) {
+            return via.announcement(partition, nowMs);
+        }
+        return hasNoDirectLink(source.leader(), nowMs)
+                ? via.relayedAnnouncement(source.leader(), partition, nowMs)
+                : Optional.empty();
     }
 
     /** The leader of a partition, or its last one, as far as this broker has heard since it started. */
@@ -244,7 +275,8 @@ final class LinkRouter {
         Optional<ReplicationLinks.AnnouncedLeader> newest = newer(
                 formerLeaders.of(partition),
                 Optional.ofNullable(announcements.announcement(partition)).map(led -> toLeader(settings.self(), led)));
-        for (Peer peer : peers.values()) {
+        for (LeaderIndex.Source source : leaderIndex.sourcesOf(partition)) {
+            Peer peer = peer(source.via());
             newest = newer(newest, peer.lastAnnouncement(partition).map(led -> toLeader(peer.id(), led)));
         }
         return newest;

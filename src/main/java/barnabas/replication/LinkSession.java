@@ -2,8 +2,9 @@ package barnabas.replication;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sending side of one TCP connection, and its flow control: what is queued for the other broker, and how many
@@ -21,31 +22,22 @@ final class LinkSession {
         CLOSE
     }
 
-    /**
-     * A credit is sent when {@code 1 / CREDIT_DIVISOR} of the window has been processed. Smaller amounts are credited with
-     * the next ping.
-     */
-    private static final int CREDIT_DIVISOR = 8;
-
     private final Consumer<Command> connection;
     private final boolean dialed;
     private final Outbox outbox;
     private final PendingRequests requests = new PendingRequests();
-    private final AtomicLong doneBytes = new AtomicLong();
-    private final AtomicLong creditedBytes = new AtomicLong();
     private volatile Optional<Frame.Hello> hello = Optional.empty();
-    private volatile AtomicLong heldBytes = new AtomicLong();
-    private volatile long window;
+    private volatile @Nullable ReceiveWindow window;
     private volatile long number;
 
     /**
      * @param connection receives the commands
      * @param dialed whether this broker has dialed
      */
-    LinkSession(Consumer<Command> connection, boolean dialed, long outgoingBytes) {
+    LinkSession(Consumer<Command> connection, boolean dialed, LinkBudget outgoing) {
         this.connection = connection;
         this.dialed = dialed;
-        this.outbox = new Outbox(outgoingBytes);
+        this.outbox = new Outbox(outgoing);
     }
 
     boolean dialed() {
@@ -57,14 +49,12 @@ final class LinkSession {
     }
 
     /** Sets how much this broker allows the other side to send before some of it is credited. */
-    void setWindow(long bytes) {
-        window = bytes;
+    void setWindow(ReceiveWindow granted) {
+        window = granted;
     }
 
-    /** @param heldOfBroker counts the bytes from this broker that replicas hold, in all sessions together */
-    void onHello(Frame.Hello remoteHello, AtomicLong heldOfBroker) {
+    void onHello(Frame.Hello remoteHello) {
         hello = Optional.of(remoteHello);
-        heldBytes = heldOfBroker;
         outbox.setWindow(remoteHello.window());
     }
 
@@ -106,7 +96,7 @@ final class LinkSession {
     }
 
     void ping() {
-        credit(1);
+        credit(ReceiveWindow::remainingCredit);
         wakeIf(outbox.ping());
     }
 
@@ -121,22 +111,30 @@ final class LinkSession {
 
     /** These bytes have arrived on this connection, and are held from now on. */
     void hold(int bytes) {
-        heldBytes.addAndGet(bytes);
+        credit(granted -> granted.hold(bytes));
     }
 
     /** These bytes are no longer held. */
     void release(int bytes) {
-        heldBytes.addAndGet(-bytes);
-        doneBytes.addAndGet(bytes);
-        credit(window / CREDIT_DIVISOR);
+        credit(granted -> granted.release(bytes));
     }
 
-    private void credit(long atLeast) {
-        long done = doneBytes.get();
-        long credited = creditedBytes.get();
-        if (done - credited >= atLeast && creditedBytes.compareAndSet(credited, done)) {
-            wakeIf(outbox.credit(done));
+    private void credit(ToLongFunction<ReceiveWindow> step) {
+        ReceiveWindow granted = window;
+        long credit = granted == null ? ReceiveWindow.NONE : step.applyAsLong(granted);
+        if (credit != ReceiveWindow.NONE) {
+            wakeIf(outbox.credit(credit));
         }
+    }
+
+    /** The connection has ended. Gives back its parts of the budgets, and fails its requests. */
+    void close() {
+        outbox.close();
+        ReceiveWindow granted = window;
+        if (granted != null) {
+            granted.close();
+        }
+        requests.end();
     }
 
     void abort() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param heartbeatMs time between two pings of a link (rule T2)
  * @param outgoingBytes limit for what is queued for one broker. Appends with batches beyond it are dropped
  * @param incomingBytes limit for what the replicas hold of one broker's messages. It sends no more until some are
- *     processed
+ *     processed. Both limits are lower while other links use the same {@link LinkBudget}
  * @param recordsBytes limit for the batches of one append
  * @param dispatcher the name of the Akka dispatcher whose threads run the links
  * @param certificates null if links are not encrypted
@@ -91,6 +91,21 @@ public record LinkSettings(
 
     LinkSettings withLimits(long outgoing, long incoming) {
         return with(outgoing, incoming, certificates, events);
+    }
+
+    /** A new budget for the queues of all links. */
+    LinkBudget newOutgoingBudget() {
+        return newBudget(outgoingBytes, 2);
+    }
+
+    /** A new budget for what the replicas hold of the messages of all links. */
+    LinkBudget newIncomingBudget() {
+        return newBudget(incomingBytes, 4);
+    }
+
+    /** With three times the limit of one link, both links of a cluster of three can reach their limits (rule A8). */
+    private static LinkBudget newBudget(long linkMax, int heapDivisor) {
+        return new LinkBudget(Math.min(3 * linkMax, Runtime.getRuntime().maxMemory() / heapDivisor), linkMax);
     }
 
     /** How a connection is encrypted that this broker has accepted or dialed. */

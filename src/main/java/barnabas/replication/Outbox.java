@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The send queue of a connection. Frames leave in the order in which they were queued. Once the session has begun,
- * pings, echoes and credits overtake the rest. The queue is limited in bytes. Replicas' messages also wait until the
+ * pings, echoes and credits overtake the rest. The queue is limited by a {@link LinkBudget}. Replicas' messages also wait until the
  * other side has processed enough of the earlier ones, which it reports as credits. Requests and responses between
  * brokers overtake replicas' messages, need no credit, and have a limit of their own. Thread-safe, but only one thread,
  * the taker, may take from it.
@@ -19,6 +19,9 @@ final class Outbox {
 
     /** Messages without records may exceed the limit by {@code 1 / RESERVE_DIVISOR} of it, because elections depend on them. */
     private static final int RESERVE_DIVISOR = 4;
+
+    /** They get this much however little the other links have left of the budget. */
+    private static final int RESERVE_MIN = 256 << 10;
 
     /** Limit for the requests and responses in the queue, in bytes. */
     static final int REQUEST_BYTES_MAX = 2 * RequestBudget.BYTES_MAX;
@@ -44,12 +47,18 @@ final class Outbox {
             return frame.remaining() + records.remaining();
         }
 
+        boolean isShortMessage() {
+            return message && !records.hasRemaining();
+        }
+
         int heldBytes() {
             return Frame.RaftMessage.heldBytes(records.remaining());
         }
     }
 
-    private final long bytesMax;
+    /** Counts the bytes of the queue. */
+    private final LinkBudget.Account queued;
+
     private final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
     /** Requests and responses. */
     private final ArrayDeque<ByteBuffer> requests = new ArrayDeque<>();
@@ -61,7 +70,8 @@ final class Outbox {
      */
     private ByteBuffer writeBuffer = NO_RECORDS;
 
-    private long queuedBytes;
+    /** How many bytes of the queue are messages without records. */
+    private long shortMessageBytes;
     /** How many bytes of the queue are in the current write. */
     private long takenBytes;
     /** Records that still have to be written. Their message has already been taken. */
@@ -82,8 +92,8 @@ final class Outbox {
 
     private boolean closed;
 
-    Outbox(long bytesMax) {
-        this.bytesMax = bytesMax;
+    Outbox(LinkBudget budget) {
+        this.queued = budget.newAccount();
     }
 
     /**
@@ -106,12 +116,21 @@ final class Outbox {
         if (closed) {
             return Offer.CLOSED;
         }
-        long limit = records.hasRemaining() ? bytesMax : bytesMax + bytesMax / RESERVE_DIVISOR;
-        if (queuedBytes > 0 && queuedBytes + message.bytes() > limit) {
+        if (!hasRoomFor(message)) {
             return Offer.FULL;
         }
         add(message);
         return markAwake() ? Offer.WAKE : Offer.QUEUED;
+    }
+
+    private boolean hasRoomFor(Outgoing message) {
+        long limit = queued.limit();
+        long after = queued.usedBytes() + message.bytes();
+        if (after <= limit || queued.usedBytes() == 0) {
+            return true;
+        }
+        long reserve = Math.max(RESERVE_MIN, limit / RESERVE_DIVISOR);
+        return message.isShortMessage() && (after <= limit + reserve || shortMessageBytes < reserve);
     }
 
     /** Queues a request or a response. */
@@ -189,13 +208,13 @@ final class Outbox {
 
     /** The bytes that were taken are written. */
     synchronized void onWritten() {
-        queuedBytes -= takenBytes;
+        queued.add(-takenBytes);
         takenBytes = 0;
     }
 
     /** Whether everything is written. */
     synchronized boolean isIdle() {
-        return queuedBytes == 0 && requestBytes == 0;
+        return queued.usedBytes() == 0 && requestBytes == 0;
     }
 
     synchronized void close() {
@@ -204,17 +223,19 @@ final class Outbox {
         requests.clear();
         requestBytes = 0;
         remainingRecords = NO_RECORDS;
-        queuedBytes = 0;
+        queued.add(-queued.usedBytes());
+        shortMessageBytes = 0;
         takenBytes = 0;
     }
 
     synchronized long queuedBytes() {
-        return queuedBytes;
+        return queued.usedBytes();
     }
 
     private void add(Outgoing outgoing) {
         queue.addLast(outgoing);
-        queuedBytes += outgoing.bytes();
+        queued.add(outgoing.bytes());
+        shortMessageBytes += outgoing.isShortMessage() ? outgoing.bytes() : 0;
     }
 
     private boolean markAwake() {
@@ -272,6 +293,7 @@ final class Outbox {
         if (next.message()) {
             sentBytes += next.heldBytes();
         }
+        shortMessageBytes -= next.isShortMessage() ? next.bytes() : 0;
         begun |= next.beginsSession();
         takenBytes += next.frame().remaining();
         remainingRecords = next.records().slice();
@@ -285,6 +307,7 @@ final class Outbox {
 
     private boolean hasCreditFor(Outgoing next) {
         long held = sentBytes - creditedBytes;
-        return !next.message() || held == 0 || held + next.heldBytes() <= window;
+        // The other side credits small amounts only with its next ping. A long message must not wait for that.
+        return !next.message() || held <= window / ReceiveWindow.CREDIT_DIVISOR || held + next.heldBytes() <= window;
     }
 }

@@ -36,9 +36,9 @@ final class Peer {
     private final long leaseMs;
     private final LinkWatch<TopicIdPartition> watch;
     /** What the broker leads, by its last announcements. */
-    private final Map<TopicIdPartition, Frame.InSync> announcements = new HashMap<>();
+    private final AnnouncedPartitions announcements;
     /** What the broker passes on about others. */
-    private final RelayedLeaders relayedLeaders = new RelayedLeaders();
+    private final RelayedLeaders relayedLeaders;
 
     private final ReconnectBackoff retry = new ReconnectBackoff();
     private @Nullable InetSocketAddress address;
@@ -49,10 +49,13 @@ final class Peer {
     private @Nullable LinkSession current;
 
     private final AtomicLong dropped = new AtomicLong();
-    private final AtomicLong heldBytes = new AtomicLong();
+    private final LinkBudget.Account incoming;
     private final RequestBudget requests = new RequestBudget();
     private boolean refused;
     private boolean everConnected;
+
+    /** The broker was removed from the cluster, and is forgotten as soon as it counts as dead. */
+    private boolean removed;
     /**
      * The address has changed since the last session. If the new address refuses a connection, that says nothing about
      * the process of that session.
@@ -65,8 +68,17 @@ final class Peer {
 
     private final FormerLeaders formerLeaders;
 
-    Peer(BrokerId id, LinkSettings settings, SilenceTimeout silenceTimeout, FormerLeaders formerLeaders) {
+    Peer(
+            BrokerId id,
+            LinkSettings settings,
+            SilenceTimeout silenceTimeout,
+            FormerLeaders formerLeaders,
+            LeaderIndex index,
+            LinkBudget incomingBudget) {
         this.id = id;
+        this.announcements = new AnnouncedPartitions(index, id, id);
+        this.relayedLeaders = new RelayedLeaders(index, id);
+        this.incoming = incomingBudget.newAccount();
         this.formerLeaders = formerLeaders;
         this.selfHasLowerId = settings.self().compareTo(id) < 0;
         this.leaseMs = settings.leaseMs();
@@ -95,7 +107,7 @@ final class Peer {
 
     /** Everything that the broker leads. */
     synchronized List<Frame.InSync> allAnnouncements() {
-        return List.copyOf(announcements.values());
+        return List.copyOf(announcements.all());
     }
 
     /** What the broker passes on about a partition that {@code origin} leads. Empty if the broker is not alive. */
@@ -146,9 +158,9 @@ final class Peer {
         }
     }
 
-    /** How many bytes from this broker the replicas still hold, in all sessions together. */
-    AtomicLong heldBytes() {
-        return heldBytes;
+    /** What this broker uses of the budget for incoming messages, in all sessions together. */
+    LinkBudget.Account incoming() {
+        return incoming;
     }
 
     /** Limits the requests of this broker that wait for a response, in all sessions together. */
@@ -168,7 +180,41 @@ final class Peer {
 
     // Connecting.
 
+    /** Whether the broker has an address or has had a session, and has not been forgotten since. */
+    synchronized boolean isKnown() {
+        return address != null || everConnected;
+    }
+
+    /**
+     * The broker was removed from the cluster (rule W10). While it is alive, it may have a lease that relies on this
+     * broker (rule T4), so nothing changes until then.
+     */
+    synchronized void forget(long nowMs) {
+        removed = true;
+        if (!watch.isAlive(nowMs)) {
+            clear();
+        }
+    }
+
+    /** Only the number of the last session remains, because that of the next one must be higher. */
+    private void clear() {
+        if (attempt != null) {
+            attempt.abort();
+            attempt = null;
+        }
+        announcements.replaceAll(List.of());
+        relayedLeaders.clear();
+        watch.onLeaderList(Map.of());
+        watch.markDead();
+        address = null;
+        directory = null;
+        refused = false;
+        everConnected = false;
+        removed = false;
+    }
+
     synchronized void setAddress(InetSocketAddress to) {
+        removed = false;
         if (!to.equals(address)) {
             addressChanged = address != null;
             address = to;
@@ -241,17 +287,15 @@ final class Peer {
         watch.onSessionOpened(nowMs);
         session.onOpened(watch.session());
         Map<TopicIdPartition, Integer> epochs = new HashMap<>();
-        announcements.values().forEach(partition -> formerLeaders.record(id, partition));
-        announcements.clear();
+        announcements.all().forEach(partition -> formerLeaders.record(id, partition));
+        announcements.replaceAll(list);
         relayedLeaders.clear();
-        for (Frame.InSync partition : list) {
-            epochs.put(partition.partition(), partition.epoch());
-            announcements.put(partition.partition(), partition);
-        }
+        list.forEach(partition -> epochs.put(partition.partition(), partition.epoch()));
         watch.onLeaderList(epochs);
         directory = hello.directory();
         refused = false;
         everConnected = true;
+        removed = false;
         addressChanged = false;
         retry.onOpened(nowMs);
         updateLiveness(nowMs);
@@ -297,10 +341,7 @@ final class Peer {
     synchronized void onAnnounced(LinkSession session, TopicIdPartition partition, int epoch) {
         if (session.equals(current)) {
             watch.onAnnounced(partition, epoch);
-            Frame.InSync announced = announcements.get(partition);
-            if (announced == null || announced.epoch() < epoch) {
-                announcements.put(partition, new Frame.InSync(partition, epoch, Set.of(id)));
-            }
+            announcements.onLead(partition, epoch);
         }
     }
 
@@ -319,18 +360,16 @@ final class Peer {
     synchronized void onWithdrawn(LinkSession session, TopicIdPartition partition, int epoch) {
         if (session.equals(current)) {
             watch.onWithdrawn(partition, epoch);
-            if (watch.announcedEpoch(partition) == Links.NO_EPOCH) {
-                Frame.InSync last = announcements.remove(partition);
-                if (last != null && epoch != RaftEndpoint.ALL_EPOCHS) {
-                    formerLeaders.record(id, last);
-                }
+            Frame.InSync last = announcements.onWithdraw(partition, epoch);
+            if (last != null && epoch != RaftEndpoint.ALL_EPOCHS) {
+                formerLeaders.record(id, last);
             }
         }
     }
 
     synchronized void onInSync(LinkSession session, Frame.InSync announced) {
-        if (session.equals(current) && watch.announcedEpoch(announced.partition()) == announced.epoch()) {
-            announcements.put(announced.partition(), announced);
+        if (session.equals(current)) {
+            announcements.onInSync(announced);
         }
     }
 
@@ -380,6 +419,9 @@ final class Peer {
             current.abort();
             current = null;
             retry.onLost(nowMs);
+        }
+        if (removed && !watch.isAlive(nowMs)) {
+            clear();
         }
         return updateLiveness(nowMs);
     }

@@ -10,23 +10,28 @@ import java.util.function.Function;
 
 /**
  * Passes on the announcements of leaders between brokers that are not connected to each other. So two brokers that are
- * cut off from each other still know each other's leaders through a third one. For this, each broker announces on its
- * links which brokers it is not connected to. Thread-safe.
+ * cut off from each other still know each other's leaders through a third one. For this, each broker tells some others which brokers it is not connected to, as {@link RelayChoice} decides. Thread-safe.
  */
 final class Relay {
     /**
      * What is relayed to one broker: {@code unreachable} are the brokers that it is not connected to, and
-     * {@code relayed} those whose announcements it gets.
+     * {@code relayed} those whose announcements it gets. {@code requested} are those that this broker has asked it for.
      */
     private static final class Listener {
         private Set<BrokerId> unreachable = Set.of();
         private final Set<BrokerId> relayed = new HashSet<>();
+        private final BrokerId broker;
+        private Set<BrokerId> requested = Set.of();
+
+        Listener(BrokerId broker) {
+            this.broker = broker;
+        }
     }
 
     private final Function<BrokerId, List<Frame.InSync>> announcementsOf;
     private final Map<LinkSession, Listener> listeners = new HashMap<>();
     private Set<BrokerId> connected = Set.of();
-    private Set<BrokerId> disconnected = Set.of();
+    private Map<BrokerId, Set<BrokerId>> requests = Map.of();
 
     /** @param announcementsOf returns what a connected broker leads */
     Relay(Function<BrokerId, List<Frame.InSync>> announcementsOf) {
@@ -34,22 +39,21 @@ final class Relay {
     }
 
     /** A session begins. This broker's own list has already been sent on it. */
-    synchronized void addSession(LinkSession session) {
-        listeners.put(session, new Listener());
-        if (!disconnected.isEmpty()) {
-            session.sendControl(new Frame.Unreachable(disconnected));
-        }
+    synchronized void addSession(BrokerId broker, LinkSession session) {
+        Listener listener = new Listener(broker);
+        listeners.put(session, listener);
+        updateRequested(session, listener);
     }
 
     synchronized void removeSession(LinkSession session) {
         listeners.remove(session);
     }
 
-    /** Updates which brokers this one is connected to, and which it knows but is not connected to. */
-    synchronized void update(Set<BrokerId> nowConnected, Set<BrokerId> nowDisconnected) {
-        if (!nowDisconnected.equals(disconnected)) {
-            disconnected = Set.copyOf(nowDisconnected);
-            listeners.keySet().forEach(session -> session.sendControl(new Frame.Unreachable(disconnected)));
+    /** Updates which brokers this one is connected to, and which of them it asks for which missing ones. */
+    synchronized void update(Set<BrokerId> nowConnected, Map<BrokerId, Set<BrokerId>> nowRequests) {
+        if (!nowRequests.equals(requests)) {
+            requests = nowRequests;
+            listeners.forEach(this::updateRequested);
         }
         if (!nowConnected.equals(connected)) {
             connected = Set.copyOf(nowConnected);
@@ -63,6 +67,14 @@ final class Relay {
         if (listener != null) {
             listener.unreachable = Set.copyOf(brokers);
             updateRelayed(session, listener);
+        }
+    }
+
+    private void updateRequested(LinkSession session, Listener listener) {
+        Set<BrokerId> requested = requests.getOrDefault(listener.broker, Set.of());
+        if (!requested.equals(listener.requested)) {
+            listener.requested = requested;
+            session.sendControl(new Frame.Unreachable(requested));
         }
     }
 

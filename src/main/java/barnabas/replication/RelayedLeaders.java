@@ -15,57 +15,67 @@ import org.jspecify.annotations.Nullable;
  * announcements. Not thread-safe.
  */
 final class RelayedLeaders {
-    private final Map<BrokerId, Map<TopicIdPartition, Frame.InSync>> announcements = new HashMap<>();
+    private final LeaderIndex index;
+    private final BrokerId via;
+    private final Map<BrokerId, AnnouncedPartitions> announcements = new HashMap<>();
     /** Lists whose last part has not arrived yet. */
     private final Map<BrokerId, List<Frame.InSync>> partialLists = new HashMap<>();
 
     private Set<BrokerId> brokers = Set.of();
 
+    /** @param via the broker that relays */
+    RelayedLeaders(LeaderIndex index, BrokerId via) {
+        this.index = index;
+        this.via = via;
+    }
+
     /** Stores an announcement that was passed on. A list replaces everything that its broker has announced before. */
     void onRelayed(Frame.Relayed relayed) {
         BrokerId origin = relayed.origin();
+        if (origin.equals(via)) {
+            return; // a broker announces its own leaders directly
+        }
         Frame frame = relayed.announcement();
         if (frame instanceof Frame.LeaderList part) {
             List<Frame.InSync> parts = partialLists.computeIfAbsent(origin, broker -> new ArrayList<>());
             parts.addAll(part.partitions());
             if (part.last()) {
                 partialLists.remove(origin);
-                Map<TopicIdPartition, Frame.InSync> all = new HashMap<>();
-                parts.forEach(partition -> all.put(partition.partition(), partition));
-                announcements.put(origin, all);
+                announcements
+                        .computeIfAbsent(origin, broker -> new AnnouncedPartitions(index, via, broker))
+                        .replaceAll(parts);
                 brokers = Set.copyOf(announcements.keySet());
             }
         } else {
-            apply(announcements.get(origin), origin, frame);
+            apply(announcements.get(origin), frame);
         }
     }
 
-    private static void apply(@Nullable Map<TopicIdPartition, Frame.InSync> partitions, BrokerId origin, Frame frame) {
+    private static void apply(@Nullable AnnouncedPartitions partitions, Frame frame) {
         if (partitions == null) {
             return;
         }
         if (frame instanceof Frame.Lead lead) {
-            Frame.InSync known = partitions.get(lead.partition());
-            if (known == null || known.epoch() < lead.epoch()) {
-                partitions.put(lead.partition(), new Frame.InSync(lead.partition(), lead.epoch(), Set.of(origin)));
-            }
+            partitions.onLead(lead.partition(), lead.epoch());
         } else if (frame instanceof Frame.InSync inSync) {
-            partitions.computeIfPresent(
-                    inSync.partition(), (partition, known) -> known.epoch() == inSync.epoch() ? inSync : known);
+            partitions.onInSync(inSync);
         } else if (frame instanceof Frame.Withdraw withdraw) {
-            partitions.computeIfPresent(
-                    withdraw.partition(), (partition, known) -> known.epoch() <= withdraw.epoch() ? null : known);
+            partitions.onWithdraw(withdraw.partition(), withdraw.epoch());
         }
     }
 
     /** Forgets a broker about which nothing is passed on any more. */
     void forget(BrokerId origin) {
-        announcements.remove(origin);
+        AnnouncedPartitions partitions = announcements.remove(origin);
+        if (partitions != null) {
+            partitions.replaceAll(List.of());
+        }
         partialLists.remove(origin);
         brokers = Set.copyOf(announcements.keySet());
     }
 
     void clear() {
+        announcements.values().forEach(partitions -> partitions.replaceAll(List.of()));
         announcements.clear();
         partialLists.clear();
         brokers = Set.of();
@@ -81,7 +91,7 @@ final class RelayedLeaders {
      * about this broker.
      */
     Frame.@Nullable InSync announcement(BrokerId origin, TopicIdPartition partition) {
-        Map<TopicIdPartition, Frame.InSync> partitions = announcements.get(origin);
+        AnnouncedPartitions partitions = announcements.get(origin);
         return partitions == null ? null : partitions.get(partition);
     }
 }

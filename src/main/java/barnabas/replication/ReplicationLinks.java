@@ -57,6 +57,13 @@ public interface ReplicationLinks {
     void setPeerAddress(BrokerId broker, InetSocketAddress address);
 
     /**
+     * Forgets a broker that was removed from the cluster (rule W10): its address, its announcements, and its entries in
+     * {@link #contacts} and {@link #directories}. If it is alive, that happens when it counts as dead. A later session or
+     * address makes it known again.
+     */
+    void forget(BrokerId broker);
+
+    /**
      * Akka's membership suspects a broker, so it is contacted at once. It is dead if its machine refuses the
      * connection, or after an election timeout of silence (rule T4).
      */

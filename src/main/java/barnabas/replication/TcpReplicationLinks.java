@@ -90,6 +90,14 @@ public final class TcpReplicationLinks implements ReplicationLinks {
     }
 
     @Override
+    public void forget(BrokerId broker) {
+        Peer peer = router.find(broker);
+        if (peer != null) {
+            peer.forget(router.nowAfterPauseCheckMs());
+        }
+    }
+
+    @Override
     public void suspect(BrokerId broker) {
         Peer peer = router.find(broker);
         if (peer != null) {

@@ -29,7 +29,7 @@ class FrameReaderTest {
     @Property(tries = 50)
     void framesAreReadHoweverTheBytesAreSplit(@ForAll Random random) throws BadFrameException {
         FrameReader cut = new FrameReader(RECORDS_MAX);
-        Outbox outbox = new Outbox(64 << 20);
+        Outbox outbox = new Outbox(new LinkBudget(192 << 20, 64 << 20));
         outbox.setWindow(64 << 20);
         outbox.offerControl(hello());
         outbox.offerControl(new Frame.LeaderList(List.of(), true));

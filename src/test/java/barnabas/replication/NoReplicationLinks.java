@@ -32,6 +32,9 @@ public class NoReplicationLinks implements ReplicationLinks {
     }
 
     @Override
+    public void forget(BrokerId broker) {}
+
+    @Override
     public void suspect(BrokerId broker) {
         throw new UnsupportedOperationException("suspect");
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.replication.Outbox.Offer;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,8 @@ class OutboxTest {
 
     private static final Frame LIST = new Frame.LeaderList(List.of(), true);
 
-    private final Outbox outbox = new Outbox(4 * MIB);
+    private final LinkBudget budget = new LinkBudget(12 * MIB, 4 * MIB);
+    private final Outbox outbox = new Outbox(budget);
 
     @BeforeEach
     void window() {
@@ -98,6 +100,42 @@ class OutboxTest {
         assertThat(outbox.offerControl(LIST))
                 .as("it is never refused, and the writer is already awake")
                 .isFalse();
+    }
+
+    @Test
+    void slowLinksShareOneBudgetAndLeaveRoomForAnother() {
+        List<Outbox> slow = Stream.generate(() -> new Outbox(budget)).limit(29).toList();
+        for (int i = 0; i < 100; i++) {
+            slow.forEach(link -> link.offer(message(), ByteBuffer.allocate(64 << 10)));
+        }
+
+        assertThat(slow.stream().mapToLong(Outbox::queuedBytes).sum()).isBetween(10L * MIB, 12L * MIB);
+        assertThat(outbox.offer(message(), ByteBuffer.allocate(64 << 10))).isEqualTo(Offer.QUEUED);
+        assertThat(outbox.offer(message(), ByteBuffer.allocate(64 << 10))).isEqualTo(Offer.QUEUED);
+
+        slow.forEach(Outbox::close);
+        assertThat(budget.freeBytes()).isEqualTo(12 * MIB - outbox.queuedBytes());
+    }
+
+    @Test
+    void aLinkProceedsAndVotesWhenOthersHaveUsedUpTheBudget() {
+        begin();
+        new Outbox(budget).offer(message(), ByteBuffer.allocate(12 * MIB));
+
+        assertThat(outbox.offer(message(), ByteBuffer.allocate(MIB))).isEqualTo(Offer.QUEUED);
+        assertThat(outbox.offer(message(), ByteBuffer.allocate(MIB))).isEqualTo(Offer.FULL);
+        assertThat(outbox.offer(message(), NOTHING)).isEqualTo(Offer.QUEUED);
+        assertThat(drained()).isGreaterThan(MIB);
+        assertThat(outbox.offer(message(), ByteBuffer.allocate(MIB))).isEqualTo(Offer.WAKE);
+    }
+
+    @Test
+    void anAppendThatIsLongerThanTheWindowDoesNotWaitForTheCreditOfAShortMessage() {
+        begin();
+        outbox.offer(message(), NOTHING);
+        outbox.offer(message(), ByteBuffer.allocate(3 * MIB));
+
+        assertThat(drained()).isGreaterThan(3 * MIB);
     }
 
     @Test

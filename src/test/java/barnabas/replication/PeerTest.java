@@ -161,7 +161,7 @@ class PeerTest {
         session(lower, ONE, 1);
         LinkSession asks = session(higher, THREE, 1);
         asks.sendControl(new Frame.LeaderList(List.of(), true));
-        router.relay().addSession(asks);
+        router.relay().addSession(THREE, asks);
         router.tick();
         router.relay().onUnreachable(asks, Set.of(ONE));
         while (nowMs < 5750) {
@@ -307,16 +307,74 @@ class PeerTest {
         assertThat(lower.onEcho(session, nowMs - 1, nowMs)).isTrue();
     }
 
+    @Test
+    void theNewestAnnouncementCountsAndTheOlderOneWhenThatIsWithdrawn() {
+        LinkSession first = session(lower, ONE, 1);
+        LinkSession second = session(higher, THREE, 1);
+        higher.onAnnounced(second, partition(0), 5);
+        lower.onAnnounced(first, partition(0), 4);
+        assertThat(leader()).contains(THREE);
+
+        higher.onWithdrawn(second, partition(0), 5);
+        assertThat(leader()).contains(ONE);
+
+        session(lower, ONE, 2);
+        assertThat(leader()).as("the new list is empty").isEmpty();
+        assertThat(router.lastLeader(partition(0)))
+                .map(ReplicationLinks.AnnouncedLeader::broker)
+                .contains(THREE);
+    }
+
+    @Test
+    void aRemovedBrokerIsForgottenAndMayConnectAgain() {
+        lower.setAddress(ADDRESS);
+        LinkSession before = session(lower, ONE, 1);
+        lower.onAnnounced(before, partition(0), 4);
+        nowMs += 1000;
+        lower.checkSilence(nowMs);
+
+        lower.forget(nowMs);
+
+        assertThat(lower.isKnown()).isFalse();
+        assertThat(lower.addressToDial(nowMs)).isNull();
+        assertThat(lower.contact(nowMs)).isEmpty();
+        assertThat(lower.directory()).isEmpty();
+        assertThat(router.lastLeader(partition(0))).isEmpty();
+        assertThat(session(lower, ONE, 2).number()).isGreaterThan(before.number());
+        assertThat(lower.contact(nowMs))
+                .map(ReplicationLinks.Contact::connected)
+                .contains(true);
+    }
+
+    /** Its lease may rely on this broker's last echo. */
+    @Test
+    void aRemovedBrokerThatIsAliveIsForgottenOnlyAfterTheUsualTimeout() {
+        session(lower, ONE, 1);
+
+        lower.forget(nowMs);
+
+        nowMs += 999;
+        assertThat(lower.checkSilence(nowMs)).isFalse();
+        assertThat(glance(lower).alive()).isTrue();
+        nowMs += 1;
+        assertThat(lower.checkSilence(nowMs)).isTrue();
+        assertThat(lower.isKnown()).isFalse();
+    }
+
+    private Optional<BrokerId> leader() {
+        return router.leader(partition(0), nowMs).map(ReplicationLinks.AnnouncedLeader::broker);
+    }
+
     private Peer.Snapshot glance(Peer peer) {
         return peer.snapshot(partition(0), nowMs);
     }
 
     private LinkSession session(boolean dialed) {
-        return new LinkSession(announced::add, dialed, 1 << 20);
+        return new LinkSession(announced::add, dialed, router.outgoingBudget());
     }
 
     private Refusal greeted(Peer peer, BrokerId id, LinkSession session, long incarnation) {
-        session.onHello(hello(id, incarnation), peer.heldBytes());
+        session.onHello(hello(id, incarnation));
         return peer.onHello(session, hello(id, incarnation), nowMs);
     }
 
