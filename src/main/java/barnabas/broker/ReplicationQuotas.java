@@ -2,24 +2,36 @@ package barnabas.broker;
 
 import barnabas.config.LimitRows;
 import barnabas.config.TopicConfigs;
+import barnabas.metadata.BalancePolicy;
 import barnabas.metadata.MetadataImage;
+import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.FeedThrottle;
+import barnabas.partition.Replica;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads the limits that kafka-reassign-partitions sets on the speed of moving replicas (KIP-73). Each broker has a
- * rate, and each topic lists the replicas to which the rate applies. The newest image is used. Thread-safe.
+ * rate, and each topic lists the replicas to which the rate applies. The balancer's moves have a limit of their own
+ * (rule W14). The newest image is used. Thread-safe.
  */
 public final class ReplicationQuotas implements FeedThrottle.Rates {
+    /** What an image says about the balancer's moves. {@code partitions} are those with a replica on this broker. */
+    private record Balancing(MetadataImage image, long bytesPerSecond, Set<PartitionId> partitions) {}
+
     private final BrokerId self;
     private final MetadataCache metadata;
+    private final ReplicaDirectory replicas;
+    private volatile Balancing balancing = new Balancing(MetadataImage.EMPTY, FeedThrottle.UNLIMITED, Set.of());
 
-    public ReplicationQuotas(BrokerId self, MetadataCache metadata) {
+    public ReplicationQuotas(BrokerId self, MetadataCache metadata, ReplicaDirectory replicas) {
         this.self = self;
         this.metadata = metadata;
+        this.replicas = replicas;
     }
 
     @Override
@@ -36,6 +48,42 @@ public final class ReplicationQuotas implements FeedThrottle.Rates {
         return appliesTo(image, partition, to, TopicConfigs.FOLLOWER_THROTTLED)
                 ? image.configLayers(to, Map.of()).value(LimitRows.FOLLOWER_THROTTLED_RATE)
                 : FeedThrottle.UNLIMITED;
+    }
+
+    /** Without what producers write meanwhile, the move of a partition that is busier than the limit would never end. */
+    @Override
+    public long balancer(PartitionId partition) {
+        Balancing now = balancing();
+        if (!now.partitions().contains(partition)) {
+            return FeedThrottle.UNLIMITED;
+        }
+        long written = 0;
+        for (PartitionId moving : now.partitions()) {
+            Replica replica = replicas.find(moving);
+            written += replica == null ? 0 : replica.bytesIn().perSecond();
+        }
+        return Math.min(now.bytesPerSecond(), FeedThrottle.UNLIMITED - written) + written;
+    }
+
+    /** This runs for every batch that is sent to a moving replica, so each image is read only once. */
+    private Balancing balancing() {
+        MetadataImage image = metadata.image();
+        Balancing known = balancing;
+        if (known.image() != image) {
+            Set<PartitionId> partitions = image.moving().stream()
+                    .filter(id -> isOwnAndBalanced(image, id))
+                    .collect(Collectors.toSet());
+            known = new Balancing(image, BalancePolicy.of(image).bytesPerSecond(), partitions);
+            balancing = known;
+        }
+        return known;
+    }
+
+    private boolean isOwnAndBalanced(MetadataImage image, PartitionId id) {
+        PartitionImage partition = image.partition(id.topicId(), id.partition());
+        return partition != null
+                && partition.reason() != null
+                && partition.replicas().contains(self);
     }
 
     private static boolean appliesTo(MetadataImage image, PartitionId partition, BrokerId broker, String key) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits how fast this broker sends batches to replicas that do not vote yet, so that moving replicas leaves bandwidth
  * for clients (KIP-73). The limits are in bytes per second over all partitions. There is one for this broker as a
- * leader, and one for each other broker as a follower, which every leader applies on its own. Voters are never limited,
- * because producers wait for them. Thread-safe.
+ * leader, and one for each other broker as a follower, which every leader applies on its own. A third limit is for the
+ * balancer's moves (rule W14). Voters are never limited, because producers wait for them. Thread-safe.
  */
 public final class FeedThrottle {
     public static final long UNLIMITED = Long.MAX_VALUE;
@@ -27,6 +27,12 @@ public final class FeedThrottle {
          * {@link #UNLIMITED}.
          */
         long follower(PartitionId partition, BrokerId to);
+
+        /**
+         * The limit for all of the balancer's moves that this broker sends, if this partition is among them; otherwise
+         * {@link #UNLIMITED} (rule W14).
+         */
+        long balancer(PartitionId partition);
     }
 
     /** Unused capacity can be saved up for one second. */
@@ -63,6 +69,7 @@ public final class FeedThrottle {
     private final Rates rates;
     private final Map<BrokerId, Bucket> followers = new HashMap<>();
     private @Nullable Bucket leader;
+    private @Nullable Bucket balancer;
 
     public FeedThrottle(Rates rates) {
         this.rates = rates;
@@ -77,8 +84,9 @@ public final class FeedThrottle {
     int take(PartitionId partition, BrokerId to, int wanted, long nowMs) {
         long asLeader = rates.leader(partition);
         long asFollower = rates.follower(partition, to);
+        long forBalancer = rates.balancer(partition);
         synchronized (this) {
-            List<Bucket> bounds = refillBuckets(to, asLeader, asFollower, nowMs);
+            List<Bucket> bounds = refillBuckets(to, asLeader, asFollower, forBalancer, nowMs);
             long allowed = wanted;
             for (Bucket bound : bounds) {
                 allowed = Math.min(allowed, bound.bytes);
@@ -96,25 +104,32 @@ public final class FeedThrottle {
     void sent(PartitionId partition, BrokerId to, int taken, int bytes, long nowMs) {
         long asLeader = rates.leader(partition);
         long asFollower = rates.follower(partition, to);
+        long forBalancer = rates.balancer(partition);
         synchronized (this) {
-            refillBuckets(to, asLeader, asFollower, nowMs).forEach(bound -> bound.bytes -= bytes - taken);
+            refillBuckets(to, asLeader, asFollower, forBalancer, nowMs).forEach(bound -> bound.bytes -= bytes - taken);
         }
     }
 
     /** The limits that apply now. What is sent without a limit does not use up any limit either. */
-    private List<Bucket> refillBuckets(BrokerId to, long asLeader, long asFollower, long nowMs) {
-        List<Bucket> bounds = new ArrayList<>(2);
+    private List<Bucket> refillBuckets(BrokerId to, long asLeader, long asFollower, long forBalancer, long nowMs) {
+        List<Bucket> bounds = new ArrayList<>(3);
         if (asLeader != UNLIMITED) {
-            Bucket ours = leader == null ? new Bucket(Math.max(1, asLeader), nowMs) : leader;
-            leader = ours;
-            ours.fill(Math.max(1, asLeader), nowMs);
-            bounds.add(ours);
+            leader = refilled(leader, asLeader, nowMs);
+            bounds.add(leader);
         }
         if (asFollower != UNLIMITED) {
-            Bucket theirs = followers.computeIfAbsent(to, broker -> new Bucket(Math.max(1, asFollower), nowMs));
-            theirs.fill(Math.max(1, asFollower), nowMs);
-            bounds.add(theirs);
+            bounds.add(followers.compute(to, (broker, known) -> refilled(known, asFollower, nowMs)));
+        }
+        if (forBalancer != UNLIMITED) {
+            balancer = refilled(balancer, forBalancer, nowMs);
+            bounds.add(balancer);
         }
         return bounds;
+    }
+
+    private static Bucket refilled(@Nullable Bucket known, long rate, long nowMs) {
+        Bucket bucket = known == null ? new Bucket(Math.max(1, rate), nowMs) : known;
+        bucket.fill(Math.max(1, rate), nowMs);
+        return bucket;
     }
 }

@@ -164,7 +164,7 @@ final class NodeParts {
                 directory,
                 links,
                 metadata::initialVoters,
-                new FeedThrottle(new ReplicationQuotas(config.brokerId(), cache)),
+                new FeedThrottle(new ReplicationQuotas(config.brokerId(), cache, directory)),
                 new FeedMemory(Runtime.getRuntime().maxMemory() / FEEDS_HEAP_DIVISOR),
                 storage.events(),
                 clockWatch,

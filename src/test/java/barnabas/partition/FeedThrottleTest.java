@@ -12,11 +12,13 @@ import org.junit.jupiter.api.Test;
 /** The replication throttles of KIP-73. */
 class FeedThrottleTest {
     private static final PartitionId ORDERS = new PartitionId("orders", 0, new Uuid(7, 7));
+    private static final PartitionId BILLS = new PartitionId("bills", 0, new Uuid(8, 8));
     private static final BrokerId TWO = new BrokerId(2);
     private static final BrokerId THREE = new BrokerId(3);
 
     private final Map<BrokerId, Long> followers = new HashMap<>();
     private long leader = FeedThrottle.UNLIMITED;
+    private final Map<PartitionId, Long> balancer = new HashMap<>();
     private final FeedThrottle throttle = new FeedThrottle(new FeedThrottle.Rates() {
         @Override
         public long leader(PartitionId partition) {
@@ -26,6 +28,11 @@ class FeedThrottleTest {
         @Override
         public long follower(PartitionId partition, BrokerId to) {
             return followers.getOrDefault(to, FeedThrottle.UNLIMITED);
+        }
+
+        @Override
+        public long balancer(PartitionId partition) {
+            return balancer.getOrDefault(partition, FeedThrottle.UNLIMITED);
         }
     });
 
@@ -113,5 +120,28 @@ class FeedThrottleTest {
         followers.put(TWO, 1_000_000L);
         assertThat(throttle.take(ORDERS, TWO, 5_000_000, 10)).isEqualTo(1_000_000);
         assertThat(throttle.take(ORDERS, TWO, 5_000_000, 1010)).isEqualTo(1_000_000);
+    }
+
+    @Test
+    void theBalancersLimitAppliesToAllItsMovesTogether() {
+        balancer.put(ORDERS, 1000L);
+        balancer.put(BILLS, 1000L);
+
+        assertThat(throttle.take(ORDERS, TWO, 700, 0)).isEqualTo(700);
+        throttle.sent(ORDERS, TWO, 700, 600, 0);
+        assertThat(throttle.take(BILLS, THREE, 700, 0)).isEqualTo(400);
+        assertThat(throttle.take(ORDERS, TWO, 700, 500)).isEqualTo(500);
+    }
+
+    @Test
+    void theBalancersLimitAndKafkasAreCountedSeparatelyAndBothApply() {
+        leader = 1000;
+        balancer.put(ORDERS, 300L);
+
+        assertThat(throttle.take(ORDERS, TWO, 5000, 0)).isEqualTo(300);
+        assertThat(throttle.take(BILLS, TWO, 5000, 0)).isEqualTo(700);
+
+        assertThat(throttle.take(BILLS, TWO, 900, 1000)).isEqualTo(900);
+        assertThat(throttle.take(ORDERS, TWO, 5000, 1000)).isEqualTo(100);
     }
 }

@@ -158,6 +158,11 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
             public long follower(PartitionId partition, BrokerId to) {
                 return FeedThrottle.UNLIMITED;
             }
+
+            @Override
+            public long balancer(PartitionId partition) {
+                return FeedThrottle.UNLIMITED;
+            }
         };
     }
 
