@@ -8,5 +8,9 @@ public enum BrokerStatus {
     NOT_UP,
     UNREACHABLE,
     /** It has been out of reach for so long that it is replaced (rule W8). */
-    GONE
+    GONE;
+
+    boolean isReachable() {
+        return this == UP || this == NOT_UP;
+    }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * {@link PartitionId#METADATA} replaces a voter.
  *
  * @param epoch that of the partition's replicas when the plan was made
- * @param leader the broker that is to lead, if only the leadership moves. It is first in {@code to}
+ * @param leader the broker that is to lead, if only the leadership moves. It is first in {@code to}, unless the
+ *     replicas are moving
  * @param bytes how much is copied
  * @param detail the figures behind the reason, for operators
  */

@@ -24,6 +24,10 @@ public record Plan(
         List<Stuck> stuck,
         List<Broker> brokers) {
 
+    Plan pausedBy(@Nullable String why) {
+        return new Plan(mode, why, moving, moves, stuck, brokers);
+    }
+
     /** A reassignment. That of an operator has no reason. */
     public record Moving(
             PartitionId partition, List<BrokerId> from, List<BrokerId> to, long bytes, @Nullable MoveReason reason) {}

@@ -1,14 +1,17 @@
 package barnabas.cluster;
 
+import akka.cluster.ClusterEvent;
 import akka.cluster.Member;
 import barnabas.broker.Shards;
 import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -35,6 +38,17 @@ public final class BrokerRoles {
     static Optional<BrokerId> broker(Collection<String> roles) {
         OptionalInt number = number(roles, BROKER);
         return number.isPresent() ? Optional.of(new BrokerId(number.getAsInt())) : Optional.empty();
+    }
+
+    /** The brokers whose members are up: admitted, and neither leaving nor downed. */
+    public static Set<BrokerId> up(ClusterEvent.CurrentClusterState state) {
+        Set<BrokerId> up = new HashSet<>();
+        for (Member member : state.getMembers()) {
+            if (ClusterFormationActor.ADMITTED_STATUSES.contains(member.status())) {
+                broker(member).ifPresent(up::add);
+            }
+        }
+        return up;
     }
 
     /** All ids in the roles. A broker has one, but roles that come from the network can name several. */

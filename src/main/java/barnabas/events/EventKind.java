@@ -70,6 +70,10 @@ public enum EventKind {
     CONFIG_CHANGED,
     /** The replicas of a partition begin to move to other brokers, or have arrived there. */
     REPLICAS_MOVED,
+    /** The balancer has moved the leadership of a partition (rule W13). */
+    LEADER_MOVED,
+    /** The balancer is going to even out loads, after {@code balance.settle} at the earliest (rule W7). */
+    BALANCE_PLANNED,
     METADATA_VOTERS_CHANGED,
     BROKER_REGISTERED,
     /** Brokers may use the features of a newer version, and older versions can no longer join. */

@@ -22,16 +22,19 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.ReplicationQuotas;
 import barnabas.broker.Scrubber;
 import barnabas.broker.Shards;
+import barnabas.broker.balance.Balancer;
 import barnabas.broker.balance.ClusterTransfers;
 import barnabas.broker.balance.ClusterUsage;
 import barnabas.broker.balance.HandOver;
 import barnabas.broker.balance.LeaderBalance;
+import barnabas.broker.balance.PublishedPlans;
 import barnabas.broker.balance.ReplicaMoves;
 import barnabas.broker.balance.SuccessorChoice;
 import barnabas.broker.balance.TransferResponder;
 import barnabas.broker.balance.Transfers;
 import barnabas.broker.balance.UsageResponder;
 import barnabas.broker.transaction.TransactionRepair;
+import barnabas.cluster.BrokerRoles;
 import barnabas.cluster.ClusterFormationActor;
 import barnabas.cluster.Joining;
 import barnabas.cluster.LinkDowning;
@@ -66,6 +69,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the parts of a broker, and starts them in their order. Only the guardian uses this class. */
@@ -95,6 +99,8 @@ final class NodeParts {
     @SuppressWarnings("UnusedVariable")
     private final ClusterUsage usage;
 
+    private final PublishedPlans plans = new PublishedPlans();
+
     private final long incarnation = clock.millis();
     private final Meters meters = new Meters();
     private final NodeCoordinators coordinators;
@@ -102,7 +108,7 @@ final class NodeParts {
     private final NodeMetadata metadata;
     private final NodeManagement management;
     private final Executor blocking;
-    private final Executor coldReads = ColdReads.pool();
+    private final Executor coldReads = Pools.coldReads();
     private final TcpReplicationLinks links;
     private final ReplicaContext replicas;
     private final MemberFeatures features;
@@ -268,6 +274,7 @@ final class NodeParts {
                 ClockResponder.NAME);
         context.spawn(LeaderBalance.create(config.brokerId(), cache, directory, leaders, transfers), LEADER_BALANCE);
         context.spawn(ReplicaMoves.create(cache, directory, client), "replica-moves");
+        context.spawn(Balancer.create(balancerParts(client), plans), "balancer");
         context.spawn(
                 TransactionRepair.create(
                         config.transactions().repair(),
@@ -279,6 +286,23 @@ final class NodeParts {
                                 clock,
                                 System::nanoTime)),
                 "transaction-repair");
+    }
+
+    private Balancer.Parts balancerParts(ControllerApi client) {
+        return new Balancer.Parts(
+                cluster,
+                config.balance(),
+                Map.of(
+                        Topic.GROUP_METADATA_TOPIC_NAME, config.groups().offsetsReplicationFactor(),
+                        Topic.TRANSACTION_STATE_TOPIC_NAME,
+                                config.transactions().replicationFactor()),
+                metadata::voters,
+                () -> BrokerRoles.up(Cluster.get(system.classicSystem()).state()),
+                usage,
+                client,
+                transfers,
+                storage.events(),
+                Pools.balancer());
     }
 
     /** Completes with the reason when {@code state.log} cannot be written any more. */

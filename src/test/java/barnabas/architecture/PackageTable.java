@@ -38,6 +38,7 @@ public final class PackageTable {
             Map.entry("group", pure(1)),
             Map.entry("transaction", pure(1)),
             Map.entry("queue", pure(1)),
+            Map.entry("balance", pure(2)),
             Map.entry("sockets", level(0)),
             Map.entry("tls", level(0, "input")),
             Map.entry("access", level(0, "model", "input")),

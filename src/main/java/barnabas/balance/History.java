@@ -1,0 +1,106 @@
+package barnabas.balance;
+
+import barnabas.metadata.BalancePolicy;
+import barnabas.metadata.PartitionImage;
+import barnabas.metadata.TopicImage;
+import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What this controller has moved, and when it saw pinned replicas out of sync (rules W7, W12). */
+final class History {
+    static final Duration REPLICA_STAYS_AWAY = Duration.ofHours(6);
+    static final Duration LEADER_STAYS_AWAY = Duration.ofMinutes(30);
+
+    /** A partition whose move has failed is left alone for this time. */
+    static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
+
+    private record Replica(PartitionId partition, BrokerId broker) {}
+
+    private record Failure(String cause, long untilMs) {}
+
+    private final long settleMs;
+
+    // Each of these has the time until which it counts.
+    private final Map<Replica, Long> replicasLeft = new HashMap<>();
+    private final Map<Replica, Long> leadersLeft = new HashMap<>();
+    private final Map<Replica, Long> outOfSync = new HashMap<>();
+    private final Map<PartitionId, Failure> failures = new HashMap<>();
+
+    private long nowMs;
+
+    History(Duration settle) {
+        this.settleMs = settle.toMillis();
+    }
+
+    /** Forgets what counts no longer, and looks at the replicas of pinned topics. */
+    void observe(Observation seen, long atMs) {
+        nowMs = atMs;
+        for (Map<Replica, Long> times : List.of(replicasLeft, leadersLeft, outOfSync)) {
+            times.values().removeIf(untilMs -> untilMs <= nowMs);
+        }
+        failures.values().removeIf(failure -> failure.untilMs() <= nowMs);
+        for (TopicImage topic : seen.image().topics().values()) {
+            if (!BalancePolicy.leaderRacks(topic).isEmpty()) {
+                topic.partitions().forEach(partition -> observe(seen, topic, partition));
+            }
+        }
+    }
+
+    private void observe(Observation seen, TopicImage topic, PartitionImage partition) {
+        PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
+        Set<BrokerId> inSync = seen.inSync(id);
+        partition.replicas().stream()
+                .filter(broker -> !inSync.contains(broker))
+                .forEach(broker -> outOfSync.put(new Replica(id, broker), nowMs + settleMs));
+    }
+
+    /**
+     * Records a move that has begun. A broker that was emptied gets its share again when it returns, so that is no
+     * departure (rule W8).
+     *
+     * @param leader the partition's leader before the move
+     */
+    void began(Move move, @Nullable BrokerId leader) {
+        BrokerId added = move.added();
+        if (added != null) {
+            outOfSync.put(new Replica(move.partition(), added), nowMs + settleMs);
+        }
+        if (move.reason().emptiesBroker()) {
+            return;
+        }
+        BrokerId removed = move.removed();
+        if (removed != null) {
+            replicasLeft.put(new Replica(move.partition(), removed), nowMs + REPLICA_STAYS_AWAY.toMillis());
+        } else if (move.leader() != null && leader != null) {
+            leadersLeft.put(new Replica(move.partition(), leader), nowMs + LEADER_STAYS_AWAY.toMillis());
+        }
+    }
+
+    void failed(Move move, String cause) {
+        failures.put(move.partition(), new Failure(cause, nowMs + PAUSE_AFTER_FAILURE.toMillis()));
+    }
+
+    boolean hasReplicaLeft(PartitionId partition, BrokerId broker) {
+        return replicasLeft.containsKey(new Replica(partition, broker));
+    }
+
+    boolean hasLeaderLeft(PartitionId partition, BrokerId broker) {
+        return leadersLeft.containsKey(new Replica(partition, broker));
+    }
+
+    boolean wasOutOfSyncLately(PartitionId partition, BrokerId broker) {
+        return outOfSync.containsKey(new Replica(partition, broker));
+    }
+
+    /** Why the partition's last move failed; null if none did lately. */
+    @Nullable String failure(PartitionId partition) {
+        Failure failure = failures.get(partition);
+        return failure == null ? null : failure.cause();
+    }
+}

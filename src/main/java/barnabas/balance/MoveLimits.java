@@ -1,0 +1,79 @@
+package barnabas.balance;
+
+import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the moves that begin now, beside those under way (rule W14). Use an instance once. */
+final class MoveLimits {
+    static final int TRANSFERS_MAX = 50;
+    static final long SMALL_BYTES = 16 << 20;
+
+    /** Copies are counted in eighths, because a small one counts an eighth. */
+    private static final int LARGE = 8;
+
+    private static final int COPIES_MAX = 4 * LARGE;
+
+    private final Observation seen;
+    private final Map<BrokerId, Integer> received = new HashMap<>();
+    private final Map<BrokerId, Integer> sent = new HashMap<>();
+    private int transfers;
+
+    MoveLimits(Observation seen, List<Plan.Moving> underWay) {
+        this.seen = seen;
+        for (Plan.Moving moving : underWay) {
+            moving.to().stream()
+                    .filter(broker -> !moving.from().contains(broker))
+                    .forEach(to -> count(seen.leader(moving.partition()), to, weight(moving.bytes())));
+        }
+    }
+
+    /** Only the first move of a partition can begin, because the others build on it. */
+    List<Move> choose(List<Move> planned, Predicate<Move> mayBegin) {
+        Set<PartitionId> partitions = new HashSet<>();
+        List<Move> chosen = new ArrayList<>();
+        for (Move move : planned) {
+            if (partitions.add(move.partition()) && mayBegin.test(move) && admit(move)) {
+                chosen.add(move);
+            }
+        }
+        return chosen;
+    }
+
+    private boolean admit(Move move) {
+        BrokerId to = move.added();
+        if (to == null) {
+            return ++transfers <= TRANSFERS_MAX;
+        }
+        if (move.partition().equals(PartitionId.METADATA)) {
+            return true; // every broker has a copy of the metadata log
+        }
+        BrokerId leader = seen.leader(move.partition());
+        int weight = weight(move.bytes());
+        boolean fits = leader != null
+                && received.getOrDefault(to, 0) + weight <= COPIES_MAX
+                && sent.getOrDefault(leader, 0) + weight <= COPIES_MAX;
+        if (fits) {
+            count(leader, to, weight);
+        }
+        return fits;
+    }
+
+    private void count(@Nullable BrokerId leader, BrokerId to, int weight) {
+        received.merge(to, weight, Integer::sum);
+        if (leader != null) {
+            sent.merge(leader, weight, Integer::sum);
+        }
+    }
+
+    private static int weight(long bytes) {
+        return bytes < SMALL_BYTES ? 1 : LARGE;
+    }
+}

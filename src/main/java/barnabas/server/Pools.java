@@ -1,0 +1,37 @@
+package barnabas.server;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Threads for long work, which would hold up all other blocking work. Idle ones end by themselves. */
+final class Pools {
+    /** Disks serve several reads at the same time faster than one after the other. */
+    private static final int COLD_READERS = 8;
+
+    private Pools() {}
+
+    /** Reads old records. */
+    static Executor coldReads() {
+        return pool("barnabas-cold-reads-", COLD_READERS);
+    }
+
+    /** Makes the balancer's plans, one at a time. */
+    static Executor balancer() {
+        return pool("barnabas-balancer-", 1);
+    }
+
+    private static Executor pool(String name, int threads) {
+        AtomicInteger number = new AtomicInteger();
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(threads, threads, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
+                    Thread thread = new Thread(work, name + number.incrementAndGet());
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+}
