@@ -10,6 +10,7 @@ import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.partition.FeedThrottle;
 import barnabas.partition.MemoryReplica;
@@ -76,6 +77,7 @@ class ReplicationQuotasTest {
                     }
                 });
             }
+            apply(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING));
             apply(new TopicCreated(TOPIC, "orders", partitions, Map.of()));
         }
 
