@@ -239,3 +239,26 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, group: idle, topic: mails }
             exp_annotations: { summary: "Records in mails were deleted before share group idle had finished them." }
+  - interval: 1m
+    input_series:
+      - series: barnabas_balance_gone_brokers{job="barnabas",instance="one"}
+        values: "0 0 1x20"
+      - series: barnabas_balance_stuck{job="barnabas",instance="one",reason="broker-gone"}
+        values: "0 0 4x20"
+      - series: barnabas_balance_stuck{job="barnabas",instance="one",reason="replica-count"}
+        values: "1x22"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: BarnabasBrokerGone
+      - eval_time: 4m
+        alertname: BarnabasBrokerGone
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "1 brokers are gone. Start them, or replace and remove them." }
+      - eval_time: 16m
+        alertname: BarnabasRepairStuck
+      - eval_time: 18m
+        alertname: BarnabasRepairStuck
+        exp_alerts:
+          - exp_labels: { severity: warning, reason: broker-gone }
+            exp_annotations: { summary: "The balancer cannot make 4 repairs for the reason broker-gone." }

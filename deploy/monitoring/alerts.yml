@@ -55,6 +55,21 @@ groups:
         annotations:
           summary: "{{ $value }} partitions are under-replicated."
 
+      - alert: BarnabasBrokerGone
+        expr: max(barnabas_balance_gone_brokers{job="barnabas"}) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} brokers are gone. Start them, or replace and remove them."
+
+      # The other reasons even out loads, which racks of different sizes can keep uneven for good.
+      - alert: BarnabasRepairStuck
+        expr: max by (reason) (barnabas_balance_stuck{job="barnabas", reason=~"broker-gone|draining|replication-factor|rack|disk-full|leader-rack"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The balancer cannot make {{ $value }} repairs for the reason {{ $labels.reason }}."
+
       - alert: BarnabasDamagedLog
         expr: barnabas_damaged_replicas{job="barnabas"} > 0
         for: 1m

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** Asks seeds over HTTP as Cluster Bootstrap does, which keeps to itself why it gets no answer. Thread-safe. */
-final class SeedRequests {
+public final class SeedRequests {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ANSWER_MAX_MS = 2000;
     private static final int TEXT_MAX = 300;
@@ -28,7 +28,7 @@ final class SeedRequests {
 
     private final ActorSystem system;
 
-    SeedRequests(ActorSystem system) {
+    public SeedRequests(ActorSystem system) {
         this.system = system;
     }
 
@@ -40,7 +40,7 @@ final class SeedRequests {
     }
 
     /** The address of the broker at a seed; empty if it does not say. Never fails. */
-    CompletionStage<Optional<String>> nodeAt(String seed) {
+    public CompletionStage<Optional<String>> nodeAt(String seed) {
         return ask(seed).handle((response, silent) -> Optional.ofNullable(response)
                 .map(answer -> answer.body().path("selfNode").asText())
                 .filter(node -> !node.isEmpty()));

@@ -5,6 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.balance.Plans;
 import barnabas.broker.balance.Transfers;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.controller.ControllerApi;
@@ -13,6 +14,7 @@ import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.EventFilter;
 import barnabas.events.EventLog;
 import barnabas.log.FlushCounters;
+import barnabas.management.balance.BalanceApi;
 import barnabas.management.cluster.ClusterApi;
 import barnabas.management.deadletters.DeadLettersApi;
 import barnabas.management.events.EventsApi;
@@ -30,6 +32,7 @@ import barnabas.model.BrokerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,6 +54,7 @@ public record ManagementSubjects(
         Supplier<@Nullable ControllerApi> controller,
         Supplier<List<BrokerId>> voters,
         Transfers transfers,
+        Plans plans,
         ProduceGate gate,
         Meters meters,
         FlushCounters flushes,
@@ -70,6 +74,8 @@ public record ManagementSubjects(
         Optional<String> clockDoubt();
 
         List<String> securityWarnings();
+
+        CompletionStage<List<String>> unansweredSeeds();
     }
 
     public List<Subject> create() {
@@ -82,8 +88,10 @@ public record ManagementSubjects(
                 new TransactionsApi(cluster, transactions, replicas),
                 new EventsApi(cluster, events, system, blocking),
                 new LoadApi(cluster, groups, replicas, meters, status::clockDoubt, blocking),
+                new BalanceApi(cluster, plans, controller, status::unansweredSeeds, blocking),
                 new MetricsApi(
                         cluster,
+                        plans,
                         replicas,
                         groups,
                         transactions,

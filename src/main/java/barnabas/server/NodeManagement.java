@@ -7,6 +7,7 @@ import barnabas.broker.ClockWatch;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.balance.Plans;
 import barnabas.broker.balance.Transfers;
 import barnabas.cluster.StartStatus;
 import barnabas.management.ManagementServer;
@@ -52,7 +53,8 @@ final class NodeManagement implements ManagementSubjects.Status {
             Meters meters,
             EffectiveTopicSettings settings,
             ClockWatch clockWatch,
-            ClientAccess access) {
+            ClientAccess access,
+            Plans plans) {
         this.system = system;
         this.config = config;
         this.cluster = cluster;
@@ -75,6 +77,7 @@ final class NodeManagement implements ManagementSubjects.Status {
                         metadata::controller,
                         metadata::voters,
                         transfers,
+                        plans,
                         gate,
                         meters,
                         storage.flushLog().counters(),
@@ -132,5 +135,10 @@ final class NodeManagement implements ManagementSubjects.Status {
     @Override
     public List<String> securityWarnings() {
         return SecurityWarnings.of(config, Instant.now());
+    }
+
+    @Override
+    public CompletionStage<List<String>> unansweredSeeds() {
+        return UnansweredSeeds.find(system, config);
     }
 }

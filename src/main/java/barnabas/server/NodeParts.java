@@ -193,7 +193,8 @@ final class NodeParts {
                 meters,
                 settings,
                 clockWatch,
-                access);
+                access,
+                plans);
     }
 
     /** Sends the last messages on the links, and closes them. */

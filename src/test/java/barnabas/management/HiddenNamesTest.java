@@ -12,13 +12,22 @@ import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.access.Permissions;
+import barnabas.balance.Move;
+import barnabas.balance.Plan;
+import barnabas.config.BalanceMode;
+import barnabas.controller.ControllerApi;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.group.GroupRequest;
+import barnabas.management.balance.SamplePlans;
+import barnabas.metadata.MetadataRecord;
+import barnabas.model.FeatureLevel;
+import barnabas.model.PartitionId;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,8 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -68,6 +79,7 @@ class HiddenNamesTest {
             "/transactions",
             "/transactions/own1",
             "/brokers/1",
+            "/balance",
             "/events",
             "/metrics",
             "/cluster/members");
@@ -89,10 +101,37 @@ class HiddenNamesTest {
             broker.begin(prefix + ID_MARK, "own1");
         }
         join("own1");
+        planMovesOf(TOPIC_MARK, "own1");
         broker.events.emit(Event.of(EventKind.TOPIC_CREATED, 1, "on request").at(TOPIC_MARK));
         broker.events.emit(Event.of(EventKind.REBALANCE, 2, "member joined").ofGroup("a-" + MARK));
         broker.events.emit(Event.of(EventKind.PRODUCER_FENCED, 3, "fenced").with("transactionalId", "a-" + ID_MARK));
         Awaitility.await().until(() -> broker.get(ROOT, "/api/events").body().contains(ID_MARK));
+    }
+
+    private static void planMovesOf(String... topics) {
+        List<Move> moves = Stream.of(topics)
+                .map(topic -> SamplePlans.move(new PartitionId(topic, 0, Uuid.ZERO_UUID), "uneven"))
+                .toList();
+        broker.node.plans.set(new Plan(
+                BalanceMode.ON,
+                null,
+                moves.stream()
+                        .map(move -> new Plan.Moving(move.partition(), move.from(), move.to(), 0, null))
+                        .toList(),
+                moves,
+                moves.stream()
+                        .map(move -> new Plan.Stuck(move.partition(), move.reason(), "no room"))
+                        .toList(),
+                List.of()));
+        broker.node.metadata.publish(
+                broker.node.metadata.image().replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING)));
+        broker.node.leaders.leads(PartitionId.METADATA, 1, 1, 1);
+        broker.node.controller = (ControllerApi) Proxy.newProxyInstance(
+                ControllerApi.class.getClassLoader(),
+                new Class<?>[] {ControllerApi.class},
+                (proxy, method, arguments) -> {
+                    throw new AssertionError("unexpected request to the controller");
+                });
     }
 
     /** Adds a member that reads a hidden topic. Java's consumers name their topics in the reason for joining. */
@@ -192,6 +231,15 @@ class HiddenNamesTest {
         assertThat(showing(responses, "producer-fenced")).contains("/api/events", "/api/events/stream");
         assertThat(showing(responses, ID_MARK)).isEmpty();
         assertThat(showing(responses, SETTING_MARK)).isEmpty();
+    }
+
+    @Test
+    void thePlanCountsHiddenTopicsButDoesNotNameThem() {
+        broker.allow(DESCRIBE, CLUSTER, Permissions.CLUSTER);
+        assertThat(broker.get(ROOT, "/api/balance").body()).contains(TOPIC_MARK);
+        JsonNode plan = TestNode.json(broker.get(ANNA, "/api/balance"));
+        assertThat(plan.findValuesAsText("topic")).containsExactly("own1", "own1", "own1");
+        assertThat(plan.at("/totals/moves").asInt()).isEqualTo(2);
     }
 
     @ParameterizedTest

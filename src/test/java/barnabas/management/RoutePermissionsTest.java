@@ -165,6 +165,8 @@ class RoutePermissionsTest {
                 "POST, /api/transactions/a/abort, WRITE on TRANSACTIONAL_ID 'a'",
                 "GET, /api/cluster/voters, DESCRIBE on the cluster",
                 "POST, /api/cluster/voters, ALTER on the cluster",
+                "GET, /api/balance, DESCRIBE on the cluster",
+                "POST, /api/balance/release, ALTER on the cluster",
                 "GET, /api/log-levels, DESCRIBE_CONFIGS on the cluster",
                 "POST, /api/log-levels, ALTER_CONFIGS on the cluster",
                 "GET, /api/events/stream, DESCRIBE on the cluster",

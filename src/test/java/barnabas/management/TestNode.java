@@ -50,6 +50,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +70,7 @@ public final class TestNode implements AutoCloseable {
             new TransactionCoordinators(running, metadata::image);
     public final Meters meters = new Meters();
     public final FakeShareLeaders shareLeaders = new FakeShareLeaders();
+    public final FakePlans plans = new FakePlans();
     volatile boolean serving = true;
     volatile @Nullable String waitsFor;
     volatile Transfers transfers = (moves, timeout) -> {
@@ -115,6 +118,7 @@ public final class TestNode implements AutoCloseable {
                         () -> controller,
                         List::of,
                         (moves, timeout) -> transfers.transfer(moves, timeout),
+                        plans,
                         new ProduceGate(),
                         meters,
                         new FlushCounters(),
@@ -148,6 +152,11 @@ public final class TestNode implements AutoCloseable {
         @Override
         public List<String> securityWarnings() {
             return List.of("the port is open");
+        }
+
+        @Override
+        public CompletionStage<List<String>> unansweredSeeds() {
+            return CompletableFuture.completedFuture(List.of("log-3:8558"));
         }
     }
 

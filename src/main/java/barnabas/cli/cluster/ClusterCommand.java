@@ -9,13 +9,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "cluster",
         description =
-                "Show the cluster's state, move leaderships, drain a broker, change the voters, finish an upgrade,"
+                "Show the cluster's state, balance it, move leaderships, drain a broker, change the voters, finish an upgrade,"
                         + " recover partitions.")
 public final class ClusterCommand extends CommandFamily {
     public static CommandLine create(Terminal terminal) {
         return new ClusterCommand()
                 .with(
                         new ClusterStatusCommand(terminal),
+                        new ClusterBalanceCommand(terminal),
                         new ClusterTransferCommand(terminal),
                         new ClusterDrainCommand(terminal),
                         new ClusterFinalizeCommand(terminal),

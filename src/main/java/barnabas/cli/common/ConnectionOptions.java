@@ -64,6 +64,14 @@ public final class ConnectionOptions {
                 : BootstrapAddress.join(BootstrapAddress.parseSetting(servers));
     }
 
+    /** Uses these addresses instead of 127.0.0.1:9092, if the user has named none. */
+    public void defaultTo(String addresses) {
+        if (!command.commandLine().getParseResult().hasMatchedOption(BOOTSTRAP)
+                && System.getenv("BARNABAS_BOOTSTRAP") == null) {
+            bootstrap = addresses;
+        }
+    }
+
     /**
      * Opens an admin client.
      *

@@ -1,5 +1,7 @@
 package barnabas.cli.common;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
@@ -73,7 +75,27 @@ public class ManagementAddress {
      *
      * @param error a sentence, or null if the request succeeded
      */
-    public record Answer(JsonNode body, @Nullable String error) {}
+    public record Answer(int status, JsonNode body, @Nullable String error) {
+        /**
+         * The body as one of the records in which the management port defines it.
+         *
+         * @throws CommandFailure if the request has failed
+         */
+        public <T> T as(Class<T> view) {
+            if (error != null) {
+                throw CommandFailure.failed(error);
+            }
+            try {
+                // A newer broker may have further fields.
+                return MAPPER.reader()
+                        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                        .treeToValue(body, view);
+            } catch (JsonProcessingException e) {
+                throw CommandFailure.failed("The response is not that of a broker: check --management.", e);
+            }
+        }
+    }
 
     public Answer get(String path) throws InterruptedException {
         return ask(request(path).GET());
@@ -86,7 +108,8 @@ public class ManagementAddress {
     private Answer ask(HttpRequest.Builder request) throws InterruptedException {
         HttpResponse<String> answer = send(request.timeout(ANSWER_MAX), BodyHandlers.ofString());
         JsonNode body = parse(answer.body());
-        return new Answer(body, answer.statusCode() == OK ? null : error(answer.statusCode(), body));
+        return new Answer(
+                answer.statusCode(), body, answer.statusCode() == OK ? null : error(answer.statusCode(), body));
     }
 
     private static String error(int status, JsonNode body) {

@@ -37,7 +37,7 @@ public final class MissingAcl {
                     Map.of(
                             "quota list",
                             "describe_configs",
-                            "quota (?!list).*",
+                            "quota (?!list).*|cluster balance",
                             "alter_configs",
                             "(acl|user) (?!list).*|cluster (drain|finalize)",
                             "alter"),

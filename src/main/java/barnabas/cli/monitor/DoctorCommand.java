@@ -34,7 +34,8 @@ import picocli.CommandLine.Mixin;
         description = {
             "Check from this machine: the bootstrap address, the metadata, each broker's advertised address, the"
                     + " clocks, free disk space, open ports, expiring certificates, doubtful times in the"
-                    + " configuration, partitions without a leader or with missing replicas, and stuck queues.",
+                    + " configuration, partitions without a leader or with missing replicas, stuck queues and"
+                    + " moves, and brokers that are gone or draining.",
             "The exit code is 1 if there is a problem."
         },
         footer = {"", "Examples:", "  barnabas doctor", "  barnabas doctor --bootstrap log-1.example.org:9092"})
@@ -82,6 +83,7 @@ public final class DoctorCommand extends KafkaCommand {
         if (reached) {
             checkClocks(findings);
             checkSecurity(findings);
+            new BalanceChecks(findings).run(management);
         } else {
             checkStartup(findings);
         }

@@ -31,13 +31,21 @@ final class DoctorReport {
     private static final double GIB = 1 << 30;
     private static final int NAMED_MAX = 5;
 
-    /** The result of one check. One that could not be made is not {@code ok}, and has no {@code advice}. */
+    /**
+     * The result of one check. One that could not be made is not {@code ok}, and has no {@code advice}. A note is
+     * {@code ok}, and has one.
+     */
     record Finding(String what, boolean ok, boolean checked, String found, @Nullable String advice) {}
 
     private final List<Finding> findings = new ArrayList<>();
 
     void addOk(String what, String found) {
         findings.add(new Finding(what, true, true, found, null));
+    }
+
+    /** Something that an operator should know of, although nothing is wrong. */
+    void addNote(String what, String found, String advice) {
+        findings.add(new Finding(what, true, true, found, advice));
     }
 
     void addProblem(String what, String found, String advice) {
@@ -59,7 +67,7 @@ final class DoctorReport {
     String text() {
         StringBuilder text = new StringBuilder();
         for (Finding finding : findings) {
-            text.append(finding.ok() ? "ok   " : finding.checked() ? "BAD  " : "?    ")
+            text.append(verdict(finding))
                     .append(finding.what())
                     .append(": ")
                     .append(finding.found())
@@ -78,6 +86,13 @@ final class DoctorReport {
         return text.append(bad == 0 ? "No" : Long.toString(bad))
                 .append(bad == 1 ? " problem found.\n" : " problems found.\n")
                 .toString();
+    }
+
+    private static String verdict(Finding finding) {
+        if (finding.ok()) {
+            return finding.advice() == null ? "ok   " : "note ";
+        }
+        return finding.checked() ? "BAD  " : "?    ";
     }
 
     /** Whether the address accepts connections. Blocks. */

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /** The routes of the console: its pages, forms, live updates and files. */
 final class ConsoleRoutes extends AllDirectives {
     /** The entries of the menu after the overview. Each is also the path of its page, and the name of its template. */
-    static final List<String> MENU = List.of("topics", "groups", "transactions", "events");
+    static final List<String> MENU = List.of("topics", "groups", "transactions", "balance", "events");
 
     /** The first segments of the other paths. */
     static final Set<String> NOT_IN_MENU = Set.of("brokers", "live", "assets");
@@ -38,6 +38,7 @@ final class ConsoleRoutes extends AllDirectives {
     private final SeekPages seeks;
     private final QueuePages queues;
     private final TransactionPages transactions;
+    private final BalancePages balance;
     private final LiveRows live;
 
     ConsoleRoutes(Api api, Pages pages, ActorSystem<?> system) {
@@ -48,6 +49,7 @@ final class ConsoleRoutes extends AllDirectives {
         this.seeks = new SeekPages(api, pages);
         this.queues = new QueuePages(api, pages);
         this.transactions = new TransactionPages(api, pages, InstantSource.system());
+        this.balance = new BalancePages(api, pages);
         this.live = new LiveRows(api, pages, system);
     }
 
@@ -81,6 +83,7 @@ final class ConsoleRoutes extends AllDirectives {
                 path(
                         segment("transactions").slash(segment()).slash("abort"),
                         id -> post(() -> form(form -> transactions.abort(id)))),
+                path("balance", () -> page(given -> balance.plan())),
                 path(segment("brokers").slash(integerSegment()), id -> page(given -> cluster.broker(id, given))),
                 path(
                         "events",

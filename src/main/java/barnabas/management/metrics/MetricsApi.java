@@ -12,6 +12,7 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.balance.Plans;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
@@ -45,6 +46,7 @@ public final class MetricsApi implements Subject {
     private final ClusterMetrics cluster;
     private final TrafficMetrics traffic;
     private final DiskMetrics disk;
+    private final BalanceMetrics balance;
     private final TransactionMetrics transactions;
     private final TransactionCoordinators coordinators;
     private final GroupCoordinators groupCoordinators;
@@ -61,6 +63,7 @@ public final class MetricsApi implements Subject {
      */
     public MetricsApi(
             ClusterView view,
+            Plans plans,
             ReplicaDirectory replicas,
             GroupCoordinators groupCoordinators,
             TransactionCoordinators coordinators,
@@ -75,6 +78,7 @@ public final class MetricsApi implements Subject {
         this.cluster = new ClusterMetrics(view, replicas, minInSync, serving);
         this.traffic = new TrafficMetrics(meters);
         this.disk = new DiskMetrics(flushes);
+        this.balance = new BalanceMetrics(plans);
         this.transactions =
                 new TransactionMetrics(replicas, meters.transactions(), transactionTimeoutMax, System::nanoTime);
         this.coordinators = coordinators;
@@ -126,6 +130,7 @@ public final class MetricsApi implements Subject {
         cluster.add(families);
         traffic.add(families);
         disk.add(families);
+        balance.add(families);
         GroupMetrics.add(families, all.groups());
         shares.add(families, all.shares());
         transactions.add(families, openTransactions);

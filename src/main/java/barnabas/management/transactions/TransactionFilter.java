@@ -29,13 +29,9 @@ record TransactionFilter(String contains, boolean open, long olderThanMs, @Nulla
         if (partition >= 0 && topic == null) {
             throw Refusal.badRequest("The parameter partition needs the parameter topic.");
         }
-        String open = parameters.getOrDefault("open", "false");
-        if (!open.equals("true") && !open.equals("false")) {
-            throw Refusal.badRequest("open=" + open + ": it must be true or false.");
-        }
         return new TransactionFilter(
                 parameters.getOrDefault("contains", ""),
-                open.equals("true"),
+                Parameters.isTrue(parameters, "open"),
                 Parameters.number(parameters, "olderThanMs", 0, Long.MAX_VALUE, 0),
                 topic,
                 partition);

@@ -1,0 +1,145 @@
+package barnabas.management.balance;
+
+import barnabas.balance.Move;
+import barnabas.balance.Plan;
+import barnabas.management.balance.BalanceViews.Balance;
+import barnabas.management.balance.BalanceViews.BalanceTotals;
+import barnabas.management.balance.BalanceViews.BalancedBroker;
+import barnabas.management.balance.BalanceViews.BrokerShare;
+import barnabas.management.balance.BalanceViews.MoveUnderWay;
+import barnabas.management.balance.BalanceViews.PlannedMove;
+import barnabas.management.balance.BalanceViews.Stuck;
+import barnabas.metadata.BalancePolicy;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MoveReason;
+import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** Turns a plan into a response that fits into one message between brokers. */
+record PlanReader(Plan plan, MetadataImage image) {
+    /** A list ends after about this many characters of names and details. Three lists then stay below 2 MiB. */
+    private static final int LIST_CHARS_MAX = 600_000;
+
+    /** @param limit the most items of each list of partitions */
+    Balance read(int limit) {
+        return new Balance(
+                plan.mode().label(),
+                plan.paused(),
+                totals(),
+                first(plan.moving().stream().map(PlanReader::moving), limit, moving -> moving.topic()
+                        .length()),
+                first(
+                        plan.moves().stream().map(PlanReader::move),
+                        limit,
+                        move -> move.topic().length() + move.detail().length()),
+                first(
+                        // Repairs come first, so that they are not cut off for uneven loads.
+                        plan.stuck().stream()
+                                .sorted(Comparator.comparing(Plan.Stuck::reason))
+                                .map(PlanReader::stuck),
+                        limit,
+                        stuck -> Objects.toString(stuck.topic(), "").length()
+                                + stuck.detail().length()),
+                plan.brokers().stream().map(PlanReader::broker).toList());
+    }
+
+    private static <T> List<T> first(Stream<T> all, int limit, ToIntFunction<T> characters) {
+        List<T> first = new ArrayList<>();
+        int left = LIST_CHARS_MAX;
+        for (T item : all.limit(limit).toList()) {
+            left -= characters.applyAsInt(item);
+            if (left < 0) {
+                break;
+            }
+            first.add(item);
+        }
+        return first;
+    }
+
+    private BalanceTotals totals() {
+        return new BalanceTotals(
+                plan.moving().size(),
+                plan.moves().size(),
+                plan.stuck().size(),
+                (int) plan.stuck().stream()
+                        .filter(stuck -> !stuck.reason().evensOut())
+                        .count(),
+                plan.moving().stream().mapToLong(Plan.Moving::bytes).sum()
+                        + plan.moves().stream().mapToLong(Move::bytes).sum(),
+                seconds());
+    }
+
+    /** Each sender has its own rate (rule W14), so the busiest one decides. The preferred leader usually sends. */
+    private long seconds() {
+        Map<BrokerId, Long> sent = new HashMap<>();
+        plan.moving().stream()
+                .filter(moving -> moving.reason() != null)
+                .forEach(moving -> sent.merge(moving.from().get(0), moving.bytes(), Long::sum));
+        plan.moves().forEach(move -> sent.merge(move.from().get(0), move.bytes(), Long::sum));
+        long most = sent.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        return (long) Math.ceil((double) most / BalancePolicy.of(image).bytesPerSecond());
+    }
+
+    private static MoveUnderWay moving(Plan.Moving moving) {
+        MoveReason reason = moving.reason();
+        return new MoveUnderWay(
+                moving.partition().topic(),
+                moving.partition().partition(),
+                BrokerId.numbers(moving.from()),
+                BrokerId.numbers(moving.to()),
+                moving.bytes(),
+                reason == null ? null : reason.label());
+    }
+
+    private static PlannedMove move(Move move) {
+        BrokerId leader = move.leader();
+        return new PlannedMove(
+                move.partition().topic(),
+                move.partition().partition(),
+                BrokerId.numbers(move.from()),
+                BrokerId.numbers(move.to()),
+                leader == null ? null : leader.value(),
+                move.bytes(),
+                move.reason().label(),
+                move.detail());
+    }
+
+    private static Stuck stuck(Plan.Stuck stuck) {
+        PartitionId partition = stuck.partition();
+        return new Stuck(
+                partition == null ? null : partition.topic(),
+                partition == null ? null : partition.partition(),
+                stuck.reason().label(),
+                stuck.detail(),
+                !stuck.reason().evensOut());
+    }
+
+    private static BalancedBroker broker(Plan.Broker broker) {
+        return new BalancedBroker(
+                broker.id().value(),
+                broker.rack().isEmpty() ? null : broker.rack(),
+                BalanceViews.label(broker.status()),
+                broker.draining(),
+                broker.noLeaders(),
+                broker.diskBytes() == 0 ? null : broker.diskBytes(),
+                share(broker.now()),
+                share(broker.after()));
+    }
+
+    private static BrokerShare share(Plan.Load load) {
+        return new BrokerShare(
+                load.replicas(),
+                load.leaders(),
+                load.usedBytes(),
+                Math.round(load.bytesIn()),
+                Math.round(load.bytesOut()));
+    }
+}
