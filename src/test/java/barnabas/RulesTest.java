@@ -19,16 +19,17 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Code and documents cite rules by number. {@code docs/replication.md} defines those of replication,
- * {@code docs/log-format.md} two for files, {@code docs/transactions.md} those of transactions, and {@code docs/queues.md}
- * those of share groups.
+ * {@code docs/log-format.md} two for files, {@code docs/transactions.md} those of transactions, {@code docs/queues.md}
+ * those of share groups, and {@code docs/balancing.md} those of the balancer.
  */
 class RulesTest {
     private static final List<Path> PAGES = List.of(
             Path.of("docs/replication.md"),
             Path.of("docs/log-format.md"),
             Path.of("docs/transactions.md"),
-            Path.of("docs/queues.md"));
-    private static final String RULE = "\\b[LBATMCFXQ][1-9][0-9]?\\b";
+            Path.of("docs/queues.md"),
+            Path.of("docs/balancing.md"));
+    private static final String RULE = "\\b[LBATMCFXQW][1-9][0-9]?\\b";
     private static final Pattern NUMBER = Pattern.compile(RULE);
     private static final Pattern DEFINITION = Pattern.compile("(?m)^### (" + RULE + ") ");
     private static final Pattern CLASS_NAME = Pattern.compile("`((?:[a-z]+\\.)+[A-Z]\\w+)`");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A Barnabas broker in a cluster, optionally behind proxies. */
 final class BarnabasNode implements Node {
@@ -14,7 +15,11 @@ final class BarnabasNode implements Node {
     private final Network network;
     private final int advertised;
 
-    private BarnabasNode(int id, BrokerProcess broker, Network network, int advertised) {
+    /** The settings that all brokers of the cluster have. */
+    private final List<String> shared;
+
+    private BarnabasNode(int id, BrokerProcess broker, Network network, int advertised, List<String> shared) {
+        this.shared = shared;
         this.id = id;
         this.broker = broker;
         this.network = network;
@@ -38,15 +43,25 @@ final class BarnabasNode implements Node {
         String voters = brokers.stream()
                 .map(broker -> Integer.toString(brokers.indexOf(broker) + 1))
                 .collect(Collectors.joining(", ", "cluster.voters = [", "]"));
+        List<String> shared =
+                Stream.concat(Stream.of(seeds, voters), settings.stream()).toList();
         List<BarnabasNode> nodes = new ArrayList<>();
         for (BrokerProcess broker : brokers) {
             int id = nodes.size() + 1;
-            broker.with("broker-id = " + id).with(seeds).with(voters);
-            settings.forEach(broker::with);
+            broker.with("broker-id = " + id);
+            shared.forEach(broker::with);
             nodes.add(new BarnabasNode(
-                    id, broker, network, network == null ? broker.kafkaPort() : proxied(id, broker, network)));
+                    id, broker, network, network == null ? broker.kafkaPort() : proxied(id, broker, network), shared));
         }
         return nodes;
+    }
+
+    /** A further broker with direct connections, and with the seeds and settings of the first one. It does not vote. */
+    static BarnabasNode joining(int id, BarnabasNode first, List<String> settings) {
+        BrokerProcess broker = BrokerProcess.create().with("broker-id = " + id);
+        first.shared.forEach(broker::with);
+        settings.forEach(broker::with);
+        return new BarnabasNode(id, broker, null, broker.kafkaPort(), first.shared);
     }
 
     /** Puts proxies before the broker's ports, and returns the port that clients get. */

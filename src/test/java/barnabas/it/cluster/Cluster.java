@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -31,14 +32,14 @@ public final class Cluster implements AutoCloseable {
     /** The heap option for a broker on the same machine as the tests. */
     private static final String SMALL = "-Xmx384m";
 
-    private final List<? extends Node> nodes;
+    private final List<Node> nodes;
     private final Network network;
     private final boolean kafka;
     private final ClusterTls tls;
     private Admin admin;
 
     private Cluster(List<? extends Node> nodes, Network network, boolean kafka, ClusterTls tls) {
-        this.nodes = nodes;
+        this.nodes = new CopyOnWriteArrayList<>(nodes);
         this.network = network;
         this.kafka = kafka;
         this.tls = tls;
@@ -114,6 +115,14 @@ public final class Cluster implements AutoCloseable {
         nodes.forEach(Node::awaitStarted);
         awaitAllKnown(Duration.ZERO);
         return this;
+    }
+
+    /** Adds a Barnabas broker that is not started yet, with the others' settings and these. */
+    public Node addBroker(String... settings) {
+        BarnabasNode added = BarnabasNode.joining(nodes.size() + 1, (BarnabasNode) node(1), List.of(settings));
+        added.broker().heap(SMALL);
+        nodes.add(added);
+        return added;
     }
 
     private void awaitAllKnown(Duration during) {

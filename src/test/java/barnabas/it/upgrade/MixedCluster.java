@@ -118,7 +118,7 @@ final class MixedCluster implements AutoCloseable {
                 });
     }
 
-    private JsonNode ask(Node node, String path) throws Exception {
+    JsonNode ask(Node node, String path) throws Exception {
         return JSON.readTree(cluster.broker(node.id()).get(path));
     }
 

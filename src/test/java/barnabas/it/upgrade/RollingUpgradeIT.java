@@ -16,10 +16,12 @@ import barnabas.it.upgrade.ClientsAtWork.Step;
 import barnabas.it.upgrade.MixedCluster.Forwarded;
 import barnabas.metadata.AccessUpdates;
 import barnabas.model.FeatureLevel;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -126,6 +128,24 @@ class RollingUpgradeIT {
         }
         queues.assertWorks();
         theOldVersionRefusesTheData(brokers, last, old);
+        aFourthBrokerGetsNothingUnasked(brokers);
+    }
+
+    /** Rule W1: neither an upgrade nor its finalization may move data. */
+    private static void aFourthBrokerGetsNothingUnasked(MixedCluster brokers) throws Exception {
+        Node fourth = brokers.cluster().addBroker();
+        fourth.start();
+
+        JsonNode plan = await("the plan gives the new broker its share")
+                .atMost(MixedCluster.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> brokers.ask(fourth, "/api/balance"), answer -> !answer.path("moves")
+                        .isEmpty());
+        assertThat(plan.path("paused").asText()).isEqualTo("the mode is off");
+        assertThat(plan.path("moving")).isEmpty();
+        assertThat(brokers.cluster().describe(ClientsAtWork.TOPIC).partitions())
+                .flatExtracting(TopicPartitionInfo::replicas)
+                .noneMatch(replica -> replica.id() == fourth.id());
     }
 
     private static void commitsATransaction(Cluster cluster) throws Exception {
