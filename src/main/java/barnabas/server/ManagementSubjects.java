@@ -6,6 +6,7 @@ import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Plans;
+import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.controller.ControllerApi;
@@ -55,6 +56,7 @@ public record ManagementSubjects(
         Supplier<List<BrokerId>> voters,
         Transfers transfers,
         Plans plans,
+        RecentUsage usage,
         ProduceGate gate,
         Meters meters,
         FlushCounters flushes,
@@ -80,8 +82,8 @@ public record ManagementSubjects(
 
     public List<Subject> create() {
         return List.of(
-                new ClusterApi(cluster, controller, voters, status::waitsFor, status::securityWarnings),
-                new TopicsApi(cluster, replicas, controller, transfers),
+                new ClusterApi(cluster, usage, controller, voters, status::waitsFor, status::securityWarnings),
+                new TopicsApi(cluster, replicas, usage, controller, transfers),
                 new MessagesApi(cluster, replicas, gate, meters, system, blocking),
                 new GroupsApi(cluster, groups, replicas, shareLeaders, blocking),
                 new DeadLettersApi(cluster, shareLeaders, blocking),

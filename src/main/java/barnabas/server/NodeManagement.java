@@ -8,6 +8,7 @@ import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Plans;
+import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
 import barnabas.cluster.StartStatus;
 import barnabas.management.ManagementServer;
@@ -49,6 +50,7 @@ final class NodeManagement implements ManagementSubjects.Status {
             NodeCoordinators coordinators,
             NodeQueues queues,
             Transfers transfers,
+            RecentUsage usage,
             ProduceGate gate,
             Meters meters,
             EffectiveTopicSettings settings,
@@ -78,6 +80,7 @@ final class NodeManagement implements ManagementSubjects.Status {
                         metadata::voters,
                         transfers,
                         plans,
+                        usage,
                         gate,
                         meters,
                         storage.flushLog().counters(),

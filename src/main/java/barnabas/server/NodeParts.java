@@ -28,6 +28,7 @@ import barnabas.broker.balance.ClusterUsage;
 import barnabas.broker.balance.HandOver;
 import barnabas.broker.balance.LeaderBalance;
 import barnabas.broker.balance.PublishedPlans;
+import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.ReplicaMoves;
 import barnabas.broker.balance.SuccessorChoice;
 import barnabas.broker.balance.TransferResponder;
@@ -96,7 +97,6 @@ final class NodeParts {
     private final ClusterView cluster;
     private final Transfers transfers;
 
-    @SuppressWarnings("UnusedVariable")
     private final ClusterUsage usage;
 
     private final PublishedPlans plans = new PublishedPlans();
@@ -189,6 +189,7 @@ final class NodeParts {
                 coordinators,
                 queues,
                 transfers,
+                new RecentUsage(cache, usage),
                 produceGate,
                 meters,
                 settings,

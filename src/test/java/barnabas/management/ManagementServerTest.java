@@ -143,8 +143,9 @@ class ManagementServerTest {
 
         assertThat(node.get(server, "/api/brokers").body())
                 .isEqualTo("{\"clusterId\":\"castle\",\"controller\":1,\"brokers\":["
-                        + "{\"id\":1,\"host\":\"one.example\",\"port\":9092,\"rack\":null,\"alive\":true},"
-                        + "{\"id\":2,\"host\":\"two.example\",\"port\":9093,\"rack\":\"b\",\"alive\":false}]}");
+                        + "{\"id\":1,\"host\":\"one.example\",\"port\":9092,\"rack\":null,\"alive\":true,\"disk\":null},"
+                        + "{\"id\":2,\"host\":\"two.example\",\"port\":9093,\"rack\":\"b\",\"alive\":false,\"disk\":null}],"
+                        + "\"silent\":null}");
     }
 
     @Test
@@ -198,12 +199,12 @@ class ManagementServerTest {
                 .isEqualTo(
                         "{\"partition\":0,\"leader\":1,\"leaderEpoch\":4,\"replicas\":[1,2],\"inSync\":[1],\"offline\":[2],"
                                 + "\"logStartOffset\":10,\"highWatermark\":40,\"logEndOffset\":42,\"sizeBytes\":8192,"
-                                + "\"lastStableOffset\":null}");
+                                + "\"lastStableOffset\":null,\"usage\":null}");
         assertThat(orders.at("/partitions/1").toString())
                 .isEqualTo(
                         "{\"partition\":1,\"leader\":null,\"leaderEpoch\":null,\"replicas\":[2,1],\"inSync\":[],\"offline\":[2],"
                                 + "\"logStartOffset\":null,\"highWatermark\":null,\"logEndOffset\":null,\"sizeBytes\":null,"
-                                + "\"lastStableOffset\":null}");
+                                + "\"lastStableOffset\":null,\"usage\":null}");
     }
 
     @Test

@@ -10,11 +10,13 @@ import barnabas.access.Authorizer;
 import barnabas.access.CertificateNames;
 import barnabas.access.KnownUsers;
 import barnabas.access.Users;
+import barnabas.balance.UsageReport;
 import barnabas.broker.ClusterView;
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.RunningCoordinators;
@@ -71,6 +73,9 @@ public final class TestNode implements AutoCloseable {
     public final Meters meters = new Meters();
     public final FakeShareLeaders shareLeaders = new FakeShareLeaders();
     public final FakePlans plans = new FakePlans();
+    /** What the brokers report of their usage. The others are silent. */
+    final Map<BrokerId, UsageReport> usage = new ConcurrentHashMap<>();
+
     volatile boolean serving = true;
     volatile @Nullable String waitsFor;
     volatile Transfers transfers = (moves, timeout) -> {
@@ -119,6 +124,7 @@ public final class TestNode implements AutoCloseable {
                         List::of,
                         (moves, timeout) -> transfers.transfer(moves, timeout),
                         plans,
+                        new RecentUsage(metadata, this::report, late -> {}, Runnable::run),
                         new ProduceGate(),
                         meters,
                         new FlushCounters(),
@@ -131,6 +137,13 @@ public final class TestNode implements AutoCloseable {
         subjects.forEach(subject -> subject.responders()
                 .forEach(
                         (name, behavior) -> responds(SELF, name, system.systemActorOf(behavior, name, Props.empty()))));
+    }
+
+    private CompletionStage<UsageReport> report(BrokerId broker) {
+        UsageReport report = usage.get(broker);
+        return report == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("silent"))
+                : CompletableFuture.completedFuture(report);
     }
 
     private final class Status implements ManagementSubjects.Status {

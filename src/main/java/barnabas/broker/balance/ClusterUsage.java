@@ -7,6 +7,7 @@ import barnabas.broker.LinkCalls;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.TopicIdPartition;
+import barnabas.replication.NoResponseException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,13 +39,11 @@ public final class ClusterUsage implements UsageReports {
         return Answers.of(cluster.online(), this::ask).thenApply(Answers::received);
     }
 
-    /**
-     * The report of one broker. The stage fails if a page does not arrive in time. Null if the broker cannot be asked,
-     * because the cluster's feature level is too low.
-     */
-    public @Nullable CompletionStage<UsageReport> ask(BrokerId broker) {
+    /** The report of one broker. The stage fails if a page does not arrive in time. */
+    CompletionStage<UsageReport> ask(BrokerId broker) {
         if (!broker.equals(cluster.self()) && cluster.image().featureLevel() < FeatureLevel.BALANCING) {
-            return null;
+            return CompletableFuture.failedFuture(
+                    new NoResponseException("the cluster has not reached feature level " + FeatureLevel.BALANCING));
         }
         long deadlineMs = clockMs.getAsLong() + WITHIN.toMillis();
         Map<TopicIdPartition, UsageReport.Led> partitions = new HashMap<>();

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the requests for this broker's usage (rule W2). It keeps nothing between two pages. Thread-safe. */
 public final class UsageResponder {
-    private static final Duration DISK_WITHIN = Duration.ofSeconds(1);
+    /** Less than a page of the console waits, so that the partitions of a broker whose disk hangs are still shown. */
+    private static final Duration DISK_WITHIN = Duration.ofMillis(500);
 
     /** Further requests are refused. Each broker of the largest cluster can have one. */
     private static final int WAITING_MAX = 1024;

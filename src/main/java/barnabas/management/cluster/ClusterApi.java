@@ -1,5 +1,6 @@
 package barnabas.management.cluster;
 
+import static akka.http.javadsl.server.Directives.onSuccess;
 import static akka.http.javadsl.server.PathMatchers.integerSegment;
 import static barnabas.management.http.Endpoint.api;
 import static barnabas.management.http.Endpoint.get;
@@ -14,6 +15,7 @@ import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
+import barnabas.broker.balance.RecentUsage;
 import barnabas.controller.ControllerApi;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Parameters;
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** The state of the cluster and its brokers, the voters of its metadata, and this broker's log levels and warnings. */
 public final class ClusterApi implements Subject {
 
+    private final ClusterView cluster;
+    private final RecentUsage usage;
     private final ClusterHealth health;
     private final VotersRoute voters;
     private final Supplier<List<String>> securityWarnings;
@@ -41,10 +45,13 @@ public final class ClusterApi implements Subject {
      */
     public ClusterApi(
             ClusterView cluster,
+            RecentUsage usage,
             Supplier<@Nullable ControllerApi> controller,
             Supplier<List<BrokerId>> voters,
             Supplier<@Nullable String> waitsFor,
             Supplier<List<String>> securityWarnings) {
+        this.cluster = cluster;
+        this.usage = usage;
         this.health = new ClusterHealth(cluster, waitsFor);
         this.voters = new VotersRoute(cluster, controller, voters);
         this.securityWarnings = securityWarnings;
@@ -55,7 +62,7 @@ public final class ClusterApi implements Subject {
         LogLevels levels = new LogLevels();
         return List.of(
                 get(api("cluster"), requiresOnCluster(DESCRIBE, request -> respond(health.cluster()))),
-                get(api("brokers"), requiresOnCluster(DESCRIBE, request -> respond(health.brokers()))),
+                get(api("brokers"), requiresOnCluster(DESCRIBE, request -> brokers())),
                 get(
                         api("brokers").slash(integerSegment()),
                         id -> requiresOnCluster(DESCRIBE, request -> broker(Parameters.of(request), id))),
@@ -69,12 +76,19 @@ public final class ClusterApi implements Subject {
                 post(api("log-levels"), requiresOnCluster(ALTER_CONFIGS, levels::change)));
     }
 
-    private Route broker(Map<String, String> parameters, int id) {
-        ClusterViews.BrokerDetail broker = health.broker(
-                new BrokerId(id), RequestLimits.pageSize(parameters), parameters.getOrDefault("after", ""));
-        if (broker == null) {
-            throw new Refusal(StatusCodes.NOT_FOUND, "There is no broker " + id + ".");
-        }
-        return respond(broker);
+    private Route brokers() {
+        return onSuccess(usage.of(cluster.registered()), reports -> respond(health.brokers(reports)));
+    }
+
+    private Route broker(Map<String, String> parameters, int number) {
+        BrokerId id = new BrokerId(number);
+        int limit = RequestLimits.pageSize(parameters);
+        return onSuccess(usage.of(cluster.registered().contains(id) ? List.of(id) : List.of()), reports -> {
+            ClusterViews.BrokerDetail broker = health.broker(id, limit, parameters.getOrDefault("after", ""), reports);
+            if (broker == null) {
+                throw new Refusal(StatusCodes.NOT_FOUND, "There is no broker " + id + ".");
+            }
+            return respond(broker);
+        });
     }
 }

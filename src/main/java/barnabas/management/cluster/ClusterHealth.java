@@ -4,6 +4,7 @@ import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
+import barnabas.broker.balance.RecentUsage.Reports;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
@@ -45,7 +46,7 @@ final class ClusterHealth {
         this.waitsFor = waitsFor;
     }
 
-    ClusterViews.Brokers brokers() {
+    ClusterViews.Brokers brokers(Reports reports) {
         MetadataImage image = cluster.image();
         List<ClusterViews.Broker> brokers = image.brokers().values().stream()
                 .map(broker -> new ClusterViews.Broker(
@@ -53,10 +54,11 @@ final class ClusterHealth {
                         broker.host(),
                         broker.port(),
                         broker.rack(),
-                        cluster.leaders().isAlive(broker.id())))
+                        cluster.leaders().isAlive(broker.id()),
+                        ClusterViews.Disk.of(reports.disk(broker.id()))))
                 .sorted(Comparator.comparingInt(ClusterViews.Broker::id))
                 .toList();
-        return new ClusterViews.Brokers(image.clusterId(), controller(), brokers);
+        return new ClusterViews.Brokers(image.clusterId(), controller(), brokers, reports.silent());
     }
 
     ClusterViews.Cluster cluster() {
@@ -121,7 +123,7 @@ final class ClusterHealth {
      * A broker and the first {@code limit} of its replicas behind {@code after}, in order of topic and partition.
      * {@code after} has the form {@code orders-3}. Null if the broker does not exist.
      */
-    ClusterViews.@Nullable BrokerDetail broker(BrokerId id, int limit, String after) {
+    ClusterViews.@Nullable BrokerDetail broker(BrokerId id, int limit, String after, Reports reports) {
         MetadataImage image = cluster.image();
         BrokerImage broker = image.brokers().get(id);
         if (broker == null) {
@@ -154,7 +156,9 @@ final class ClusterHealth {
                 controller != null && controller == id.value(),
                 listeners,
                 page,
-                last == null ? null : last.topic() + "-" + last.partition());
+                last == null ? null : last.topic() + "-" + last.partition(),
+                ClusterViews.Disk.of(reports.disk(id)),
+                reports.silent());
     }
 
     /** The last partition of the previous page. */

@@ -1,5 +1,6 @@
 package barnabas.management.cluster;
 
+import barnabas.balance.Usage;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,35 @@ final class ClusterViews {
     /** What makes this broker less safe than it could be, one sentence each. */
     record Security(List<String> warnings) {}
 
-    /** {@code clusterId} is null until the cluster has been created, {@code controller} while none is known. */
-    record Brokers(@Nullable String clusterId, @Nullable Integer controller, List<Broker> brokers) {}
+    /**
+     * {@code clusterId} is null until the cluster has been created, {@code controller} while none is known.
+     * {@code silent} lists the brokers that have not reported their usage. It is null below feature level 3, which has
+     * none.
+     */
+    record Brokers(
+            @Nullable String clusterId,
+            @Nullable Integer controller,
+            List<Broker> brokers,
+            @Nullable List<Integer> silent) {}
 
     /**
      * {@code host} and {@code port} are the address for Kafka clients. {@code alive} says whether the broker that
-     * answers is in contact with this one.
+     * answers is in contact with this one. {@code disk} is null if this one has not reported it.
      */
-    record Broker(int id, String host, int port, @Nullable String rack, boolean alive) {}
+    record Broker(int id, String host, int port, @Nullable String rack, boolean alive, @Nullable Disk disk) {}
+
+    /** The file system of a data directory, as {@code df} shows it, and what the broker's replicas take of it. */
+    record Disk(long sizeBytes, long usedBytes, int usedPercent, long replicaBytes) {
+        static @Nullable Disk of(Usage.@Nullable Disk disk) {
+            return disk == null
+                    ? null
+                    : new Disk(
+                            disk.sizeBytes(),
+                            disk.usedBytes(),
+                            (int) Math.ceil(100.0 * disk.usedBytes() / disk.sizeBytes()),
+                            disk.replicaBytes());
+        }
+    }
 
     /**
      * The state of the cluster. {@code underReplicated} and {@code leaderless} are numbers of partitions, and
@@ -55,13 +77,16 @@ final class ClusterViews {
 
     /**
      * {@code listeners} contains the additional listeners by name, as host:port. The next page begins after {@code next}.
+     * {@code silent} is as in {@link Brokers}, for this broker only.
      */
     record BrokerDetail(
             BrokerState load,
             boolean controller,
             Map<String, String> listeners,
             List<Hosted> partitions,
-            @Nullable String next) {}
+            @Nullable String next,
+            @Nullable Disk disk,
+            @Nullable List<Integer> silent) {}
 
     /** A replica on the broker. {@code role} is "leader", "in-sync", "behind" or "offline". */
     record Hosted(String topic, int partition, String role, @Nullable Integer leader) {}

@@ -33,6 +33,7 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                 "kind", String.join(",", EventSummaries.FAILOVER_KINDS),
                 "since", Long.toString(from),
                 "limit", Integer.toString(TIMELINE_EVENTS)));
+        CompletionStage<Api.Answer> disks = api.get(Api.uri(List.of("brokers"), Map.of()));
         return api.get(Api.uri(List.of("cluster"), Map.of()))
                 .thenCombine(failovers, AnswerAndEvents::new)
                 .thenCompose(both -> {
@@ -50,8 +51,23 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                     model.put("timeline", Timeline.of(both.events(), brokers(cluster), from, now));
                     model.put("rows", rows.subList(0, Math.min(OVERVIEW_ROWS, rows.size())));
                     model.put("kinds", String.join(",", EventSummaries.FAILOVER_KINDS));
-                    return pages.page("overview", model);
+                    return disks.thenCompose(brokers -> {
+                        model.put("disks", disks(brokers.body()));
+                        model.put("silent", brokers.body().get("silent"));
+                        return pages.page("overview", model);
+                    });
                 });
+    }
+
+    /** The disks that the brokers have reported, by the brokers' ids. */
+    private static Map<String, Object> disks(Map<String, Object> brokers) {
+        Map<String, Object> disks = new HashMap<>();
+        for (Object each : (List<?>) brokers.getOrDefault("brokers", List.of())) {
+            if (each instanceof Map<?, ?> broker && broker.get("disk") != null) {
+                disks.put(String.valueOf(broker.get("id")), broker.get("disk"));
+            }
+        }
+        return disks;
     }
 
     /** An answer, and the events that the page shows beside it. */

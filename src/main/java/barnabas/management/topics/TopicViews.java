@@ -1,5 +1,6 @@
 package barnabas.management.topics;
 
+import barnabas.balance.UsageReport;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,18 +10,47 @@ final class TopicViews {
 
     private TopicViews() {}
 
-    /** The next page begins after {@code next}, which is null on the last page. */
-    record Topics(List<TopicStanding> topics, @Nullable String next) {}
+    /**
+     * The next page begins after {@code next}, which is null on the last page. {@code silent} lists the brokers with
+     * replicas of these topics that have not reported their usage. It is null below feature level 3, which has none.
+     */
+    record Topics(List<TopicStanding> topics, @Nullable String next, @Nullable List<Integer> silent) {}
 
     /** {@code underReplicated} and {@code leaderless} are numbers of partitions. */
     record TopicStanding(
-            String name, String id, int partitions, int replicationFactor, int underReplicated, int leaderless) {}
+            String name,
+            String id,
+            int partitions,
+            int replicationFactor,
+            int underReplicated,
+            int leaderless,
+            @Nullable TopicUsage usage) {}
+
+    /**
+     * What the leaders have reported, summed over so many {@code partitions}. Where none has reported, there is null
+     * instead. {@code records} counts offsets, and {@code sizeBytes} one replica of each partition.
+     */
+    record TopicUsage(int partitions, long records, long sizeBytes, long bytesInPerSecond, long bytesOutPerSecond) {
+        static TopicUsage of(UsageReport.Led led) {
+            return new TopicUsage(1, led.records(), led.bytes(), led.bytesInPerSecond(), led.bytesOutPerSecond());
+        }
+
+        TopicUsage plus(TopicUsage other) {
+            return new TopicUsage(
+                    partitions + other.partitions,
+                    records + other.records,
+                    sizeBytes + other.sizeBytes,
+                    bytesInPerSecond + other.bytesInPerSecond,
+                    bytesOutPerSecond + other.bytesOutPerSecond);
+        }
+    }
 
     record TopicSummary(String name, String id, int partitions, int replicationFactor) {}
 
     /**
      * {@code configs} contains only the settings that were made for the topic. It is empty if {@code configsHidden},
-     * because the visitor may not see them. {@code next} is as in {@link Topics}.
+     * because the visitor may not see them. {@code next} and {@code silent} are as in {@link Topics}.
+     * {@code usage} is that of the whole topic, not of the page.
      */
     record Topic(
             String name,
@@ -28,9 +58,11 @@ final class TopicViews {
             Map<String, String> configs,
             boolean configsHidden,
             List<Partition> partitions,
-            @Nullable Integer next) {
+            @Nullable Integer next,
+            @Nullable TopicUsage usage,
+            @Nullable List<Integer> silent) {
         Topic withoutConfigs() {
-            return new Topic(name, id, Map.of(), true, partitions, next);
+            return new Topic(name, id, Map.of(), true, partitions, next, usage, silent);
         }
     }
 
@@ -41,7 +73,7 @@ final class TopicViews {
      *
      * <p>The offsets and {@code sizeBytes} are those of the replica on the broker that answers. They are null if it has
      * none. If it is a follower, they can be behind the leader's. {@code lastStableOffset} is null unless it is below
-     * the high watermark, because a transaction is open.
+     * the high watermark, because a transaction is open. {@code usage} comes from the leader, wherever it is.
      */
     record Partition(
             int partition,
@@ -54,7 +86,8 @@ final class TopicViews {
             @Nullable Long highWatermark,
             @Nullable Long logEndOffset,
             @Nullable Long sizeBytes,
-            @Nullable Long lastStableOffset) {}
+            @Nullable Long lastStableOffset,
+            @Nullable TopicUsage usage) {}
 
     /** The partition's new leader. */
     record Moved(int leader) {}

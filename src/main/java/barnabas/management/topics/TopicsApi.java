@@ -1,6 +1,7 @@
 package barnabas.management.topics;
 
 import static akka.http.javadsl.server.Directives.completeWithFuture;
+import static akka.http.javadsl.server.Directives.onSuccess;
 import static barnabas.management.http.Endpoint.PARTITION_PATH;
 import static barnabas.management.http.Endpoint.TOPIC_PATH;
 import static barnabas.management.http.Endpoint.api;
@@ -21,7 +22,9 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
+import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
 import barnabas.controller.ControllerApi;
 import barnabas.management.http.Endpoint;
@@ -30,6 +33,8 @@ import barnabas.management.http.Refusal;
 import barnabas.management.http.RequestLimits;
 import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -39,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 public final class TopicsApi implements Subject {
 
     private final TopicsReader reader;
+    private final MetadataCache metadata;
+    private final RecentUsage usage;
     private final TopicChanges changes;
     private final LeaderRoute leader;
 
@@ -46,9 +53,12 @@ public final class TopicsApi implements Subject {
     public TopicsApi(
             ClusterView cluster,
             ReplicaDirectory replicas,
+            RecentUsage usage,
             Supplier<@Nullable ControllerApi> controller,
             Transfers transfers) {
         this.reader = new TopicsReader(cluster, replicas);
+        this.metadata = cluster.metadata();
+        this.usage = usage;
         this.changes = new TopicChanges(cluster.metadata(), controller);
         this.leader = new LeaderRoute(cluster.metadata(), transfers);
     }
@@ -76,23 +86,27 @@ public final class TopicsApi implements Subject {
         Map<String, String> parameters = Parameters.of(request);
         String part = parameters.getOrDefault("contains", "");
         Visitor visitor = Visitor.of(request);
-        return respond(reader.topics(
+        TopicsReader.Page page = reader.page(
                 RequestLimits.pageSize(parameters),
                 parameters.getOrDefault("after", ""),
-                name -> name.contains(part) && visitor.mayDescribe(TOPIC, name)));
+                name -> name.contains(part) && visitor.mayDescribe(TOPIC, name));
+        return onSuccess(
+                usage.of(TopicsReader.brokers(page.topics())), reports -> respond(reader.topics(page, reports)));
     }
 
     private Route describe(HttpRequest request, String name) {
         Map<String, String> parameters = Parameters.of(request);
         int limit = RequestLimits.pageSize(parameters);
-        TopicViews.Topic topic =
-                reader.topic(name, limit, (int) Parameters.number(parameters, "after", 0, Integer.MAX_VALUE, -1));
+        int after = (int) Parameters.number(parameters, "after", 0, Integer.MAX_VALUE, -1);
+        MetadataImage image = metadata.image();
+        TopicImage topic = image.topic(name);
         if (topic == null) {
             throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
         }
-        return respond(
-                Visitor.of(request).permissions().mayKnowOf(DESCRIBE_CONFIGS, TOPIC, name)
-                        ? topic
-                        : topic.withoutConfigs());
+        boolean showsConfigs = Visitor.of(request).permissions().mayKnowOf(DESCRIBE_CONFIGS, TOPIC, name);
+        return onSuccess(usage.of(TopicsReader.brokers(List.of(topic))), reports -> {
+            TopicViews.Topic view = reader.topic(image, topic, limit, after, reports);
+            return respond(showsConfigs ? view : view.withoutConfigs());
+        });
     }
 }

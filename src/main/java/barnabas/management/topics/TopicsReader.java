@@ -5,6 +5,7 @@ import barnabas.broker.Leaders.Leader;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.broker.balance.RecentUsage.Reports;
 import barnabas.config.TopicConfigs;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
@@ -14,9 +15,12 @@ import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
 
-    /**
-     * The first {@code limit} wanted topics after the name {@code after}, in order of their names.
-     */
-    TopicViews.Topics topics(int limit, String after, Predicate<String> wanted) {
+    /** Some topics of an image. The next page begins after {@code next}. */
+    record Page(MetadataImage image, List<TopicImage> topics, @Nullable String next) {}
+
+    /** The first {@code limit} wanted topics after the name {@code after}, in order of their names. */
+    Page page(int limit, String after, Predicate<String> wanted) {
         MetadataImage image = cluster.image();
         Map<String, TopicImage> topics = image.topics();
         // Holds the smallest names so far, and one more that shows whether there is a next page.
@@ -46,16 +51,37 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
         sorted.sort(Comparator.naturalOrder());
         boolean more = sorted.size() > limit;
         List<String> page = more ? sorted.subList(0, limit) : sorted;
-        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
-        return new TopicViews.Topics(
-                page.stream()
-                        .map(topics::get)
-                        .map(topic -> summary(statuses, topic))
-                        .toList(),
-                more ? page.get(limit - 1) : null);
+        return new Page(image, page.stream().map(topics::get).toList(), more ? page.get(limit - 1) : null);
     }
 
-    private static TopicViews.TopicStanding summary(PartitionStatuses statuses, TopicImage topic) {
+    /** The brokers that may lead partitions of these topics. */
+    static Set<BrokerId> brokers(List<TopicImage> topics) {
+        Set<BrokerId> brokers = new HashSet<>();
+        topics.forEach(topic -> topic.partitions().forEach(partition -> brokers.addAll(partition.replicas())));
+        return brokers;
+    }
+
+    TopicViews.Topics topics(Page page, Reports reports) {
+        PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), page.image());
+        return new TopicViews.Topics(
+                page.topics().stream()
+                        .map(topic -> summary(statuses, topic, reports))
+                        .toList(),
+                page.next(),
+                reports.silent());
+    }
+
+    private static TopicViews.@Nullable TopicUsage usage(
+            TopicImage topic, List<PartitionImage> partitions, Reports reports) {
+        return partitions.stream()
+                .map(partition -> reports.led(topic, partition))
+                .filter(Objects::nonNull)
+                .map(TopicViews.TopicUsage::of)
+                .reduce(TopicViews.TopicUsage::plus)
+                .orElse(null);
+    }
+
+    private static TopicViews.TopicStanding summary(PartitionStatuses statuses, TopicImage topic, Reports reports) {
         int underReplicated = 0;
         int leaderless = 0;
         for (PartitionImage partition : topic.partitions()) {
@@ -69,21 +95,17 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 topic.partitions().size(),
                 topic.partitions().get(0).target().size(),
                 underReplicated,
-                leaderless);
+                leaderless,
+                usage(topic, topic.partitions(), reports));
     }
 
-    /** The first {@code limit} partitions after {@code after}. Null if the topic does not exist. */
-    TopicViews.@Nullable Topic topic(String name, int limit, int after) {
-        MetadataImage image = cluster.image();
-        TopicImage topic = image.topic(name);
-        if (topic == null) {
-            return null;
-        }
+    /** The first {@code limit} partitions after {@code after}. */
+    TopicViews.Topic topic(MetadataImage image, TopicImage topic, int limit, int after, Reports reports) {
         PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
         List<TopicViews.Partition> partitions = topic.partitions().stream()
                 .filter(partition -> partition.partition() > after)
                 .limit(limit + 1L)
-                .map(partition -> partition(statuses, topic, partition))
+                .map(partition -> partition(statuses, topic, partition, reports))
                 .toList();
         boolean more = partitions.size() > limit;
         List<TopicViews.Partition> page = more ? partitions.subList(0, limit) : partitions;
@@ -93,10 +115,13 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 TopicConfigs.normalized(topic.configs()),
                 false,
                 page,
-                more ? page.get(limit - 1).partition() : null);
+                more ? page.get(limit - 1).partition() : null,
+                usage(topic, topic.partitions(), reports),
+                reports.silent());
     }
 
-    private TopicViews.Partition partition(PartitionStatuses statuses, TopicImage topic, PartitionImage partition) {
+    private TopicViews.Partition partition(
+            PartitionStatuses statuses, TopicImage topic, PartitionImage partition, Reports reports) {
         PartitionStatus status = statuses.of(topic, partition);
         Leader leader = status.leader();
         Replica replica = replicas.find(new PartitionId(topic.name(), partition.partition(), topic.id()));
@@ -114,6 +139,7 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 replica == null ? null : replica.sizeBytes(),
                 snapshot == null || snapshot.lastStableOffset() >= snapshot.latestOffset()
                         ? null
-                        : snapshot.lastStableOffset());
+                        : snapshot.lastStableOffset(),
+                usage(topic, List.of(partition), reports));
     }
 }
