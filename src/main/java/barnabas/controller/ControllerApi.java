@@ -83,4 +83,9 @@ public interface ControllerApi {
 
     /** Lets the balancer move the replicas of a topic that an operator has placed (rule W3). It needs the same level. */
     CompletionStage<Outcome> releasePlacements(String topic, Duration timeout);
+
+    /**
+     * Makes the cluster forget a broker, see {@link barnabas.metadata.BrokerRemoval}. It needs the same level.
+     */
+    CompletionStage<Outcome> removeBroker(BrokerId broker, Duration timeout);
 }

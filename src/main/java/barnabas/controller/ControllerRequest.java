@@ -32,7 +32,8 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = ControllerRequest.RaiseFeatureLevel.class, name = "raise-feature-level"),
     @JsonSubTypes.Type(value = ControllerRequest.ChangeAccess.class, name = "change-access"),
     @JsonSubTypes.Type(value = ControllerRequest.MoveReplicas.class, name = "move-replicas"),
-    @JsonSubTypes.Type(value = ControllerRequest.ReleasePlacements.class, name = "release-placements")
+    @JsonSubTypes.Type(value = ControllerRequest.ReleasePlacements.class, name = "release-placements"),
+    @JsonSubTypes.Type(value = ControllerRequest.RemoveBroker.class, name = "remove-broker")
 })
 public sealed interface ControllerRequest {
     /**
@@ -127,4 +128,7 @@ public sealed interface ControllerRequest {
             return true;
         }
     }
+
+    /** Makes the cluster forget a broker (rule W10). */
+    record RemoveBroker(BrokerId broker) implements ControllerRequest {}
 }

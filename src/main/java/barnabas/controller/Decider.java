@@ -3,6 +3,7 @@ package barnabas.controller;
 import barnabas.config.BalanceMode;
 import barnabas.metadata.AccessUpdates;
 import barnabas.metadata.BalancerMoves;
+import barnabas.metadata.BrokerRemoval;
 import barnabas.metadata.ClusterChanges;
 import barnabas.metadata.ConfigUpdates;
 import barnabas.metadata.Decision;
@@ -104,6 +105,11 @@ final class Decider {
         }
         if (request instanceof ControllerRequest.ReleasePlacements release) {
             return mapAnswer(BalancerMoves.release(image, release.topic()), Decider::singleOutcome);
+        }
+        if (request instanceof ControllerRequest.RemoveBroker remove) {
+            return mapAnswer(
+                    BrokerRemoval.decide(image, initialVoters, remove.broker(), placement.alive(), features::isMember),
+                    Decider::singleOutcome);
         }
         throw new IllegalArgumentException(
                 "unknown request=" + request.getClass().getName());

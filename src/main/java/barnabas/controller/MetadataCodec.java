@@ -60,6 +60,7 @@ public final class MetadataCodec {
     static final Map<String, Class<? extends MetadataRecord>> TYPES = Map.ofEntries(
             Map.entry("cluster-formed", ClusterFormed.class),
             Map.entry("broker-registered", BrokerRegistered.class),
+            Map.entry("broker-removed", MetadataRecord.BrokerRemoved.class),
             Map.entry("topic-created", TopicCreated.class),
             Map.entry("partitions-added", PartitionsAdded.class),
             Map.entry("partition-reassigned", PartitionReassigned.class),

@@ -100,6 +100,8 @@ final class MetadataEvents {
             return Event.of(EventKind.BROKER_REGISTERED, nowMs, cause)
                     .with("registered", registered.id())
                     .with("address", registered.host() + ":" + registered.port());
+        } else if (record instanceof MetadataRecord.BrokerRemoved removed) {
+            return Event.of(EventKind.BROKER_REMOVED, nowMs, cause).with("removed", removed.id());
         } else if (record instanceof MetadataRecord.FeatureLevelRaised raised
                 && !before.brokers().isEmpty()) {
             return Event.of(EventKind.FEATURE_LEVEL_RAISED, nowMs, cause)
@@ -173,6 +175,8 @@ final class MetadataEvents {
             return "the reassignment is complete";
         } else if (request instanceof ControllerRequest.AlterReassignments) {
             return "requested by a client (AlterPartitionReassignments)";
+        } else if (request instanceof ControllerRequest.RemoveBroker) {
+            return "requested by a client (UnregisterBroker)";
         } else if (request instanceof ControllerRequest.ChangeConfigs) {
             return "requested by a client (AlterConfigs)";
         } else if (request instanceof ControllerRequest.CreateTopics create
@@ -200,7 +204,7 @@ final class MetadataEvents {
             }
         } else if (answer instanceof ControllerAnswer.Outcomes outcomes) {
             outcomes.outcomes().stream()
-                    .filter(outcome -> !outcome.succeeded() && !isOutdatedPlan(request, outcome))
+                    .filter(outcome -> !outcome.succeeded() && !isRoutine(request, outcome))
                     .forEach(outcome -> events.add(refusal(request, outcome, nowMs)));
         } else if (answer instanceof ControllerAnswer.Refused refused) {
             events.add(refusal(request, refused.outcome(), nowMs));
@@ -208,9 +212,11 @@ final class MetadataEvents {
         return events;
     }
 
-    /** The balancer plans anew, and nobody needs to know. */
-    private static boolean isOutdatedPlan(ControllerRequest request, Outcome outcome) {
-        return request instanceof ControllerRequest.MoveReplicas && outcome.error() == Errors.INVALID_UPDATE_VERSION;
+    /** The balancer plans anew, and {@code cluster remove} asks again. Nobody else needs to know. */
+    private static boolean isRoutine(ControllerRequest request, Outcome outcome) {
+        return (request instanceof ControllerRequest.MoveReplicas && outcome.error() == Errors.INVALID_UPDATE_VERSION)
+                || (request instanceof ControllerRequest.RemoveBroker
+                        && outcome.error() == Errors.OPERATION_NOT_ATTEMPTED);
     }
 
     private static Event refusal(ControllerRequest request, Outcome outcome, long nowMs) {

@@ -76,6 +76,8 @@ public enum EventKind {
     BALANCE_PLANNED,
     METADATA_VOTERS_CHANGED,
     BROKER_REGISTERED,
+    /** The cluster has forgotten a broker (rule W10). */
+    BROKER_REMOVED,
     /** Brokers may use the features of a newer version, and older versions can no longer join. */
     FEATURE_LEVEL_RAISED,
     /** A user was created or deleted, or has another password. */

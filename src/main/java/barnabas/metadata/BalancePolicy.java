@@ -5,11 +5,13 @@ import barnabas.config.BalanceRows;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What operators have set for the balancer in the cluster's metadata (rules W1, W9, W14).
@@ -20,7 +22,7 @@ import java.util.stream.Collectors;
  */
 public record BalancePolicy(BalanceMode mode, Set<BrokerId> draining, Set<BrokerId> noLeaders, long bytesPerSecond) {
     /** The names of the settings that list brokers. */
-    public static final List<String> BROKER_LISTS =
+    static final List<String> BROKER_LISTS =
             List.of(BalanceRows.DRAINING.requiredBrokerName(), BalanceRows.NO_LEADERS.requiredBrokerName());
 
     public BalancePolicy {
@@ -43,6 +45,18 @@ public record BalancePolicy(BalanceMode mode, Set<BrokerId> draining, Set<Broker
         return numbers.stream()
                 .map(number -> new BrokerId(Integer.parseInt(number)))
                 .collect(Collectors.toSet());
+    }
+
+    /** The changes of the cluster's settings that take a broker out of the lists. Null removes an empty list. */
+    static Map<String, @Nullable String> listsWithout(Map<String, String> clusterConfigs, BrokerId broker) {
+        Map<String, @Nullable String> changes = new HashMap<>();
+        for (String list : BROKER_LISTS) {
+            List<String> numbers = ConfigUpdates.split(clusterConfigs.getOrDefault(list, ""));
+            if (numbers.removeIf(broker.toString()::equals)) {
+                changes.put(list, numbers.isEmpty() ? null : String.join(",", numbers));
+            }
+        }
+        return changes;
     }
 
     /** The registered brokers that may be given replicas, in the order of their ids. */

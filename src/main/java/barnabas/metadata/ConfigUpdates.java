@@ -293,7 +293,7 @@ public final class ConfigUpdates {
         return byDefault == null ? new ArrayList<>() : split(byDefault);
     }
 
-    private static List<String> split(String value) {
+    static List<String> split(String value) {
         List<String> elements = new ArrayList<>(Arrays.asList(value.split(",")));
         elements.replaceAll(String::trim);
         elements.removeIf(String::isEmpty);

@@ -8,4 +8,9 @@ import java.util.OptionalInt;
 public interface FeatureSupport {
     /** The highest feature level that a broker supports. Empty while the broker is offline. */
     OptionalInt highestLevel(BrokerId broker);
+
+    /** Whether a broker is a member of the Akka cluster, even one that cannot be reached. */
+    default boolean isMember(BrokerId broker) {
+        return highestLevel(broker).isPresent();
+    }
 }

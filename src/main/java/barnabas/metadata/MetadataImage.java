@@ -214,6 +214,9 @@ public final class MetadataImage {
         if (record instanceof MetadataRecord.BrokerRegistered r) {
             return withBroker(r.image());
         }
+        if (record instanceof MetadataRecord.BrokerRemoved removed) {
+            return withoutBroker(removed.id());
+        }
         if (record instanceof MetadataRecord.TopicCreated created) {
             TopicImage topic = new TopicImage(created.id(), created.name(), created.partitions(), created.configs());
             return withTopic(topic, index.plus(topic, topic.partitions()));
@@ -317,6 +320,14 @@ public final class MetadataImage {
 
     private MetadataImage withBroker(BrokerImage broker) {
         return with(draft -> draft.brokers = brokers.plus(broker.id(), broker));
+    }
+
+    private MetadataImage withoutBroker(BrokerId broker) {
+        return with(draft -> {
+            draft.brokers = brokers.minus(broker);
+            draft.brokerConfigs = brokerConfigs.minus(broker);
+            draft.clusterConfigs = merged(clusterConfigs, BalancePolicy.listsWithout(clusterConfigs, broker));
+        });
     }
 
     private MetadataImage withTopic(TopicImage topic, ReplicaIndex changed) {

@@ -57,6 +57,9 @@ public sealed interface MetadataRecord {
         }
     }
 
+    /** The cluster has forgotten a broker, with its settings and its places in the balancer's lists (rule W10). */
+    record BrokerRemoved(BrokerId id) implements MetadataRecord {}
+
     /** A topic was created with all its partitions. */
     record TopicCreated(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs)
             implements MetadataRecord {}

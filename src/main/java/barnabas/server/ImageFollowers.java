@@ -38,6 +38,7 @@ record ImageFollowers(
         FeatureLevelRecorder featureLevel,
         RunTimeSettings runTimeSettings,
         OfflineDeletions offline,
+        RegisteredBrokers registered,
         ReplicationLinks links)
         implements MetadataReplayer.Listener {
     @Override
@@ -71,6 +72,7 @@ record ImageFollowers(
             }
         }
         deleted.forEach(links::topicDeleted);
+        registered.onImage(image);
         controller.tell(new Controller.Applied(image, reached));
         coordinatorStarts.tell(new CoordinatorStarts.ImageChanged(image));
     }

@@ -46,4 +46,15 @@ record MemberFeatures(Cluster cluster) implements FeatureSupport {
         }
         return lowest;
     }
+
+    @Override
+    public boolean isMember(BrokerId broker) {
+        for (Member member : cluster.state().getMembers()) {
+            if (BrokerRoles.broker(member).equals(Optional.of(broker))
+                    && ClusterFormationActor.ADMITTED_STATUSES.contains(member.status())) {
+                return true;
+            }
+        }
+        return false;
+    }
 }

@@ -17,7 +17,9 @@ import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -33,6 +35,9 @@ final class MembershipBridge {
 
     private record Membership(ClusterDomainEvent event) implements Command {}
 
+    /** The brokers that the cluster's metadata contain now. */
+    record Registered(Set<BrokerId> brokers) implements Command {}
+
     private record Written(@Nullable Throwable failure) implements Command {}
 
     private final ActorContext<Command> context;
@@ -44,6 +49,9 @@ final class MembershipBridge {
     private final Map<BrokerId, Address> peers = new TreeMap<>();
     private boolean writing;
     private boolean changed;
+
+    /** Null until this broker's metadata are up to date. */
+    private @Nullable Set<BrokerId> registered;
 
     private MembershipBridge(
             ActorContext<Command> context,
@@ -76,6 +84,7 @@ final class MembershipBridge {
         return Behaviors.receive(Command.class)
                 .onMessage(Membership.class, this::onMembership)
                 .onMessage(Written.class, this::onWritten)
+                .onMessage(Registered.class, this::onRegistered)
                 .build();
     }
 
@@ -92,6 +101,9 @@ final class MembershipBridge {
                 || event instanceof ClusterEvent.MemberRemoved) {
             Member member = ((ClusterEvent.MemberEvent) event).member();
             suspect(member, member.status().toString());
+            if (event instanceof ClusterEvent.MemberRemoved) {
+                forgetRemoved(Set.of(member));
+            }
         } else if (event instanceof ClusterEvent.MemberJoined
                 || event instanceof ClusterEvent.MemberWeaklyUp
                 || event instanceof ClusterEvent.MemberUp) {
@@ -124,6 +136,35 @@ final class MembershipBridge {
         // The link resolves the name when it connects. Here that would block an actor's thread.
         links.setPeerAddress(broker, InetSocketAddress.createUnresolved(place.host(), place.replicationPort()));
         return true;
+    }
+
+    private Behavior<Command> onRegistered(Registered now) {
+        registered = now.brokers();
+        forgetRemoved(Set.of());
+        return Behaviors.same();
+    }
+
+    /**
+     * Forgets the brokers that are neither registered nor members (rule W10). A new broker is a member BEFORE it
+     * registers.
+     *
+     * @param gone members that Akka has removed. Its state may still have them
+     */
+    private void forgetRemoved(Set<Member> gone) {
+        if (registered == null) {
+            return;
+        }
+        Set<BrokerId> removed = new HashSet<>(peers.keySet());
+        removed.removeAll(registered);
+        for (Member member : Cluster.get(context.getSystem()).state().getMembers()) {
+            if (!gone.contains(member)) {
+                BrokerRoles.broker(member).ifPresent(removed::remove);
+            }
+        }
+        removed.forEach(links::forget);
+        if (peers.keySet().removeAll(removed)) {
+            storePeers();
+        }
     }
 
     /** One write at a time. Changes that arrive meanwhile are written afterwards. */

@@ -66,6 +66,7 @@ import barnabas.server.config.NodeConfig;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -117,6 +118,7 @@ final class NodeParts {
     private final ClientAccess access;
 
     private volatile @Nullable ActorRef<BrokerEntity.Command> broker;
+    private @Nullable ActorRef<MembershipBridge.Command> membershipBridge;
 
     NodeParts(ActorSystem<?> system, NodeConfig config, NodeStorage storage, TcpReplicationLinks links) {
         this.system = system;
@@ -238,6 +240,7 @@ final class NodeParts {
      * contains this start of the broker.
      */
     CompletionStage<ControllerApi> startMetadata(ActorContext<?> context, Shards shards, CompletionStage<?> verified) {
+        ActorRef<MembershipBridge.Command> bridge = Objects.requireNonNull(membershipBridge);
         ActorRef<CoordinatorStarts.Command> coordinatorStarts = context.spawn(
                 CoordinatorStarts.create(config.brokerId(), coordinators.kinds(), shards::startCoordinator),
                 "coordinator-starts");
@@ -256,6 +259,10 @@ final class NodeParts {
                         new FeatureLevelRecorder(storage.directory(), blocking),
                         runTimeSettings,
                         new OfflineDeletions(config.brokerId(), incarnation, storage.topics()),
+                        new RegisteredBrokers(
+                                config.brokerId(),
+                                incarnation,
+                                brokers -> bridge.tell(new MembershipBridge.Registered(brokers))),
                         links));
         management.startResponders(context);
         startUpkeep(context, client);
@@ -341,7 +348,7 @@ final class NodeParts {
     /** Connects the brokers: Akka's membership and the links learn from each other (rules F2, F4). */
     void startMembershipBridge(ActorContext<?> context) {
         LinkDowning.DowningInputs.of(system.classicSystem()).set(config.brokerId(), this::metadataVoters, links);
-        context.spawn(
+        membershipBridge = context.spawn(
                 MembershipBridge.create(config.brokerId(), links, storage.peers(), blocking, storage.events()),
                 "neighbours");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataRecord;
+import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,12 +56,43 @@ class MetadataCodecTest {
                 new MetadataRecord.PartitionReassigned(ID, 3, brokers(4, 1, 2), brokers(4), brokers(2)),
                 new MetadataRecord.PartitionReassigned(ID, 3, brokers(4, 1), List.of(), List.of()),
                 new MetadataRecord.MetadataVotersChosen(brokers(1, 4, 2)),
+                new MetadataRecord.PartitionReassigned(
+                        ID, 3, brokers(4, 1), brokers(4), brokers(1), MoveReason.DRAINING, true),
+                new MetadataRecord.PartitionsAdded(
+                        ID,
+                        List.of(
+                                marked(placed(0), null, true),
+                                marked(partition(1), null, true),
+                                marked(moving(2), MoveReason.BROKER_GONE, false),
+                                placed(3))),
+                new MetadataRecord.BrokerRemoved(new BrokerId(4)),
                 new MetadataRecord.TopicDeleted(ID),
                 new MetadataRecord.TopicConfigChanged(ID, Collections.singletonMap("a", null)),
                 new MetadataRecord.BrokerConfigChanged(null, Map.of("a", "b")),
                 new MetadataRecord.BrokerConfigChanged(new BrokerId(3), Map.of()),
                 new MetadataRecord.GroupConfigChanged("billing", Collections.singletonMap("a", null)),
                 new MetadataRecord.ProducerIdsAllocated(new BrokerId(1), Long.MAX_VALUE));
+    }
+
+    private static PartitionImage marked(PartitionImage plain, @Nullable MoveReason reason, boolean manual) {
+        return new PartitionImage(
+                plain.partition(),
+                plain.replicas(),
+                plain.founders(),
+                plain.adding(),
+                plain.removing(),
+                plain.epoch(),
+                reason,
+                manual);
+    }
+
+    @Test
+    void aReasonIsStoredUnderItsLabel() throws IOException {
+        byte[] bytes = MetadataCodec.encode(new MetadataRecord.PartitionReassigned(
+                ID, 3, brokers(4, 1), brokers(4), brokers(1), MoveReason.BROKER_GONE, false));
+
+        assertThat(new CBORMapper().readTree(bytes).get(2).toString())
+                .endsWith("\"removing\":[1],\"reason\":\"broker-gone\"}");
     }
 
     @Test
@@ -109,8 +142,9 @@ class MetadataCodecTest {
 
     @Test
     void tenThousandPartitionsWithThreeReplicasFitIntoOneRecord() {
-        List<PartitionImage> partitions =
-                IntStream.range(0, 10_000).mapToObj(MetadataCodecTest::placed).toList();
+        List<PartitionImage> partitions = IntStream.range(0, 10_000)
+                .mapToObj(number -> marked(placed(number), null, true))
+                .toList();
 
         assertThat(MetadataCodec.encode(new MetadataRecord.PartitionsAdded(ID, partitions)).length)
                 .isLessThan(AppendPlan.RECORD_BYTES_MAX);

@@ -142,4 +142,9 @@ public final class FakeController implements ControllerApi {
     public CompletionStage<Outcome> releasePlacements(String topic, Duration timeout) {
         throw new UnsupportedOperationException();
     }
+
+    @Override
+    public CompletionStage<Outcome> removeBroker(BrokerId broker, Duration timeout) {
+        throw new UnsupportedOperationException();
+    }
 }

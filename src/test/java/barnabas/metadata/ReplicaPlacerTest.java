@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class ReplicaPlacerTest {
@@ -82,6 +83,54 @@ class ReplicaPlacerTest {
         Placement placement = new Placement(broker -> broker.value() != 2, new Random(1));
         assertThat(place(image(racks(3, 3)), placement, 3, 30))
                 .allSatisfy(replicas -> assertThat(replicas).hasSize(3).last().isEqualTo(new BrokerId(2)));
+    }
+
+    @Property(tries = 50)
+    void topicsWithOnePartitionFillTheBrokersEvenly(@ForAll long seed) {
+        MetadataImage image = image(racks(7, 1));
+        Placement placement = Clusters.placement(seed);
+        for (int request = 0; request < 10; request++) {
+            List<NewTopic> topics = List.of(NewTopic.withDefaults("a" + request), NewTopic.withDefaults("b" + request));
+            image = Clusters.after(
+                    image,
+                    new TopicCreation(image, new TopicDefaults(1, 3, 1), Uuid::randomUuid, placement)
+                            .decide(topics, false));
+        }
+
+        List<BrokerId> replicas = image.topics().values().stream()
+                .flatMap(topic -> topic.partition(0).replicas().stream())
+                .toList();
+        assertThat(replicas).hasSize(60);
+        assertThat(spread(replicas, 7)).isLessThanOrEqualTo(1);
+    }
+
+    @Test
+    void fiveReplicasInTwoRacksAreThreeAndTwo() {
+        MetadataImage image = image(racks(12, 2));
+
+        assertThat(place(image, Clusters.placement(1), 5, 100))
+                .allMatch(replicas -> Racks.of(image).most(replicas) == 3);
+    }
+
+    @Test
+    void aDrainingBrokerGetsNothingAndDoesNotCount() {
+        MetadataImage image = Clusters.withSetting(image(racks(3, 1)), "barnabas.balance.draining", "2");
+
+        assertThat(place(image, Clusters.placement(1), 2, 30))
+                .noneMatch(replicas -> replicas.contains(new BrokerId(2)));
+        assertThat(new TopicDefaults(1, 3, 1).replicationFactor(image)).isEqualTo(2);
+        assertThat(new ReplicaPlacer(image, Clusters.placement(1)).validate(3).message())
+                .isEqualTo("3 replicas need as many brokers, and the cluster has 2 besides 1 draining.");
+    }
+
+    @Test
+    void aBrokerThatIsNotToLeadIsThePreferredLeaderOnlyIfNoOtherIsOnline() {
+        MetadataImage image = Clusters.withSetting(image(racks(3, 1)), "barnabas.balance.no-leaders", "2");
+        BrokerId two = new BrokerId(2);
+
+        assertThat(place(image, Clusters.placement(1), 3, 30)).allMatch(replicas -> replicas.indexOf(two) > 0);
+        assertThat(place(image, new Placement(two::equals, new Random(1)), 3, 30))
+                .allMatch(replicas -> replicas.indexOf(two) == 0);
     }
 
     private static List<BrokerImage> racks(int brokers, int racks) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
@@ -47,6 +48,11 @@ class MembershipBridgeTest {
         }
 
         @Override
+        public void forget(BrokerId broker) {
+            peers.remove(broker);
+        }
+
+        @Override
         public void suspect(BrokerId broker) {
             suspected.add(broker);
         }
@@ -81,7 +87,8 @@ class MembershipBridgeTest {
         try (DataDirectory directory = DataDirectory.open(dir.resolve("data"), ONE, Optional.empty())) {
             KnownPeers kept = new KnownPeers(directory);
             kept.write(Map.of(THREE, new Address("three", 998, 999)));
-            here.spawn(MembershipBridge.create(ONE, links, kept, Runnable::run, happened::add));
+            ActorRef<MembershipBridge.Command> bridge =
+                    here.spawn(MembershipBridge.create(ONE, links, kept, Runnable::run, happened::add));
             await("the stored addresses").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.peers)
                     .containsOnly(Map.entry(THREE, InetSocketAddress.createUnresolved("three", 999))));
 
@@ -99,6 +106,11 @@ class MembershipBridgeTest {
             await("it is up")
                     .atMost(TIMEOUT)
                     .until(() -> cluster(there.system()).selfMember().status().equals(MemberStatus.up()));
+            bridge.tell(new MembershipBridge.Registered(Set.of(ONE)));
+            await("only the member is kept").atMost(TIMEOUT).untilAsserted(() -> assertThat(kept.read())
+                    .containsOnlyKeys(TWO));
+            assertThat(links.peers).containsOnlyKeys(TWO);
+
             cluster.down(cluster(there.system()).selfAddress());
             await("the events of both changes").atMost(TIMEOUT).untilAsserted(() -> assertThat(happened)
                     .extracting(Event::kind)
@@ -106,6 +118,9 @@ class MembershipBridgeTest {
             assertThat(happened).allSatisfy(event -> assertThat(event.details()).containsEntry("of", "broker 2"));
             await("the broker is suspected").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.suspected)
                     .containsExactly(TWO));
+            await("the former member is forgotten").atMost(TIMEOUT).until(() -> kept.read()
+                    .isEmpty());
+            assertThat(links.peers).isEmpty();
         } finally {
             there.shutdownTestKit();
             here.shutdownTestKit();

@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "cluster",
         description =
-                "Show the cluster's state, balance it, move leaderships, drain a broker, change the voters, finish an upgrade,"
-                        + " recover partitions.")
+                "Show the cluster's state, balance it, move leaderships, drain or remove a broker, change the voters,"
+                        + " finish an upgrade, recover partitions.")
 public final class ClusterCommand extends CommandFamily {
     public static CommandLine create(Terminal terminal) {
         return new ClusterCommand()
@@ -19,6 +19,7 @@ public final class ClusterCommand extends CommandFamily {
                         new ClusterBalanceCommand(terminal),
                         new ClusterTransferCommand(terminal),
                         new ClusterDrainCommand(terminal),
+                        new ClusterRemoveCommand(terminal),
                         new ClusterFinalizeCommand(terminal),
                         ClusterVotersCommand.create(terminal),
                         new ClusterRecoverCommand(terminal));

@@ -1,13 +1,13 @@
 package barnabas.cli.cluster;
 
+import barnabas.metadata.Racks;
+import barnabas.model.BrokerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
@@ -17,23 +17,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans where the replicas of a drained broker go. Each goes to the broker with the fewest replicas that has none of
- * the same partition. Brokers in racks without another replica of the partition are preferred. It only plans, and sends
- * no requests.
+ * the same partition. {@link Racks} come first. It only plans, and sends no requests.
  */
 final class DrainPlan {
     private final int drained;
-    private final List<Node> others;
+    private final List<BrokerId> others;
+    private final Racks racks;
     private final Map<Integer, Integer> load = new HashMap<>();
     private final Map<TopicPartition, List<Integer>> currentReplicas =
             new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
 
     /**
      * @param drained the broker to drain
-     * @param alive the brokers that are online
+     * @param brokers all brokers. Those that are offline are fenced
      */
-    DrainPlan(int drained, Collection<Node> alive, Collection<TopicDescription> topics) {
+    DrainPlan(int drained, Collection<Node> brokers, Collection<TopicDescription> topics) {
         this.drained = drained;
-        this.others = alive.stream().filter(node -> node.id() != drained).toList();
+        this.others = brokers.stream()
+                .filter(node -> node.id() != drained && !node.isFenced())
+                .map(node -> new BrokerId(node.id()))
+                .toList();
+        Map<BrokerId, @Nullable String> rackOf = new HashMap<>();
+        brokers.forEach(node -> rackOf.put(new BrokerId(node.id()), node.rack()));
+        this.racks = new Racks(rackOf);
         for (TopicDescription topic : topics) {
             for (TopicPartitionInfo partition : topic.partitions()) {
                 List<Integer> replicas =
@@ -55,13 +61,17 @@ final class DrainPlan {
     @Nullable String refusal() {
         for (Map.Entry<TopicPartition, List<Integer>> one : currentReplicas.entrySet()) {
             if (one.getValue().size() > others.size()) {
-                return "Broker " + drained + " cannot be drained: " + one.getKey() + " has "
-                        + one.getValue().size() + " replicas, and without broker " + drained + " only " + others.size()
-                        + (others.size() == 1 ? " broker is" : " brokers are")
-                        + " left. Start another broker, or lower its replication factor first.";
+                return tooFewBrokers(drained, one.getKey(), one.getValue().size(), others.size());
             }
         }
         return null;
+    }
+
+    static String tooFewBrokers(int drained, TopicPartition partition, int replicas, long others) {
+        return "Broker " + drained + " cannot be drained: " + partition + " has " + replicas
+                + " replicas, and without broker " + drained + " only " + others
+                + (others == 1 ? " broker is" : " brokers are")
+                + " left. Start another broker, or lower its replication factor first.";
     }
 
     /** The partitions that prefer this broker as their leader, with this broker moved to the end of their replicas. */
@@ -89,26 +99,21 @@ final class DrainPlan {
         currentReplicas.forEach((partition, replicas) -> {
             List<Integer> order = new ArrayList<>(replicas);
             order.remove((Integer) drained);
-            Node replacement = chooseReplacement(order);
-            load.merge(replacement.id(), 1, Integer::sum);
-            order.add(replacement.id());
+            int replacement = chooseReplacement(
+                            order.stream().map(BrokerId::new).toList())
+                    .value();
+            load.merge(replacement, 1, Integer::sum);
+            order.add(replacement);
             replaced.put(partition, order);
         });
         return replaced;
     }
 
-    private Node chooseReplacement(List<Integer> staying) {
-        Set<String> racks = new HashSet<>();
-        others.stream().filter(node -> staying.contains(node.id())).forEach(node -> racks.add(rack(node)));
+    private BrokerId chooseReplacement(List<BrokerId> staying) {
         return others.stream()
-                .filter(node -> !staying.contains(node.id()))
-                .min(Comparator.<Node, Boolean>comparing(node -> racks.contains(rack(node)))
-                        .thenComparing(node -> load.getOrDefault(node.id(), 0))
-                        .thenComparing(Node::id))
+                .filter(broker -> !staying.contains(broker))
+                .min(racks.preference(staying, broker -> load.getOrDefault(broker.value(), 0))
+                        .thenComparing(Comparator.naturalOrder()))
                 .orElseThrow(() -> new IllegalStateException("no broker is left for replicas=" + staying));
-    }
-
-    private static String rack(Node node) {
-        return node.rack() == null ? "" : node.rack();
     }
 }

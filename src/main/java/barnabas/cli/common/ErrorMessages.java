@@ -97,6 +97,10 @@ public final class ErrorMessages {
                 && firstLineOfMessage(cause).contains("barnabas cluster finalize")) {
             return firstLineOfMessage(cause); // The broker supports the request, but the cluster does not yet.
         }
+        if (cause instanceof InvalidReplicationFactorException
+                && firstLineOfMessage(cause).contains("draining")) {
+            return firstLineOfMessage(cause); // There are enough brokers, but not all of them can be used.
+        }
         for (var known : KNOWN.entrySet()) {
             if (known.getKey().isInstance(cause)) {
                 // Only the exception knows which certificate, mechanism or token was wrong.

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,7 +32,9 @@ public final class MissingAcl {
                             "topic create",
                             "create",
                             "topic delete",
-                            "delete"),
+                            "delete",
+                            "topic replicate",
+                            "alter_configs"),
             "group", Map.of("consume|group seek", "read", "group delete", "delete", "group config", "describe_configs"),
             "cluster",
                     Map.of(
@@ -39,11 +42,23 @@ public final class MissingAcl {
                             "describe_configs",
                             "quota (?!list).*|cluster balance",
                             "alter_configs",
-                            "(acl|user) (?!list).*|cluster (drain|finalize)",
+                            "(acl|user) (?!list).*|cluster (drain|remove|finalize)",
                             "alter"),
             "transactional-id", Map.of("transaction abort", "write"));
 
     private MissingAcl() {}
+
+    /** The failure of a request that needs another operation than the other requests of its command. */
+    public static final class Needs extends ExecutionException {
+        private static final long serialVersionUID = 1L;
+
+        private final String operation;
+
+        public Needs(String operation, ExecutionException failure) {
+            super(failure);
+            this.operation = operation;
+        }
+    }
 
     /** A sentence; empty if the failure is no refusal. */
     public static Optional<String> of(Throwable failure, CommandSpec command) {
@@ -60,8 +75,9 @@ public final class MissingAcl {
                         && operation("topic", name).equals("write")
                 ? "topic"
                 : kind(cause);
-        String operation =
+        String usual =
                 name.equals("group config") && changesSettings(command) ? "alter_configs" : operation(kind, name);
+        String operation = failure instanceof Needs needs ? needs.operation : usual;
         String user = user(command);
         String resource = kind.equals("cluster") ? "" : " '" + Printable.of(resource(cause, kind, command)) + "'";
         return Optional.of("The user '" + user + "' needs " + operation.toUpperCase(Locale.ROOT) + " on the " + kind

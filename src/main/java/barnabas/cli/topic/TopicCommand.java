@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code barnabas topic}: the commands for topics. */
-@Command(name = "topic", description = "Create, list, describe and delete topics.")
+@Command(name = "topic", description = "Create, list, describe, replicate and delete topics.")
 public final class TopicCommand extends CommandFamily {
     public static CommandLine create(Terminal terminal) {
         return new TopicCommand()
@@ -14,6 +14,7 @@ public final class TopicCommand extends CommandFamily {
                         new TopicCreateCommand(terminal),
                         new TopicListCommand(terminal),
                         new TopicDescribeCommand(terminal),
+                        new TopicReplicateCommand(terminal),
                         new TopicDeleteCommand(terminal));
     }
 }

@@ -30,6 +30,10 @@ final class TopicCreateCommand extends KafkaCommand {
     /** With two replicas, a majority needs both. */
     private static final short TWO = 2;
 
+    static final String TWO_REPLICAS =
+            "barnabas: With 2 replicas, the failure of one broker stops writes to its partitions."
+                    + " 3 replicas tolerate one failure.";
+
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The names of the topics")
     private List<String> topics = List.of();
 
@@ -67,9 +71,7 @@ final class TopicCreateCommand extends KafkaCommand {
                     .toList());
             int exitCode = TopicResults.report(terminal, topics, "created", created.values()::get);
             if (exitCode == 0 && hasTwoReplicas(created)) {
-                terminal.err()
-                        .println("barnabas: With 2 replicas, the failure of one broker stops writes to its partitions."
-                                + " 3 replicas tolerate one failure.");
+                terminal.err().println(TWO_REPLICAS);
             }
             return exitCode;
         }

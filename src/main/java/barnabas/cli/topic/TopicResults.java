@@ -4,11 +4,13 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.Terminal;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 
-/** Prints for each of several topics whether it was created or deleted. */
+/** Prints for each of several topics whether it was created, changed or deleted. */
 final class TopicResults {
     private TopicResults() {}
 
@@ -30,7 +32,10 @@ final class TopicResults {
                 terminal.err()
                         .println("barnabas: Topic '" + topic + "' " + ErrorMessages.notDone(done, e) + ": "
                                 + ErrorMessages.of(e) + ".");
-                failure = e;
+                // The broker does not always say which topic it has refused.
+                failure = e.getCause() instanceof TopicAuthorizationException
+                        ? new ExecutionException(new TopicAuthorizationException(Set.of(topic)))
+                        : e;
             }
         }
         if (failure != null) {

@@ -36,6 +36,7 @@ public final class AdminHandlers {
                 new DescribeClusterHandler(context),
                 new DescribeQuorumHandler(context),
                 new DescribeTopicPartitionsHandler(context),
+                new UnregisterBrokerHandler(context),
                 new UpdateFeaturesHandler(context)));
         handlers.addAll(UseCommandHandler.all());
         return handlers;

@@ -9,8 +9,6 @@ import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
-import org.apache.kafka.common.message.UnregisterBrokerRequestData;
-import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -28,11 +26,6 @@ final class UseCommandHandler<Q extends ApiMessage, A extends ApiMessage> implem
     static List<ApiHandler<?, ?>> all() {
         short refused = Errors.INVALID_REQUEST.code();
         return List.of(
-                new UseCommandHandler<UnregisterBrokerRequestData, UnregisterBrokerResponseData>(
-                        ApiKeys.UNREGISTER_BROKER, request -> new UnregisterBrokerResponseData()
-                                .setErrorCode(refused)
-                                .setErrorMessage(
-                                        "To remove a broker, run: barnabas cluster drain " + request.brokerId())),
                 new UseCommandHandler<AddRaftVoterRequestData, AddRaftVoterResponseData>(
                         ApiKeys.ADD_RAFT_VOTER, request -> new AddRaftVoterResponseData()
                                 .setErrorCode(refused)

@@ -43,7 +43,7 @@ class DrainPlanTest {
     @Test
     void aPartitionWithASingleReplicaCountsAsLedToo() {
         brokers("", "");
-        assertThat(ClusterDrainCommand.ledBy(1, List.of(orders(new int[] {1}, new int[] {1, 2}, new int[] {2, 1}))))
+        assertThat(ReassigningDrain.ledBy(1, List.of(orders(new int[] {1}, new int[] {1, 2}, new int[] {2, 1}))))
                 .containsExactlyInAnyOrder(partition(0), partition(1));
     }
 

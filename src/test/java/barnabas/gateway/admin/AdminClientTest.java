@@ -3,6 +3,7 @@ package barnabas.gateway.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.cli.CommandRun;
 import barnabas.model.PartitionId;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -102,8 +103,20 @@ class AdminClientTest {
     }
 
     @Test
+    void belowTheBalancersLevelTheCommandsSayWhatIsMissing() {
+        String at = " -b " + broker.bootstrap();
+        CommandRun.of("topic create thin" + at).succeeded();
+
+        assertThat(CommandRun.of("cluster remove 3" + at).err()).contains("needs feature level 3", "cluster finalize");
+        assertThat(CommandRun.of("topic replicate thin 1" + at).err()).contains("needs feature level 3");
+        assertThat(CommandRun.of("cluster drain 7 --cancel" + at).err()).contains("stores no drain");
+        assertThat(CommandRun.of("cluster drain 7" + at).err()).contains("Broker 7 cannot be drained");
+        assertThatThrownBy(() -> get(admin.unregisterBroker(-1).all())).hasMessageContaining("cannot be negative");
+    }
+
+    @Test
     void requestsThatHaveACommandInsteadAreRefusedWithItsName() {
-        assertThatThrownBy(() -> get(admin.unregisterBroker(3).all())).hasMessageContaining("barnabas cluster drain 3");
+
         assertThatThrownBy(() ->
                         get(admin.addRaftVoter(4, Uuid.randomUuid(), Set.of()).all()))
                 .hasMessageContaining("barnabas cluster voters add 4");
