@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ public final class FakeLeaders implements Leaders {
     private final Map<PartitionId, Set<BrokerId>> inSyncLast = new ConcurrentHashMap<>();
     private final Set<BrokerId> offline = ConcurrentHashMap.newKeySet();
     private final Set<BrokerId> lost = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger lookups = new AtomicInteger();
 
     public FakeLeaders(BrokerId self, ReplicaDirectory replicas) {
         this.local = new LocalLeaders(self, replicas);
@@ -65,6 +68,7 @@ public final class FakeLeaders implements Leaders {
 
     @Override
     public @Nullable Leader leader(PartitionId partition) {
+        lookups.incrementAndGet();
         Optional<Leader> leader = set.get(partition);
         return leader == null ? local.leader(partition) : leader.orElse(null);
     }
@@ -83,5 +87,10 @@ public final class FakeLeaders implements Leaders {
     @Override
     public boolean wasAliveLately(BrokerId broker) {
         return isAlive(broker) || lost.contains(broker);
+    }
+
+    /** How often a leader was asked for. */
+    public int lookups() {
+        return lookups.get();
     }
 }

@@ -9,6 +9,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Transfers.Move;
 import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class LeaderBalance {
     private final ActorContext<Command> context;
     private final PreferredLeaders preferred;
     private final MetadataCache metadata;
+    private final ReplicaDirectory replicas;
     private final Leaders leaders;
     private final Transfers transfers;
 
@@ -46,11 +48,13 @@ public final class LeaderBalance {
             ActorContext<Command> context,
             PreferredLeaders preferred,
             MetadataCache metadata,
+            ReplicaDirectory replicas,
             Leaders leaders,
             Transfers transfers) {
         this.context = context;
         this.preferred = preferred;
         this.metadata = metadata;
+        this.replicas = replicas;
         this.leaders = leaders;
         this.transfers = transfers;
     }
@@ -63,7 +67,7 @@ public final class LeaderBalance {
                 Replica replica = replicas.find(id);
                 return replica == null ? -1 : replica.firstLeaderEpoch();
             });
-            return new LeaderBalance(context, preferred, metadata, leaders, transfers).watching(timers);
+            return new LeaderBalance(context, preferred, metadata, replicas, leaders, transfers).watching(timers);
         }));
     }
 
@@ -77,7 +81,7 @@ public final class LeaderBalance {
 
     private Behavior<Command> check(TimerScheduler<Command> timers) {
         long nowMs = Duration.ofNanos(System.nanoTime()).toMillis();
-        List<Move> due = preferred.decide(metadata.image(), leaders, nowMs);
+        List<Move> due = preferred.decide(metadata.image(), leaders, led(), nowMs);
         if (due.isEmpty()) {
             return watching(timers);
         }
@@ -85,6 +89,16 @@ public final class LeaderBalance {
                 transfers.transfer(due, TIMEOUT),
                 (outcomes, failure) -> new Moved(outcomes == null ? List.of() : outcomes));
         return Behaviors.same();
+    }
+
+    private List<PartitionId> led() {
+        return replicas.all().stream()
+                .filter(replica -> replica.snapshot().leading() || replica.lacksLease())
+                .map(replica -> new PartitionId(
+                        replica.topicPartition().topic(),
+                        replica.topicPartition().partition(),
+                        replica.topicId()))
+                .toList();
     }
 
     private Behavior<Command> onMoved(Moved moved, TimerScheduler<Command> timers) {

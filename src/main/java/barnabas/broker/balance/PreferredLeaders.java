@@ -1,15 +1,14 @@
 package barnabas.broker.balance;
 
 import barnabas.broker.Leaders;
-import barnabas.broker.PartitionStatus;
-import barnabas.broker.PartitionStatuses;
 import barnabas.broker.balance.Transfers.Move;
+import barnabas.metadata.BalancePolicy;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
-import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.function.ToIntFunction;
  * Decides which leaderships this broker gives back to the partitions' preferred leaders. It gives one back if the
  * preferred replica lost the partition's first election or was out of sync while this broker led, and has been in sync
  * for some time. Otherwise the leadership was moved on purpose, by a transfer or because a broker stopped, and it stays
- * where it is.
+ * where it is. A broker that may not lead (rule W9) counts as out of sync.
  *
  * <p>No actor or clock: one thread calls it about once a second.
  */
@@ -63,33 +62,31 @@ final class PreferredLeaders {
     /**
      * The leaderships to return now. Call this again only when the outcome of these is known. One that failed is due
      * again after another {@link #STEADY_MS}.
+     *
+     * @param led the partitions whose replicas on this broker lead
      */
-    List<Move> decide(MetadataImage image, Leaders leaders, long nowMs) {
+    List<Move> decide(MetadataImage image, Leaders leaders, Collection<PartitionId> led, long nowMs) {
         if (image.brokers().size() < 2) {
             return List.of(); // no other broker could be a preferred leader, so the partitions need no check
         }
-        PartitionStatuses statuses = new PartitionStatuses(leaders, image);
+        BalancePolicy policy = BalancePolicy.of(image);
         Map<PartitionId, SyncState> now = new HashMap<>();
         List<Move> moves = new ArrayList<>();
-        for (TopicImage topic : image.topics().values()) {
-            for (PartitionImage partition : topic.partitions()) {
-                BrokerId preferred = partition.replicas().get(0);
-                if (preferred.equals(self)) {
-                    continue;
-                }
-                PartitionStatus status = statuses.of(topic, partition);
-                Leaders.Leader leader = status.leader();
-                if (leader == null || !leader.broker().equals(self)) {
-                    continue;
-                }
-                PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-                SyncState next = next(id, leader.epoch(), status.inSync().contains(preferred), nowMs);
-                if (next.due(nowMs) && moves.size() < MOVES_MAX) {
-                    moves.add(new Move(id, preferred));
-                    next = new SyncState(next.epoch(), true, true, nowMs);
-                }
-                now.put(id, next);
+        for (PartitionId id : led) {
+            PartitionImage partition = image.partition(id.topicId(), id.partition());
+            BrokerId preferred = partition == null ? self : partition.replicas().get(0);
+            Leaders.Leader leader = preferred.equals(self) ? null : leaders.leader(id);
+            if (leader == null || !leader.broker().equals(self)) {
+                continue;
             }
+            boolean ready =
+                    leader.inSync().contains(preferred) && leaders.isAlive(preferred) && policy.mayLead(preferred);
+            SyncState next = next(id, leader.epoch(), ready, nowMs);
+            if (next.due(nowMs) && moves.size() < MOVES_MAX) {
+                moves.add(new Move(id, preferred));
+                next = new SyncState(next.epoch(), true, true, nowMs);
+            }
+            now.put(id, next);
         }
         syncStates = now;
         return moves;

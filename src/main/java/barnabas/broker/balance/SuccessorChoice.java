@@ -2,6 +2,7 @@ package barnabas.broker.balance;
 
 import barnabas.broker.Leaders;
 import barnabas.broker.Leaders.Leader;
+import barnabas.metadata.BalancePolicy;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * so that one connection is enough. It should not be one that has just started, because its JVM has not compiled the
  * code yet.
  *
+ * <p>A broker that may not lead (rule W9) is chosen only if no other one is in sync.
+ *
  * <p>For each topic, the choice depends on the leaders as they were at the first call. Thread-safe.
  */
 public final class SuccessorChoice {
@@ -32,6 +35,7 @@ public final class SuccessorChoice {
     private final BrokerId self;
     private final MetadataImage image;
     private final Leaders leaders;
+    private final BalancePolicy policy;
     private final long nowMs;
     private final Map<Uuid, SortedSet<BrokerId>> leadersByTopic = new HashMap<>();
 
@@ -40,6 +44,7 @@ public final class SuccessorChoice {
         this.self = self;
         this.image = image;
         this.leaders = leaders;
+        this.policy = BalancePolicy.of(image);
         this.nowMs = nowMs;
     }
 
@@ -55,16 +60,19 @@ public final class SuccessorChoice {
         }
         List<BrokerId> candidates = leadersByTopic.computeIfAbsent(topic.id(), id -> othersThatLead(topic)).stream()
                 .filter(own.inSync()::contains)
+                .filter(policy::mayLead)
                 .toList();
         return candidates.isEmpty() ? chooseNonLeader(topic, own) : candidates.get(partition % candidates.size());
     }
 
     /** Chooses the same broker for all partitions of the topic that have the same in-sync brokers. */
     private @Nullable BrokerId chooseNonLeader(TopicImage topic, Leader own) {
-        List<BrokerId> inSync = own.inSync().stream()
+        List<BrokerId> others = own.inSync().stream()
                 .filter(broker -> !broker.equals(self))
                 .sorted()
                 .toList();
+        List<BrokerId> allowed = others.stream().filter(policy::mayLead).toList();
+        List<BrokerId> inSync = allowed.isEmpty() ? others : allowed;
         long longest = inSync.stream().mapToLong(this::uptimeMs).max().orElse(0);
         List<BrokerId> candidates =
                 inSync.stream().filter(broker -> uptimeMs(broker) == longest).toList();

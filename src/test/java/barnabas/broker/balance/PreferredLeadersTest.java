@@ -9,12 +9,15 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 decides; broker 2 is the preferred leader of everything. */
 class PreferredLeadersTest {
@@ -113,17 +116,41 @@ class PreferredLeadersTest {
                 .toList();
         all.forEach(partition -> leaders.leads(partition, 1, 5, 1));
         MetadataImage image = image(partitions);
-        preferred.decide(image, leaders, 0);
-        preferred.decide(image, leaders, PreferredLeaders.AWAY_MIN_MS);
+        preferred.decide(image, leaders, all, 0);
+        preferred.decide(image, leaders, all, PreferredLeaders.AWAY_MIN_MS);
         all.forEach(partition -> leaders.leads(partition, 1, 5, 1, 2));
-        preferred.decide(image, leaders, 10_000);
+        preferred.decide(image, leaders, all, 10_000);
 
-        assertThat(preferred.decide(image, leaders, 20_000)).hasSize(PreferredLeaders.MOVES_MAX);
-        assertThat(preferred.decide(image, leaders, 20_001)).hasSize(1);
+        assertThat(preferred.decide(image, leaders, all, 20_000)).hasSize(PreferredLeaders.MOVES_MAX);
+        assertThat(preferred.decide(image, leaders, all, 20_001)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"barnabas.balance.no-leaders", "barnabas.balance.draining"})
+    void aListedBrokerLeadsAgainOnlyAfterItIsTakenOffTheList(String list) {
+        MetadataImage listed = image(1).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING))
+                .replay(new MetadataRecord.BrokerConfigChanged(null, Map.of(list, "2")));
+        leaders.leads(ORDERS, 1, 5, 1, 2);
+        for (long nowMs = 0; nowMs < 60_000; nowMs += 1000) {
+            assertThat(preferred.decide(listed, leaders, List.of(ORDERS), nowMs))
+                    .isEmpty();
+        }
+
+        assertThat(decide(60_000)).isEmpty();
+        assertThat(decide(60_000 + PreferredLeaders.STEADY_MS)).containsExactly(BACK);
+    }
+
+    @Test
+    void onlyThePartitionsThatThisBrokerLeadsAreLookedAt() {
+        leaders.leads(ORDERS, 1, 2, 1, 2);
+
+        preferred.decide(image(1000), leaders, List.of(ORDERS), 0);
+
+        assertThat(leaders.lookups()).isEqualTo(1);
     }
 
     private List<Move> decide(long nowMs) {
-        return preferred.decide(image(1), leaders, nowMs);
+        return preferred.decide(image(1), leaders, List.of(ORDERS), nowMs);
     }
 
     private static MetadataImage image(int partitions) {

@@ -8,6 +8,7 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ class SuccessorChoiceTest {
     private static final Uuid TOPIC = new Uuid(9, 9);
     private static final long NOW_MS = 1_000_000;
 
+    private String noLeaders = "";
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
 
     SuccessorChoiceTest() {
@@ -43,8 +45,10 @@ class SuccessorChoiceTest {
         List<PartitionImage> partitions = IntStream.range(0, 5)
                 .mapToObj(number -> new PartitionImage(number, List.of(ONE, TWO, THREE)))
                 .toList();
-        MetadataImage image =
-                MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(TOPIC, "orders", partitions, Map.of()));
+        MetadataImage image = MetadataImage.EMPTY
+                .replay(new MetadataRecord.TopicCreated(TOPIC, "orders", partitions, Map.of()))
+                .replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING))
+                .replay(new MetadataRecord.BrokerConfigChanged(null, Map.of("barnabas.balance.no-leaders", noLeaders)));
         return new SuccessorChoice(
                 ONE, image.replay(started(TWO, twoSinceMs)).replay(started(THREE, threeSinceMs)), leaders, NOW_MS);
     }
@@ -100,5 +104,14 @@ class SuccessorChoiceTest {
     @Test
     void aDeletedTopicHasNoNextLeader() {
         assertThat(successors().of(new Uuid(1, 1), 0)).isNull();
+    }
+
+    @Test
+    void aBrokerThatMayNotLeadIsTheLastResort() {
+        noLeaders = "2";
+        assertThat(successors().of(TOPIC, 0)).isEqualTo(THREE);
+
+        leads(0, 1, 1, 2);
+        assertThat(successors().of(TOPIC, 0)).isEqualTo(TWO);
     }
 }
