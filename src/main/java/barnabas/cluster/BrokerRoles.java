@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -23,6 +24,8 @@ public final class BrokerRoles {
     private static final String BROKER = "broker-";
     private static final String REPLICATION = "replication-";
     private static final String FEATURES = "features-";
+
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     private BrokerRoles() {}
 
@@ -79,7 +82,7 @@ public final class BrokerRoles {
         return roles.stream()
                 .filter(role -> role.startsWith(prefix))
                 .map(role -> role.substring(prefix.length()))
-                .filter(digits -> digits.matches("\\d{1,9}"))
+                .filter(digits -> NUMBER.matcher(digits).matches())
                 .mapToInt(Integer::parseInt);
     }
 }

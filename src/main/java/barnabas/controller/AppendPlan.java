@@ -35,6 +35,9 @@ final class AppendPlan {
     record Batch(ByteBuffer records, int count) {}
 
     private final Deque<byte[]> values = new ArrayDeque<>();
+    /** The records of a snapshot are encoded batch by batch, because all at once would hold the thread for too long. */
+    private final Deque<MetadataRecord> unencoded = new ArrayDeque<>();
+
     private final List<PendingAnswer> pendingAnswers = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private final boolean snapshot;
@@ -55,8 +58,15 @@ final class AppendPlan {
     /** A plan that writes the whole image. Nobody waits for its answer. */
     static AppendPlan snapshot(MetadataImage image) {
         AppendPlan plan = new AppendPlan(image, true);
-        ImageRecords.snapshot(image).stream().map(MetadataCodec::encode).forEach(plan.values::add);
+        plan.unencoded.addAll(ImageRecords.snapshot(image));
+        plan.encodeNext();
         return plan;
+    }
+
+    private void encodeNext() {
+        if (!unencoded.isEmpty()) {
+            values.add(MetadataCodec.encode(unencoded.remove()));
+        }
     }
 
     boolean isSnapshot() {
@@ -120,6 +130,7 @@ final class AppendPlan {
         int size = 0;
         while (!values.isEmpty() && (records.isEmpty() || size + values.element().length <= BATCH_BYTES)) {
             byte[] value = values.remove();
+            encodeNext();
             size += value.length;
             records.add(
                     LogRecord.of(timestamp, snapshot ? ByteBuffer.wrap(SNAPSHOT_KEY) : null, ByteBuffer.wrap(value)));

@@ -1,8 +1,12 @@
 package barnabas.gateway;
 
 import akka.actor.DeadLetterSuppression;
+import barnabas.records.WireBytes;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +19,9 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
     /** How a handler answered. */
     sealed interface Answer {
         record Response(ApiMessage body) implements Answer {}
+
+        /** A response that another thread has built and encoded, in {@code busyNanos}. */
+        record Encoded(ApiMessage body, List<WireBytes> frame, long busyNanos) implements Answer {}
 
         record Refusal(ApiMessage body, String reason) implements Answer {}
 
@@ -107,6 +114,28 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
             }
         }
         complete(new Answer.Response(response));
+    }
+
+    @Override
+    public void sendLarge(Executor threads, Supplier<ApiMessage> response) {
+        threads.execute(() -> {
+            if (!claimed.get()) {
+                complete(encode(response));
+            }
+        });
+    }
+
+    private Answer encode(Supplier<ApiMessage> response) {
+        long began = System.nanoTime();
+        try {
+            ApiMessage body = response.get();
+            if (amendment != null) {
+                amendment.accept(body);
+            }
+            return new Answer.Encoded(body, ResponseEncoder.frame(call, body), System.nanoTime() - began);
+        } catch (RuntimeException bug) {
+            return new Answer.Failure(bug);
+        }
     }
 
     /** Changes the handler's response before it is sent. Called before the handler gets the request. */

@@ -1,14 +1,24 @@
 package barnabas.gateway;
 
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Sends the response to one request. The handler calls exactly one of {@link #send}, {@link #sendNothing},
+ * Sends the response to one request. The handler calls exactly one of {@link #send}, {@link #sendLarge}, {@link #sendNothing},
  * {@link #disconnect} and {@link #fail}, from any thread. Further calls are ignored. The connection sends responses in
  * the order of the requests, even if handlers respond in another order.
  */
 public interface Reply<A extends ApiMessage> {
     void send(A response);
+
+    /**
+     * Builds and encodes a response on other threads, because that would take too long for those that serve sockets.
+     * The time counts towards the client's quota. Nothing is built for a client that has disconnected meanwhile.
+     */
+    default void sendLarge(Executor threads, Supplier<A> response) {
+        threads.execute(() -> send(response.get()));
+    }
 
     /** Sends nothing, after a successful produce request with acks=0. */
     void sendNothing();

@@ -37,6 +37,8 @@ final class Responder {
     Next respond(PendingRequest pending, PendingRequest.Answer answer) {
         if (answer instanceof PendingRequest.Answer.Response response) {
             return send(pending, response.body());
+        } else if (answer instanceof PendingRequest.Answer.Encoded encoded) {
+            return sendEncoded(pending, encoded);
         } else if (answer instanceof PendingRequest.Answer.Refusal refusal) {
             send(pending, refusal.body());
             return end(refusal.reason(), Next.REFUSE);
@@ -60,6 +62,21 @@ final class Responder {
 
     private Next send(PendingRequest pending, ApiMessage body) {
         throttle.onAnswered(pending.call(), pending.requestBytes(), body);
+        return encodeAndSend(pending, body);
+    }
+
+    /** The response is encoded again if it has to say that the client must wait. */
+    private Next sendEncoded(PendingRequest pending, PendingRequest.Answer.Encoded encoded) {
+        if (throttle.countsTime()) {
+            throttle.recordBusyTime(encoded.busyNanos());
+        }
+        throttle.onAnswered(pending.call(), pending.requestBytes(), encoded.body());
+        return ThrottleTimes.get(encoded.body()) == 0
+                ? send(pending, encoded.frame())
+                : encodeAndSend(pending, encoded.body());
+    }
+
+    private Next encodeAndSend(PendingRequest pending, ApiMessage body) {
         List<WireBytes> frame;
         try {
             frame = ResponseEncoder.frame(pending.call(), body);

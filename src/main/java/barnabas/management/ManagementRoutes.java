@@ -18,6 +18,7 @@ import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -42,11 +43,36 @@ final class ManagementRoutes extends AllDirectives {
         this.console = new LazyHandler(() -> console(writable, system, rendering), rendering);
     }
 
+    /**
+     * Runs a route of {@code /api} on threads that may block. Many of them look at all partitions of the cluster, which
+     * would take too long for the threads that serve sockets. The health checks do not wait for those threads.
+     */
+    static CompletionStage<HttpResponse> answerOn(
+            Executor threads, Function<HttpRequest, CompletionStage<HttpResponse>> routes, HttpRequest request)
+            throws Exception {
+        if (!request.getUri().path().startsWith("/api/")) {
+            return routes.apply(request);
+        }
+        return CompletableFuture.completedFuture(request)
+                .thenComposeAsync(
+                        same -> {
+                            try {
+                                return routes.apply(same);
+                            } catch (Exception failure) {
+                                return CompletableFuture.failedFuture(failure);
+                            }
+                        },
+                        threads);
+    }
+
     /** The console calls the API for its visitor, and therefore shows what this one may see. */
     private Console console(boolean writable, ActorSystem<?> system, Executor threads) {
         Function<HttpRequest, CompletionStage<HttpResponse>> api = endpoints.function(system);
         return Console.create(
-                (visit, request) -> api.apply(Visitor.of(visit).attachTo(request)), writable, system, threads);
+                (visit, request) -> answerOn(threads, api, Visitor.of(visit).attachTo(request)),
+                writable,
+                system,
+                threads);
     }
 
     /**

@@ -69,6 +69,7 @@ public final class ManagementServer {
                 () -> {
                     Route routes = new ManagementRoutes(subjects, access.writable(), system, blocking)
                             .all(system, contactPoint(system, tls != null, bound.join()));
+                    var answers = routes.function(system);
                     HostHeaderCheck names = access.identifiesClients() || tls != null
                             ? HostHeaderCheck.ANY
                             : hostHeaderCheck(system, host, bound.join());
@@ -76,7 +77,8 @@ public final class ManagementServer {
                             access,
                             visitors,
                             names,
-                            connections.onAuthenticatedRequest(routes.function(system)),
+                            connections.onAuthenticatedRequest(
+                                    request -> ManagementRoutes.answerOn(blocking, answers, request)),
                             blocking,
                             system);
                 },

@@ -178,7 +178,8 @@ final class KafkaListeners {
                 new MetadataAnswer(context.leaders()),
                 context.controller(),
                 context.firstLeaders(),
-                config.topics().autoCreate()));
+                config.topics().autoCreate(),
+                Pools.largeResponses()));
         handlers.add(new ProduceHandler(partitions, produceGate, meters, events));
         handlers.add(new FetchHandler(
                 partitions,

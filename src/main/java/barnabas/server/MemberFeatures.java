@@ -3,6 +3,7 @@ package barnabas.server;
 import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
+import barnabas.broker.Shards;
 import barnabas.cluster.BrokerRoles;
 import barnabas.cluster.ClusterFormationActor;
 import barnabas.metadata.FeatureSupport;
@@ -34,9 +35,10 @@ record MemberFeatures(Cluster cluster) implements FeatureSupport {
     @Override
     public OptionalInt highestLevel(BrokerId broker) {
         CurrentClusterState state = cluster.state();
+        String role = Shards.role(broker);
         OptionalInt lowest = OptionalInt.empty();
         for (Member member : state.getMembers()) {
-            if (BrokerRoles.broker(member).equals(Optional.of(broker))
+            if (member.hasRole(role)
                     && ClusterFormationActor.ADMITTED_STATUSES.contains(member.status())
                     && !state.getUnreachable().contains(member)) {
                 int highest = BrokerRoles.highestLevel(member);

@@ -18,6 +18,12 @@ final class Pools {
         return pool("barnabas-cold-reads-", COLD_READERS);
     }
 
+    /** Builds Kafka responses with thousands of partitions, and leaves half of the processors to other work. */
+    static Executor largeResponses() {
+        return pool(
+                "barnabas-large-responses-", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+    }
+
     /** Makes the balancer's plans, one at a time. */
     static Executor balancer() {
         return pool("barnabas-balancer-", 1);

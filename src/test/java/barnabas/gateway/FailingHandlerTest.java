@@ -3,6 +3,7 @@ package barnabas.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
@@ -69,5 +70,12 @@ class FailingHandlerTest {
             Thread thread = new Thread(() -> reply.fail(new IllegalStateException("reported by the test")));
             thread.start();
         });
+    }
+
+    @Test
+    void aFailureWhileALargeResponseIsBuiltBecomesAServerError() {
+        assertServerError((request, reply) -> reply.sendLarge(ForkJoinPool.commonPool(), () -> {
+            throw new IllegalStateException("thrown by the test");
+        }));
     }
 }

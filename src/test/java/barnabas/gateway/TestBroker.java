@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -107,7 +108,7 @@ public final class TestBroker implements AutoCloseable {
             MetadataAnswer answer = new MetadataAnswer(leaders);
             FirstLeaders firstLeaders = new FirstLeaders(leaders, (after, step) -> step.run());
             List<ApiHandler<?, ?>> handlers = new ArrayList<>(List.of(
-                    new MetadataHandler(metadata, answer, controller, firstLeaders, true),
+                    new MetadataHandler(metadata, answer, controller, firstLeaders, true, ForkJoinPool.commonPool()),
                     new ProduceHandler(lookup, new ProduceGate(), meters, happened::add),
                     new FetchHandler(
                             lookup,

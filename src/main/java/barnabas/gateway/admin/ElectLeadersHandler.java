@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
@@ -77,6 +79,20 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
     @Override
     public void handle(ApiRequest<ElectLeadersRequestData> request, Reply<ElectLeadersResponseData> reply) {
         ElectLeadersRequestData body = request.body();
+        // Looking at all partitions of a large cluster would take too long for the connection's thread.
+        CompletionStage<Plan> planned = body.topicPartitions() == null
+                ? CompletableFuture.supplyAsync(() -> plan(body), context.blocking())
+                : CompletableFuture.completedFuture(plan(body));
+        Duration asked = RequestTimeouts.ofMetadata(body.timeoutMs());
+        Duration timeout = asked.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : asked;
+        Answers.send(
+                planned.thenCompose(plan ->
+                        context.transfers().transfer(plan.moves, timeout).thenApply(plan::response)),
+                response -> response,
+                reply);
+    }
+
+    private Plan plan(ElectLeadersRequestData body) {
         boolean unclean = body.electionType() == ElectionType.UNCLEAN.value;
         MetadataImage image = context.metadata().image();
         PartitionStatuses statuses = new PartitionStatuses(context.leaders(), image);
@@ -90,11 +106,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
                 plan(plan, image.topic(asked.topic()), statuses, asked, unclean);
             }
         }
-        Duration timeout = RequestTimeouts.ofMetadata(body.timeoutMs());
-        Answers.send(
-                context.transfers().transfer(plan.moves, timeout.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : timeout),
-                plan::response,
-                reply);
+        return plan;
     }
 
     private static void plan(

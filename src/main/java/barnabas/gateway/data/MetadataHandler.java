@@ -20,6 +20,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -27,6 +29,7 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers Metadata with brokers, topics and leaders. It creates a topic that is requested by name and does not exist,
@@ -37,6 +40,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     /** Short, because later responses on the connection have to wait for this one. */
     private static final Duration FIRST_LEADER_TIMEOUT = Duration.ofMillis(500);
 
+    /** A response with more partitions takes milliseconds, so it is not built on the connection's thread. */
+    static final int PARTITIONS_INLINE_MAX = 5_000;
+
     private static final short NO_TOPICS_SINCE = 1;
     private static final short BY_ID_SINCE = 12;
 
@@ -45,6 +51,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private final ControllerApi controller;
     private final FirstLeaders firstLeaders;
     private final boolean autoCreate;
+    private final Executor largeResponses;
     private final long startedNanos = System.nanoTime();
 
     public MetadataHandler(
@@ -52,12 +59,14 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             MetadataAnswer answer,
             ControllerApi controller,
             FirstLeaders firstLeaders,
-            boolean autoCreate) {
+            boolean autoCreate,
+            Executor largeResponses) {
         this.metadata = metadata;
         this.answer = answer;
         this.controller = controller;
         this.firstLeaders = firstLeaders;
         this.autoCreate = autoCreate;
+        this.largeResponses = largeResponses;
     }
 
     @Override
@@ -71,12 +80,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         MetadataImage image = metadata.image();
         List<MetadataRequestTopic> asked = body.topics();
         if (asked == null || (asked.isEmpty() && request.version() < NO_TOPICS_SINCE)) {
-            PartitionStatuses statuses = answer.statuses(image);
-            MetadataResponseData response = answer.responseWithBrokers(image, statuses, request);
-            image.topics().values().stream()
-                    .filter(topic -> isListed(topic, statuses))
-                    .forEach(topic -> answer.add(response, statuses, topic, body));
-            reply.send(response);
+            send(reply, image.partitionCount(), () -> answerAll(metadata.image(), request));
             return;
         }
         // As in Kafka, a topic beyond the quota stays unknown, and the client asks again.
@@ -91,14 +95,50 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 .createTopics(missing, false, CREATE_TIMEOUT)
                 .thenApply(quota::onOutcome)
                 .thenCompose(created -> firstLeaders.await(created, CREATE_TIMEOUT))
-                .thenApply(created -> answer(metadata.image(), request))
-                .whenComplete((response, failure) -> {
+                .whenComplete((created, failure) -> {
                     if (failure == null) {
-                        reply.send(response);
+                        sendNamed(request, reply);
                     } else {
                         reply.fail(failure);
                     }
                 });
+    }
+
+    private void send(Reply<MetadataResponseData> reply, long partitions, Supplier<MetadataResponseData> response) {
+        if (partitions > PARTITIONS_INLINE_MAX) {
+            reply.sendLarge(largeResponses, response);
+            return;
+        }
+        try {
+            reply.send(response.get());
+        } catch (RuntimeException bug) {
+            reply.fail(bug); // the caller may be a future, which would hide it
+        }
+    }
+
+    private void sendNamed(ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
+        MetadataImage image = metadata.image();
+        long partitions = 0;
+        for (MetadataRequestTopic asked : request.body().topics()) {
+            TopicImage topic = find(image, asked);
+            partitions += topic == null ? 0 : topic.partitions().size();
+        }
+        send(reply, partitions, () -> answer(image, request));
+    }
+
+    private static @Nullable TopicImage find(MetadataImage image, MetadataRequestTopic asked) {
+        return asked.name() == null || !asked.topicId().equals(Uuid.ZERO_UUID)
+                ? image.topic(asked.topicId())
+                : image.topic(asked.name());
+    }
+
+    private MetadataResponseData answerAll(MetadataImage image, ApiRequest<MetadataRequestData> request) {
+        PartitionStatuses statuses = answer.statuses(image);
+        MetadataResponseData response = answer.responseWithBrokers(image, statuses, request);
+        image.topics().values().stream()
+                .filter(topic -> isListed(topic, statuses))
+                .forEach(topic -> answer.add(response, statuses, topic, request.body()));
+        return response;
     }
 
     /**
@@ -130,19 +170,17 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             MetadataImage image, ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
         List<CreatedTopic> newTopics = new ArrayList<>();
         for (MetadataRequestTopic asked : request.body().topics()) {
-            TopicImage topic = asked.name() == null ? image.topic(asked.topicId()) : image.topic(asked.name());
+            TopicImage topic = find(image, asked);
             if (topic != null && metadata.isNew(topic.id())) {
                 int partitions = topic.partitions().size();
                 newTopics.add(new CreatedTopic(topic.name(), Outcome.DONE, topic.id(), partitions, -1, Map.of()));
             }
         }
         if (newTopics.isEmpty()) {
-            reply.send(answer(image, request));
+            sendNamed(request, reply);
             return;
         }
-        firstLeaders
-                .await(newTopics, FIRST_LEADER_TIMEOUT)
-                .thenRun(() -> reply.send(answer(metadata.image(), request)));
+        firstLeaders.await(newTopics, FIRST_LEADER_TIMEOUT).thenRun(() -> sendNamed(request, reply));
     }
 
     private static List<NewTopic> topicsToCreate(

@@ -105,6 +105,9 @@ final class LoadReader {
         int underReplicated = 0;
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition : topic.partitions()) {
+                if (!partition.replicas().contains(cluster.self())) {
+                    continue;
+                }
                 PartitionStatus status = statuses.of(topic, partition);
                 Leader leader = status.leader();
                 if (leader != null && leader.broker().equals(cluster.self())) {

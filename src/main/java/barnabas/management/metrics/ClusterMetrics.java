@@ -44,6 +44,7 @@ record ClusterMetrics(
         MetadataImage image = cluster.image();
         addBrokerGauges(families, image);
         PartitionStatuses statuses = new PartitionStatuses(cluster.leaders(), image);
+        boolean controls = cluster.self().equals(cluster.controller());
         Totals totals = new Totals();
         for (TopicImage topic : image.topics().values()) {
             families.gauge(
@@ -54,10 +55,13 @@ record ClusterMetrics(
                     topic.name());
             int minInSync = minInSyncOf.applyAsInt(topic);
             for (PartitionImage partition : topic.partitions()) {
-                add(families, statuses, topic, partition, minInSync, totals);
+                // Only the controller reports on the partitions of other brokers.
+                if (controls || partition.replicas().contains(cluster.self())) {
+                    add(families, statuses, topic, partition, minInSync, totals);
+                }
             }
         }
-        add(families, image, totals);
+        add(families, image, totals, controls);
     }
 
     private void addBrokerGauges(Families families, MetadataImage image) {
@@ -162,7 +166,7 @@ record ClusterMetrics(
                 labels);
     }
 
-    private void add(Families families, MetadataImage image, Totals totals) {
+    private void add(Families families, MetadataImage image, Totals totals, boolean controls) {
         families.gauge(REPLICA_MANAGER + "partitioncount", "Replicas on this broker.", totals.here);
         families.gauge(
                 "barnabas_damaged_replicas",
@@ -177,7 +181,6 @@ record ClusterMetrics(
                 REPLICA_MANAGER + "underminisrpartitioncount",
                 "Partitions that this broker leads and that have fewer than min.insync.replicas in sync.",
                 totals.underMinIsr);
-        boolean controls = cluster.self().equals(cluster.controller());
         families.gauge(CONTROLLER + "activecontrollercount", "1 on the controller.", controls ? 1 : 0);
         families.gauge(
                 CONTROLLER + "offlinepartitionscount",

@@ -170,7 +170,8 @@ public final class AdminBroker implements AutoCloseable {
                 new TransactionCoordinators(new RunningCoordinators(), cache::image),
                 new ProducerIds(SELF, client),
                 new LocalMarkers(cache, replicas, new GroupCoordinators(new RunningCoordinators())))));
-        handlers.add(new MetadataHandler(cache, new MetadataAnswer(leaders), client, firstLeaders, true));
+        handlers.add(
+                new MetadataHandler(cache, new MetadataAnswer(leaders), client, firstLeaders, true, Runnable::run));
         handlers.add(new ProduceHandler(
                 new PartitionLookup(cache, replicas, leaders), new ProduceGate(), new Meters(), Events.NONE));
         gateway = Gateway.start(

@@ -12,6 +12,7 @@ import barnabas.gateway.FirstLeaders;
 import barnabas.gateway.Reply;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -147,6 +149,21 @@ class MetadataHandlerTest {
         assertThat(brokers).containsExactly(1);
     }
 
+    @Test
+    void aResponseWithThousandsOfPartitionsIsBuiltOnAnotherThread() {
+        List<PartitionImage> more = IntStream.rangeClosed(1, MetadataHandler.PARTITIONS_INLINE_MAX)
+                .mapToObj(number -> new PartitionImage(number, List.of(ONE)))
+                .toList();
+        metadata.publish(image.replay(new MetadataRecord.PartitionsAdded(ORDERS, more)));
+
+        ask();
+        ask(null);
+
+        assertThat(leaders.lookups()).isZero();
+        steps.forEach(Runnable::run);
+        assertThat(answered).containsExactly(-1, -1);
+    }
+
     /** Requests the metadata, and records the partition's leader of each response in {@link #answered}. */
     private void ask() {
         ask(List.of(new MetadataRequestTopic().setName("orders")));
@@ -158,7 +175,8 @@ class MetadataHandlerTest {
                 new MetadataAnswer(leaders),
                 null,
                 new FirstLeaders(leaders, (after, step) -> steps.add(step)),
-                false);
+                false,
+                steps::add);
     }
 
     private void ask(List<MetadataRequestTopic> topics) {
