@@ -81,6 +81,7 @@ public final class Shards {
         Consumer<String> startPartition = entityId -> start(partitions, entityId);
         akka.actor.ActorRef coordinators = init(system, sharding, self, GROUP_COORDINATOR, coordinator);
         akka.actor.ActorRef brokers = init(system, sharding, self, BROKER, id -> broker.apply(startPartition));
+        RegionMembership.start(Adapter.toClassic(system), List.of(brokers, partitions, coordinators));
         return new Shards(self, brokers, partitions, coordinators);
     }
 

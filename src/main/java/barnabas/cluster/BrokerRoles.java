@@ -11,26 +11,44 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Encodes and decodes what a broker announces in its Akka cluster roles: its id, the port for replication on the host
- * of its Akka address, and the highest feature level that it supports. Other versions ignore roles that they do not
- * know.
+ * of its Akka address, the highest feature level that it supports, and the incarnation with which its links introduce
+ * it (rule F6). Other versions ignore roles that they do not know.
  */
 public final class BrokerRoles {
     private static final String BROKER = "broker-";
     private static final String REPLICATION = "replication-";
     private static final String FEATURES = "features-";
+    private static final String INCARNATION = "incarnation-";
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     private BrokerRoles() {}
 
-    public static List<String> of(BrokerId broker, int replicationPort) {
-        return List.of(Shards.role(broker), REPLICATION + replicationPort, FEATURES + FeatureLevel.NEWEST);
+    public static List<String> of(BrokerId broker, int replicationPort, long incarnation) {
+        return List.of(
+                Shards.role(broker),
+                REPLICATION + replicationPort,
+                FEATURES + FeatureLevel.NEWEST,
+                INCARNATION + incarnation);
+    }
+
+    /** Tells the processes of one broker apart. Empty for a broker of 0.1.0. */
+    public static OptionalLong incarnation(Member member) {
+        return incarnation(member.getRoles());
+    }
+
+    public static OptionalLong incarnation(Collection<String> roles) {
+        return roles.stream()
+                .filter(role -> role.matches(INCARNATION + "\\d{1,18}"))
+                .mapToLong(role -> Long.parseLong(role.substring(INCARNATION.length())))
+                .findFirst();
     }
 
     /** Empty if the member is not a broker. */

@@ -12,6 +12,7 @@ import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import barnabas.broker.Shards;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.DirectoryMeta;
 import barnabas.log.directory.DirectoryMeta.Voter;
@@ -398,7 +399,7 @@ public final class ClusterFormationActor {
     }
 
     private String roleOfSelf() {
-        return BrokerRoles.of(directory.meta().brokerId(), 0).get(0);
+        return Shards.role(directory.meta().brokerId());
     }
 
     private boolean isNewcomer(Set<Member> others) {

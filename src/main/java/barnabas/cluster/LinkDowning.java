@@ -29,7 +29,8 @@ import scala.concurrent.duration.FiniteDuration;
 /**
  * Removes dead brokers from the Akka cluster, as {@link Downing} decides. Akka creates this class by its name
  * ({@code akka.cluster.downing-provider-class}), so the broker passes in what it knows through an extension of the
- * actor system ({@link DowningInputs}).
+ * actor system ({@link DowningInputs}). Each check also gives the links to the {@link LinkFailureDetector}s that Akka
+ * has created meanwhile.
  */
 public class LinkDowning extends DowningProvider {
     private static final Logger LOG = LoggerFactory.getLogger(LinkDowning.class);
@@ -106,6 +107,7 @@ public class LinkDowning extends DowningProvider {
             CurrentClusterState state = cluster.state();
             for (Member member : state.getMembers()) {
                 Optional<BrokerId> broker = BrokerRoles.broker(member);
+                broker.ifPresent(id -> LinkFailureDetector.attach(cluster, member, id, sources.links()));
                 if (broker.isPresent()
                         && !member.uniqueAddress().equals(cluster.selfUniqueAddress())
                         && !member.status().equals(MemberStatus.down())) {

@@ -4,37 +4,66 @@ import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.ClusterDomainEvent;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import akka.cluster.UniqueAddress;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.model.BrokerId;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
-/** Turns changes of Akka's membership into events about the other brokers. */
+/**
+ * Turns changes of Akka's membership into events about the other brokers. A member's departure is one event, at its
+ * first sign, so that the event is close to the elections that it causes. For a single thread.
+ */
 public final class MemberEvents {
-    private MemberEvents() {}
+    private final BrokerId self;
+
+    /** The members whose departure has been reported, until they are removed. */
+    private final Set<UniqueAddress> departing = new HashSet<>();
+
+    public MemberEvents(BrokerId self) {
+        this.self = self;
+    }
 
     /** Empty for changes that concern this broker itself, or no broker. */
-    public static Optional<Event> of(ClusterDomainEvent event, BrokerId self, long nowMs) {
+    public Optional<Event> of(ClusterDomainEvent event, long nowMs) {
         if (event instanceof ClusterEvent.UnreachableMember unreachable) {
-            return of(EventKind.BROKER_DOUBTED, unreachable.member(), self, "its heartbeats have stopped", nowMs);
+            return of(EventKind.BROKER_DOUBTED, unreachable.member(), "it does not answer", nowMs);
         } else if (event instanceof ClusterEvent.ReachableMember reachable) {
-            return of(EventKind.BROKER_BACK, reachable.member(), self, "its heartbeats have resumed", nowMs);
+            return of(EventKind.BROKER_BACK, reachable.member(), "it answers again", nowMs);
         } else if (event instanceof ClusterEvent.MemberUp up) {
-            return of(EventKind.BROKER_JOINED, up.member(), self, "it has found the cluster", nowMs);
+            return of(EventKind.BROKER_JOINED, up.member(), "it has found the cluster", nowMs);
+        } else if (event instanceof ClusterEvent.MemberLeft left) {
+            return departure(left.member(), false, nowMs);
+        } else if (event instanceof ClusterEvent.MemberExited exited) {
+            return departure(exited.member(), false, nowMs);
+        } else if (event instanceof ClusterEvent.MemberDowned downed) {
+            return departure(downed.member(), true, nowMs);
         } else if (event instanceof ClusterEvent.MemberRemoved removed) {
-            boolean down = removed.previousStatus().equals(MemberStatus.down());
-            String reason = down
-                    ? "it was removed from the cluster: its process is gone, or was silent for too long"
-                    : "it was told to stop";
-            return of(EventKind.BROKER_LEFT, removed.member(), self, reason, nowMs);
+            // Gossip can skip the steps before the removal.
+            Optional<Event> departure =
+                    departure(removed.member(), !removed.previousStatus().equals(MemberStatus.exiting()), nowMs);
+            departing.remove(removed.member().uniqueAddress());
+            return departure;
         }
         return Optional.empty();
     }
 
-    private static Optional<Event> of(EventKind kind, Member member, BrokerId self, String cause, long nowMs) {
-        return BrokerRoles.broker(member).filter(broker -> !broker.equals(self)).map(broker -> Event.of(
-                        kind, nowMs, cause)
-                .with("of", "broker " + broker)
-                .with("address", member.address().toString()));
+    private Optional<Event> departure(Member member, boolean down, long nowMs) {
+        String cause = down
+                ? "it was downed: its process is gone, it was silent for too long, or an operator has asked for it"
+                : "it was told to stop";
+        Optional<Event> event = of(EventKind.BROKER_LEFT, member, cause, nowMs);
+        departing.add(member.uniqueAddress());
+        return event.map(left -> left.with("member", down ? "down" : "leaving"));
+    }
+
+    private Optional<Event> of(EventKind kind, Member member, String cause, long nowMs) {
+        return BrokerRoles.broker(member)
+                .filter(broker -> !broker.equals(self) && !departing.contains(member.uniqueAddress()))
+                .map(broker -> Event.of(kind, nowMs, cause)
+                        .with("of", "broker " + broker)
+                        .with("address", member.address().toString()));
     }
 }

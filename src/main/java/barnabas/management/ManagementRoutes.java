@@ -1,6 +1,7 @@
 package barnabas.management;
 
 import akka.actor.typed.ActorSystem;
+import akka.cluster.Cluster;
 import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
@@ -9,6 +10,7 @@ import akka.http.javadsl.model.Uri;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import akka.japi.function.Function;
+import akka.management.cluster.javadsl.ClusterHttpManagementRoutes;
 import akka.management.javadsl.AkkaManagement;
 import akka.management.javadsl.ManagementRouteProviderSettings;
 import barnabas.management.console.Console;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
@@ -28,6 +31,8 @@ import org.apache.kafka.common.acl.AclOperation;
 final class ManagementRoutes extends AllDirectives {
     /** The health checks among Akka's routes. */
     private static final Set<String> UNRESTRICTED = Set.of("/alive", "/ready");
+
+    private static final Pattern MEMBER = Pattern.compile("/cluster/members/.+");
 
     private final Route endpoints;
     private final LazyHandler console;
@@ -88,17 +93,23 @@ final class ManagementRoutes extends AllDirectives {
                         ManagementRouteProviderSettings.create(contactPoint).withReadOnly(defaults.readOnly()));
         return concat(
                 endpoints,
-                extractMethod(method ->
-                        extractUnmatchedPath(path -> others(method, path, akka).route())));
+                extractMethod(method -> extractUnmatchedPath(
+                        path -> others(method, path, akka, system).route())));
     }
 
     /** Akka's routes cannot name their permissions. So whatever matches no endpoint needs that of the cluster. */
-    private Guarded others(HttpMethod method, String path, Route akka) {
+    private Guarded others(HttpMethod method, String path, Route akka, ActorSystem<?> system) {
         if (Console.serves(path)) {
             return Guarded.checksEachResource(request -> handle(console));
         }
         if (UNRESTRICTED.contains(path)) {
             return Guarded.unrestricted(request -> akka);
+        }
+        if ((method.equals(HttpMethods.PUT) || method.equals(HttpMethods.DELETE))
+                && MEMBER.matcher(path).matches()) {
+            // Leave and Down (rules F8, F9). No other request reaches Akka's routes that change the cluster.
+            return Guarded.requiresOnCluster(
+                    AclOperation.ALTER, request -> ClusterHttpManagementRoutes.all(Cluster.get(system)));
         }
         boolean reads = method.equals(HttpMethods.GET) || method.equals(HttpMethods.HEAD);
         return Guarded.requiresOnCluster(reads ? AclOperation.DESCRIBE : AclOperation.ALTER, request -> akka);

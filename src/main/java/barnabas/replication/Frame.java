@@ -23,6 +23,12 @@ sealed interface Frame {
             implements Frame {}
 
     /**
+     * Answers the hello of a process that is no member of the cluster any more, before the connection is closed (rule
+     * F9). Only processes that announce their incarnation in the Akka cluster are fenced, and they all know this frame.
+     */
+    record Fenced(long incarnation) implements Frame {}
+
+    /**
      * A part of the list of all partitions that the sender leads. The session begins when the last part arrives
      * (rule T1).
      */

@@ -36,6 +36,7 @@ import org.apache.kafka.common.Uuid;
  * 14 request       int64 number · int8 kind · int32 length · bytes
  * 15 response      int64 number · int8 kind of the request, or 0 for a refusal · int32 length · bytes, or UTF-8 that
  *                  says why
+ * 16 fenced        int64 incarnation
  * partition        uuid topic · int32 index
  * text             int16 length · UTF-8
  * </pre>
@@ -63,6 +64,7 @@ final class FrameCodec {
     private static final byte RELAY_ENDED = 13;
     private static final byte REQUEST = 14;
     private static final byte RESPONSE = 15;
+    private static final byte FENCED = 16;
 
     private static final int PARTITION_BYTES = 20;
     private static final int BROKER_BYTES = 4;
@@ -157,6 +159,9 @@ final class FrameCodec {
         } else if (frame instanceof Frame.Hello hello) {
             put(hello, out);
             return HELLO;
+        } else if (frame instanceof Frame.Fenced fenced) {
+            out.putLong(fenced.incarnation());
+            return FENCED;
         }
         throw new IllegalStateException("frame=" + frame);
     }
@@ -237,6 +242,7 @@ final class FrameCodec {
             case RELAY_ENDED -> new Frame.RelayEnded(new BrokerId(in.getInt()));
             case REQUEST -> new Frame.Request(in.getLong(), in.get(), bytes(in));
             case RESPONSE -> new Frame.Response(in.getLong(), in.get(), bytes(in));
+            case FENCED -> new Frame.Fenced(in.getLong());
             default -> throw new BadFrameException("frame type=" + type + " is not known");
         };
     }

@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * connecting --Connected--> greeting (sends hello)   if this broker has dialed
  * greeting   --hello received--> listing (sends hello, unless it has, and the list of all that this broker leads)
  * listing    --last part of the other's list received--> open: a session of the {@link Peer}
+ * greeting   --hello of a fenced process received--> stopped, after saying so
  * any        --reset, bad frame, unwanted, replaced, not open in time, silent--> stopped
  * </pre>
  *
@@ -306,7 +307,9 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private void onFrame(Frame frame, long now) throws BadFrameException {
-        if (peer == null || hello == null) {
+        if (hello == null && dialed != null && frame instanceof Frame.Fenced fenced) {
+            onFenced(dialed, fenced);
+        } else if (peer == null || hello == null) {
             onHello(frame, now);
         } else if (open) {
             onSessionFrame(peer, hello, frame, now);
@@ -326,7 +329,11 @@ final class LinkConnection extends AbstractActorWithTimers {
         if (refusal == null && dialed != null && !dialed.id().equals(remoteHello.broker())) {
             refusal = new Refusal("broker-id=" + remoteHello.broker() + " answers at " + address, true);
         }
-        if (refusal == null) {
+        if (refusal == null
+                && dialed == null
+                && router.peer(remoteHello.broker()).isFenced(remoteHello.incarnation())) {
+            tellFenced(remoteHello.incarnation());
+        } else if (refusal == null) {
             refusal = acceptHello(remoteHello, dialed != null ? dialed : router.peer(remoteHello.broker()), now);
         }
         if (refusal != null) {
@@ -335,6 +342,22 @@ final class LinkConnection extends AbstractActorWithTimers {
             }
             stop();
         }
+    }
+
+    /** Akka does not tell a member that it was removed while it was out of reach, so the link does (rule F3). */
+    private void tellFenced(long incarnation) {
+        session.sendControl(new Frame.Fenced(incarnation));
+        onCommand(LinkSession.Command.CLOSE);
+    }
+
+    private void onFenced(Peer by, Frame.Fenced fenced) {
+        LinkSettings settings = router.settings();
+        if (channel != null
+                && settings.isAuthenticatedAs(by.id(), channel)
+                && fenced.incarnation() == settings.incarnation()) {
+            router.fencedBy().complete(by.id());
+        }
+        stop();
     }
 
     private Refusal refuseCertificate(Frame.Hello remoteHello) {

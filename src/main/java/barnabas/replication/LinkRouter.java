@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ final class LinkRouter {
     private final LinkBudget outgoingBudget;
     private final LinkBudget incomingBudget;
     private final BrokerRequests requests;
+    private final CompletableFuture<BrokerId> fencedBy = new CompletableFuture<>();
     private final List<Consumer<TopicIdPartition>> leaderListeners = new CopyOnWriteArrayList<>();
     private final ConcurrentHashMap<BrokerId, Peer> peers = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<TopicIdPartition, RaftEndpoint> endpoints = new ConcurrentHashMap<>();
@@ -160,6 +162,19 @@ final class LinkRouter {
                 notifyLinkChanged(peer.id());
             }
         }
+    }
+
+    void fence(BrokerId broker, long incarnation) {
+        if (peer(broker).fence(incarnation, nowAfterPauseCheckMs())) {
+            LOG.warn(
+                    "link broker-id={} closed: incarnation={} is no member of the cluster any more",
+                    broker,
+                    incarnation);
+        }
+    }
+
+    CompletableFuture<BrokerId> fencedBy() {
+        return fencedBy;
     }
 
     private Set<BrokerId> ids(Predicate<Peer> which) {

@@ -7,6 +7,8 @@ import barnabas.model.BrokerId;
 import barnabas.model.TopicIdPartition;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,9 @@ final class Peer {
         static final Snapshot NOT_CONNECTED = new Snapshot(false, 0, Links.NEVER, Links.NO_EPOCH);
     }
 
+    /** A broker is seldom more than two members at a time. */
+    private static final int FENCED_MAX = 4;
+
     private final BrokerId id;
     private final boolean selfHasLowerId;
     private final long leaseMs;
@@ -43,6 +48,10 @@ final class Peer {
     private final ReconnectBackoff retry = new ReconnectBackoff();
     private @Nullable InetSocketAddress address;
     private @Nullable UUID directory;
+    /** Of the process of the last session. */
+    private long incarnation;
+    /** The last incarnations that were fenced. */
+    private final Deque<Long> fenced = new ArrayDeque<>();
     /** The connection that is to become the session. */
     private @Nullable LinkSession attempt;
     /** The connection of the session. */
@@ -130,6 +139,14 @@ final class Peer {
     synchronized Optional<ReplicationLinks.Contact> contact(long nowMs) {
         updateContact(nowMs);
         return everConnected ? Optional.of(contact) : Optional.empty();
+    }
+
+    /** Empty if there has never been a session. */
+    synchronized Optional<ReplicationLinks.Liveness> liveness(long nowMs) {
+        return everConnected
+                ? Optional.of(
+                        new ReplicationLinks.Liveness(incarnation, watch.isAlive(nowMs), refused && !addressChanged))
+                : Optional.empty();
     }
 
     /** Whether there is a session, and something has arrived in it within the election timeout. */
@@ -222,6 +239,39 @@ final class Peer {
         }
     }
 
+    /**
+     * Ends the session with this process, and refuses further ones (rule F9). The broker must NOT count as dead at once:
+     * it may have a lease that relies on this broker's last echo. It is silent from now on, and rule T4 does the rest.
+     *
+     * @return whether there was a session with it
+     */
+    synchronized boolean fence(long ofIncarnation, long nowMs) {
+        if (!isFenced(ofIncarnation)) {
+            fenced.addLast(ofIncarnation);
+        }
+        if (fenced.size() > FENCED_MAX) {
+            fenced.removeFirst();
+        }
+        if (attempt != null
+                && attempt.hello()
+                        .filter(hello -> hello.incarnation() == ofIncarnation)
+                        .isPresent()) {
+            attempt.abort();
+            attempt = null;
+        }
+        if (current == null || incarnation != ofIncarnation) {
+            return false;
+        }
+        current.abort();
+        current = null;
+        retry.onLost(nowMs);
+        return true;
+    }
+
+    synchronized boolean isFenced(long ofIncarnation) {
+        return fenced.contains(ofIncarnation);
+    }
+
     /** The address to connect to; null if no attempt is due. */
     synchronized @Nullable InetSocketAddress addressToDial(long nowMs) {
         return current == null && attempt == null && retry.waitMs(nowMs) == 0 ? address : null;
@@ -242,6 +292,9 @@ final class Peer {
      * @return why the connection is refused; null if it is not
      */
     synchronized @Nullable Refusal onHello(LinkSession session, Frame.Hello hello, long nowMs) {
+        if (isFenced(hello.incarnation())) {
+            return new Refusal("the process is no member of the cluster any more", false);
+        }
         Frame.Hello known = current == null ? null : current.hello().orElse(null);
         if (known != null && watch.isAlive(nowMs) && isOlderIncarnation(hello, known)) {
             return new Refusal(
@@ -293,6 +346,7 @@ final class Peer {
         list.forEach(partition -> epochs.put(partition.partition(), partition.epoch()));
         watch.onLeaderList(epochs);
         directory = hello.directory();
+        incarnation = hello.incarnation();
         refused = false;
         everConnected = true;
         removed = false;

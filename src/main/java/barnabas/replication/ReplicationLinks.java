@@ -44,6 +44,15 @@ public interface ReplicationLinks {
      */
     record Contact(boolean connected, boolean knownDead, long sinceMs) {}
 
+    /**
+     * What the link knows about the process of a broker's last session (rule T4).
+     *
+     * @param incarnation with which the process has introduced itself (rule F6)
+     * @param alive also while a broken connection is being replaced
+     * @param refused whether its machine refuses connections
+     */
+    record Liveness(long incarnation, boolean alive, boolean refused) {}
+
     /** The monotonic clock of links and replicas, in milliseconds. */
     long nowMs();
 
@@ -68,6 +77,15 @@ public interface ReplicationLinks {
      * connection, or after an election timeout of silence (rule T4).
      */
     void suspect(BrokerId broker);
+
+    /**
+     * A process of a broker is no member of the cluster any more. Its link ends, and it gets no other. It counts as dead
+     * after an election timeout, like any silent broker. The broker's other processes are not affected (rule F9).
+     */
+    void fence(BrokerId broker, long incarnation);
+
+    /** Empty if there has never been a session with the broker. */
+    Optional<Liveness> liveness(BrokerId broker);
 
     /**
      * The leader of a partition, on this broker or another one. If several brokers announce that they lead, the newest

@@ -98,6 +98,22 @@ public final class TcpReplicationLinks implements ReplicationLinks {
     }
 
     @Override
+    public void fence(BrokerId broker, long incarnation) {
+        router.fence(broker, incarnation);
+    }
+
+    /** Completes with the first broker that says that it has fenced this process (rule F9). */
+    public CompletionStage<BrokerId> fencedBy() {
+        return router.fencedBy().minimalCompletionStage();
+    }
+
+    @Override
+    public Optional<Liveness> liveness(BrokerId broker) {
+        Peer peer = router.find(broker);
+        return peer == null ? Optional.empty() : peer.liveness(router.nowAfterPauseCheckMs());
+    }
+
+    @Override
     public void suspect(BrokerId broker) {
         Peer peer = router.find(broker);
         if (peer != null) {

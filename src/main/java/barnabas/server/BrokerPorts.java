@@ -1,6 +1,7 @@
 package barnabas.server;
 
 import akka.actor.typed.ActorSystem;
+import barnabas.cluster.BrokerRoles;
 import barnabas.cluster.ClusterPort;
 import barnabas.replication.LinkSettings;
 import barnabas.replication.TcpReplicationLinks;
@@ -26,7 +27,8 @@ final class BrokerPorts {
                         storage.self().directory(),
                         () -> storage.directory().meta().clusterId(),
                         () -> storage.directory().meta().formatVersion(),
-                        System.currentTimeMillis(),
+                        BrokerRoles.incarnation(system.settings().config().getStringList("akka.cluster.roles"))
+                                .orElseThrow(),
                         config.replicationBind().host(),
                         config.replicationBind().port(),
                         AkkaSettings.DISPATCHER)

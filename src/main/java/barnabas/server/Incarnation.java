@@ -40,17 +40,20 @@ final class Incarnation {
     private final NodeStorage storage;
     private final CompletableFuture<BoundListeners> started;
     private final CompletableFuture<String> restartRequested;
+    private final CompletionStage<Done> leaving;
     private final CompletionStage<Done> ended;
 
     private Incarnation(
             ActorSystem<NodeGuardian.Command> system,
             NodeStorage storage,
             CompletableFuture<BoundListeners> started,
-            CompletableFuture<String> restartRequested) {
+            CompletableFuture<String> restartRequested,
+            CompletionStage<Done> leaving) {
         this.system = system;
         this.storage = storage;
         this.started = started;
         this.restartRequested = restartRequested;
+        this.leaving = leaving;
         // Without a shutdown hook that Akka waits for, its remoting ends by itself at a signal. Then the other brokers
         // would not learn that this one leaves.
         Cancellable onSignal = CoordinatedShutdown.get(system).addCancellableJvmShutdownHook(this::stop);
@@ -66,13 +69,19 @@ final class Incarnation {
         NodeStorage storage = NodeStorage.open(config);
         CompletableFuture<BoundListeners> started = new CompletableFuture<>();
         CompletableFuture<String> restartRequested = new CompletableFuture<>();
+        CompletableFuture<Done> leaving = new CompletableFuture<>();
         try {
             ActorSystem<NodeGuardian.Command> system = ActorSystem.create(
-                    NodeGuardian.create(config, storage, started, restartRequested::complete),
+                    NodeGuardian.create(
+                            config,
+                            storage,
+                            started,
+                            restartRequested::complete,
+                            () -> leaving.complete(Done.getInstance())),
                     AkkaSettings.SYSTEM,
                     setup(config));
             scheduleRefreshes(system, config);
-            return new Incarnation(system, storage, started, restartRequested);
+            return new Incarnation(system, storage, started, restartRequested, leaving);
         } catch (RuntimeException refused) {
             storage.close();
             throw new ConfigException("the broker could not start: " + refused, refused);
@@ -108,6 +117,11 @@ final class Incarnation {
     /** Completes when the broker serves clients. If it fails, the caller must end the broker. */
     CompletionStage<BoundListeners> started() {
         return started;
+    }
+
+    /** Completes when the broker was told to leave its cluster (rule F8). Then the caller must {@link #stop} it. */
+    CompletionStage<Done> leaving() {
+        return leaving;
     }
 
     /** Completes when the broker's ports and data are free. */

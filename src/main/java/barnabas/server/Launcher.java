@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.security.Security;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -76,7 +77,7 @@ public final class Launcher {
 
     /**
      * Starts a broker, prints to {@code out} that it serves clients, and blocks until it has ended. SIGTERM and SIGINT
-     * stop the broker cleanly, and the process ends with code 0.
+     * stop the broker cleanly, and the process ends with code 0. So does a broker that is told to leave its cluster.
      *
      * @param configFile overrides the defaults; null for the defaults alone
      * @return the exit code: 2 if the broker cannot start with this configuration; 1 if a later start may succeed, or
@@ -107,7 +108,8 @@ public final class Launcher {
             ClassArchive.createIfUnused(config.dataDir());
             return await(node, onSignal, err);
         } catch (ConfigException refused) {
-            if (!tryRemoveHook(onSignal)) {
+            Node node = launched.get();
+            if ((node != null && node.leaving().isDone()) || !tryRemoveHook(onSignal)) {
                 return STOPPED;
             }
             awaitLogging(logging);
@@ -137,10 +139,15 @@ public final class Launcher {
         }
     }
 
-    /** Returns when the broker has ended by itself. After a signal, {@code onSignal} ends the process. */
+    /**
+     * Returns when the broker has ended by itself, or begins to leave. After a signal, {@code onSignal} ends the process.
+     * For a broker that leaves, the caller's exit runs this hook too, so the same time limit holds (rule F8).
+     */
     static int await(Node node, Thread onSignal, PrintStream err) {
-        node.terminated().toCompletableFuture().handle((done, cause) -> done).join();
-        if (!tryRemoveHook(onSignal)) {
+        CompletableFuture.anyOf(node.terminated().toCompletableFuture(), node.leaving())
+                .handle((done, cause) -> done)
+                .join();
+        if (node.leaving().isDone() || !tryRemoveHook(onSignal)) {
             return STOPPED;
         }
         err.println("barnabas: the broker has ended by itself; its log says why");

@@ -17,6 +17,7 @@ import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -26,9 +27,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the replication links what Akka's membership knows about the other brokers: their addresses, and when one of
- * them may be dead (rules T4, F4). The addresses are stored in the data directory, so that after a restart the links
- * need not wait for the membership.
+ * Tells the replication links what Akka's membership knows about the other brokers: their addresses, when one of
+ * them may be dead, and which processes are no members any more (rules T4, F4, F9). The addresses are stored in the data
+ * directory, so that after a restart the links need not wait for the membership.
  */
 final class MembershipBridge {
     sealed interface Command {}
@@ -40,12 +41,18 @@ final class MembershipBridge {
 
     private record Written(@Nullable Throwable failure) implements Command {}
 
+    private record Fence(BrokerId broker, long incarnation) implements Command {}
+
+    /** A member that is down hands over within a second. Gossip may need as long to tell it (rule F9). */
+    private static final Duration FENCE_AFTER = Duration.ofSeconds(2);
+
     private final ActorContext<Command> context;
     private final BrokerId self;
     private final ReplicationLinks links;
     private final KnownPeers peerStore;
     private final Executor blocking;
     private final Events events;
+    private final MemberEvents memberEvents;
     private final Map<BrokerId, Address> peers = new TreeMap<>();
     private boolean writing;
     private boolean changed;
@@ -66,6 +73,7 @@ final class MembershipBridge {
         this.peerStore = peerStore;
         this.blocking = blocking;
         this.events = events;
+        this.memberEvents = new MemberEvents(self);
     }
 
     /** Blocks at its start, to read a small file. */
@@ -85,12 +93,16 @@ final class MembershipBridge {
                 .onMessage(Membership.class, this::onMembership)
                 .onMessage(Written.class, this::onWritten)
                 .onMessage(Registered.class, this::onRegistered)
+                .onMessage(Fence.class, this::onFence)
                 .build();
     }
 
     private Behavior<Command> onMembership(Membership membership) {
+        if (akka.cluster.Cluster.get(context.getSystem()).isTerminated()) {
+            return Behaviors.same(); // this broker is no member any more, and Akka reports all others as removed
+        }
         ClusterDomainEvent event = membership.event();
-        MemberEvents.of(event, self, System.currentTimeMillis()).ifPresent(events::emit);
+        memberEvents.of(event, System.currentTimeMillis()).ifPresent(events::emit);
         if (event instanceof ClusterEvent.UnreachableMember unreachable) {
             suspect(unreachable.member(), "unreachable");
         } else if (event instanceof ClusterEvent.ReachableMember reachable) {
@@ -103,6 +115,9 @@ final class MembershipBridge {
             suspect(member, member.status().toString());
             if (event instanceof ClusterEvent.MemberRemoved) {
                 forgetRemoved(Set.of(member));
+            }
+            if (!(event instanceof ClusterEvent.MemberExited)) {
+                fenceLater(member);
             }
         } else if (event instanceof ClusterEvent.MemberJoined
                 || event instanceof ClusterEvent.MemberWeaklyUp
@@ -117,6 +132,19 @@ final class MembershipBridge {
             context.getLog().info("broker={} may be offline: {}", broker, reason);
             links.suspect(broker);
         });
+    }
+
+    /** A broker of 0.1.0 is not fenced, because the link might already be that of its next process. */
+    private void fenceLater(Member member) {
+        BrokerRoles.broker(member).filter(broker -> !broker.equals(self)).ifPresent(broker -> BrokerRoles.incarnation(
+                        member)
+                .ifPresent(incarnation ->
+                        context.scheduleOnce(FENCE_AFTER, context.getSelf(), new Fence(broker, incarnation))));
+    }
+
+    private Behavior<Command> onFence(Fence fence) {
+        links.fence(fence.broker(), fence.incarnation());
+        return Behaviors.same();
     }
 
     private void connectAndStore(Member member) {

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A broker in this process. There can be several, each with its own configuration and data. A broker that was removed
- * from its cluster starts again by itself, with the same number and data (rule F3). Thread-safe.
+ * from its cluster starts again by itself, with the same number and data (rule F3). One that is told to leave
+ * stops for good (rule F8). Thread-safe.
  */
 public final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -31,6 +32,7 @@ public final class Node {
     private final NodeConfig config;
     private final CompletableFuture<BoundListeners> started = new CompletableFuture<>();
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
+    private final CompletableFuture<Done> leaving = new CompletableFuture<>();
     private Incarnation current;
     private @Nullable BoundListeners serving;
     private Duration pause = PAUSE_MIN;
@@ -119,6 +121,11 @@ public final class Node {
         return ended;
     }
 
+    /** Completes when the broker begins to stop, because it was told to leave its cluster (rule F8). */
+    CompletableFuture<Done> leaving() {
+        return leaving;
+    }
+
     /**
      * Stops the broker (rule F5). It hands over its leaderships, answers the accepted requests, flushes its logs and
      * marks its data as clean. It begins to leave the cluster, but does not wait for that: see {@link #terminated}.
@@ -139,7 +146,15 @@ public final class Node {
         Incarnation incarnation = Incarnation.begin(config);
         incarnation.started().whenComplete((servers, failure) -> onStarted(incarnation, servers, failure));
         incarnation.ended().whenComplete((done, failure) -> onEnded(incarnation));
+        incarnation.leaving().thenRun(this::onLeaving);
         return incarnation;
+    }
+
+    private void onLeaving() {
+        leaving.complete(Done.getInstance());
+        Thread stop = new Thread(this::stop, "barnabas-leave");
+        stop.setDaemon(true);
+        stop.start();
     }
 
     private synchronized void onStarted(

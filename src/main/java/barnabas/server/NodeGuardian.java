@@ -10,6 +10,8 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Cluster;
+import akka.cluster.ClusterEvent;
+import akka.cluster.ClusterEvent.MemberEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import barnabas.broker.BrokerEntity;
 import barnabas.broker.Shards;
@@ -31,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * starting --cluster formed: start replicas; registered and verified: bind ports--> serving
- * serving  --Stop--> handing over --other brokers lead, and clients know--> draining
+ * serving  --Stop, told to leave, or downed--> handing over --other brokers lead, and clients know--> draining
  * serving  --removed from its cluster--> draining --requests answered--> closing --replicas closed--> closed
- * starting --Stop, or removed from its cluster--> closing
+ * starting --any of these--> closing
  * </pre>
  */
 final class NodeGuardian {
@@ -42,7 +44,16 @@ final class NodeGuardian {
     /** Stops the broker. {@code replyTo} gets a reply when everything is closed. */
     record Stop(ActorRef<Done> replyTo) implements Command {}
 
-    /** The broker is no longer part of its cluster (rule F3), or its actor system is ending. */
+    /** Another broker or an operator has told this member to leave (rule F8). */
+    private record Left() implements Command {}
+
+    /** The member is down, but the broker still has its links (rule F9). */
+    private record Downed() implements Command {}
+
+    /** A change of the membership that does not end this member. */
+    private record Ignored() implements Command {}
+
+    /** The broker is no longer part of its cluster and cannot hand over (rule F3), or its actor system is ending. */
     private record Removed(String reason) implements Command {}
 
     private record StateLogLost(String reason) implements Command {}
@@ -103,6 +114,7 @@ final class NodeGuardian {
     private final NodeParts parts;
     private final CompletableFuture<BoundListeners> started;
     private final Consumer<String> onRemoved;
+    private final Runnable onLeaving;
     private final CompletableFuture<Void> verified = new CompletableFuture<>();
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
     private final List<ActorRef<Done>> stopRequesters = new ArrayList<>();
@@ -118,24 +130,28 @@ final class NodeGuardian {
             NodeConfig config,
             NodeParts parts,
             CompletableFuture<BoundListeners> started,
-            Consumer<String> onRemoved) {
+            Consumer<String> onRemoved,
+            Runnable onLeaving) {
         this.context = context;
         this.timers = timers;
         this.config = config;
         this.parts = parts;
         this.started = started;
         this.onRemoved = onRemoved;
+        this.onLeaving = onLeaving;
     }
 
     /**
      * @param started completes when the broker serves clients, or fails with the reason why it cannot
      * @param onRemoved called when everything is closed because the broker is no longer part of its cluster
+     * @param onLeaving called when the broker begins to stop because it was told to leave. {@link Stop} must follow
      */
     static Behavior<Command> create(
             NodeConfig config,
             NodeStorage storage,
             CompletableFuture<BoundListeners> started,
-            Consumer<String> onRemoved) {
+            Consumer<String> onRemoved,
+            Runnable onLeaving) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             context.setLoggerName(NodeGuardian.class);
             context.pipeToSelf(
@@ -144,7 +160,8 @@ final class NodeGuardian {
             return Behaviors.receive(Command.class)
                     .onMessage(Linked.class, linked -> {
                         NodeParts parts = new NodeParts(context.getSystem(), config, storage, linked.links());
-                        return new NodeGuardian(context, timers, config, parts, started, onRemoved).starting();
+                        return new NodeGuardian(context, timers, config, parts, started, onRemoved, onLeaving)
+                                .starting();
                     })
                     .onMessage(CannotServe.class, cannot -> {
                         started.completeExceptionally(cannot.cause());
@@ -188,6 +205,9 @@ final class NodeGuardian {
                 .onMessage(Bound.class, this::onBound)
                 .onMessage(CannotServe.class, this::onCannotServe)
                 .onMessage(Stop.class, stop -> onStop(stop, null))
+                .onMessage(Left.class, left -> onLeft(null))
+                .onMessage(Downed.class, down -> onDowned(null))
+                .onMessage(Ignored.class, other -> Behaviors.same())
                 .onMessage(Removed.class, gone -> onRemoved(gone, null))
                 .onMessage(StateLogLost.class, lost -> onRemoved(new Removed(lost.reason()), null))
                 .build();
@@ -197,8 +217,14 @@ final class NodeGuardian {
     private void watchMembership() {
         ActorSystem<Void> system = context.getSystem();
         ActorRef<Command> self = context.getSelf();
-        Cluster.get(system.classicSystem())
-                .registerOnMemberRemoved(() -> self.tell(new Removed("it was removed from the cluster")));
+        Cluster cluster = Cluster.get(system.classicSystem());
+        ActorRef<MemberEvent> members = context.messageAdapter(MemberEvent.class, event -> toCommand(event, cluster));
+        cluster.subscribe(Adapter.toClassic(members), ClusterEvent.initialStateAsEvents(), MemberEvent.class);
+        parts.fencedBy().thenAccept(other -> {
+            self.tell(new Removed("broker " + other + " says that it is no member any more"));
+            // Otherwise the end of the actor system would wait ten seconds for the others to let it leave.
+            cluster.down(cluster.selfAddress());
+        });
         ActorRef<ThisActorSystemQuarantinedEvent> quarantined = context.messageAdapter(
                 ThisActorSystemQuarantinedEvent.class,
                 event -> new Removed(
@@ -213,6 +239,16 @@ final class NodeGuardian {
             self.tell(new Removed("its actor system is ending"));
             return closed;
         });
+    }
+
+    private static Command toCommand(MemberEvent event, Cluster cluster) {
+        if (!event.member().uniqueAddress().equals(cluster.selfUniqueAddress())) {
+            return new Ignored();
+        } else if (event instanceof ClusterEvent.MemberLeft || event instanceof ClusterEvent.MemberExited) {
+            return new Left();
+        }
+        boolean down = event instanceof ClusterEvent.MemberDowned || event instanceof ClusterEvent.MemberRemoved;
+        return down ? new Downed() : new Ignored();
     }
 
     private void watchStateLog() {
@@ -320,6 +356,8 @@ final class NodeGuardian {
                 .onMessage(BrokerEnded.class, this::onBrokerEnded)
                 .onMessage(WakeBroker.class, wake -> onWakeBroker())
                 .onMessage(Stop.class, stop -> onStop(stop, bound.servers()))
+                .onMessage(Left.class, left -> onLeft(bound.servers()))
+                .onMessage(Downed.class, down -> onDowned(bound.servers()))
                 .onMessage(Removed.class, gone -> onRemoved(gone, bound.servers()))
                 .onMessage(StateLogLost.class, lost -> onStateLogLost(lost, bound.servers()))
                 .onMessage(WatchStateLog.class, again -> {
@@ -347,22 +385,38 @@ final class NodeGuardian {
         return handOver(servers);
     }
 
+    private Behavior<Command> onLeft(@Nullable BoundListeners servers) {
+        context.getLog().info("broker={} stops: it was told to leave the cluster", config.brokerId());
+        parts.reportStopping("it was told to leave the cluster");
+        onLeaving.run();
+        return servers == null ? close() : handOver(servers);
+    }
+
+    private Behavior<Command> onDowned(@Nullable BoundListeners servers) {
+        restartBecause("it was downed");
+        return servers == null ? close() : handOver(servers);
+    }
+
     /**
      * The other brokers learn about this while this one still responds. It does not wait until all of them know (rule
      * F5).
      */
     private void leave() {
         Cluster cluster = Cluster.get(context.getSystem().classicSystem());
-        if (cluster.state().members().size() > 1) {
+        if (restartReason == null && cluster.state().members().size() > 1) {
             cluster.leave(cluster.selfAddress());
         }
     }
 
     private Behavior<Command> onRemoved(Removed gone, @Nullable BoundListeners servers) {
-        context.getLog().warn("broker={} is closing: {}", config.brokerId(), gone.reason());
-        restartReason = gone.reason();
-        parts.reportStopping(gone.reason());
+        restartBecause(gone.reason());
         return servers == null ? close() : drain(servers);
+    }
+
+    private void restartBecause(String reason) {
+        context.getLog().warn("broker={} is closing: {}", config.brokerId(), reason);
+        restartReason = reason;
+        parts.reportStopping(reason);
     }
 
     private Behavior<Command> onLateStop(Stop stop) {
@@ -409,7 +463,7 @@ final class NodeGuardian {
                 .build();
     }
 
-    /** A broker that was removed from its cluster loses its shards, and with them its entities, without a request. */
+    /** An entity that ends by itself is not started again while the broker stops. */
     private Behavior<Command> onBrokerEndedBefore(BrokerEnded ended) {
         if (ended.broker().equals(broker)) {
             broker = null;

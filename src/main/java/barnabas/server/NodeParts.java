@@ -205,6 +205,11 @@ final class NodeParts {
         return links.close();
     }
 
+    /** Completes with the broker that has refused this one's link, because this one is no member any more (rule F9). */
+    CompletionStage<BrokerId> fencedBy() {
+        return links.fencedBy();
+    }
+
     /** Starts the types of shards. {@code awake} receives the broker's entity whenever it starts. */
     Shards startShards(Consumer<ActorRef<BrokerEntity.Command>> awake) {
         OrphanedLogs leftovers = new OrphanedLogs(storage.directory(), storage.stateLog(), blocking);

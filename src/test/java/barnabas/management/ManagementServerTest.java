@@ -23,6 +23,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -89,15 +90,39 @@ class ManagementServerTest {
     }
 
     @Test
-    void routesThatChangeTheAkkaClusterAreDisabled() {
+    void akkasOtherRoutesThatChangeTheClusterAreRefused() {
         Cluster cluster = Cluster.get(node.system);
         String self = cluster.selfMember().address().toString().substring("akka://".length());
 
         assertThat(node.send(server, "PUT", "/cluster").statusCode()).isEqualTo(404);
         assertThat(node.send(server, "POST", "/cluster/members").statusCode()).isEqualTo(405);
-        assertThat(node.send(server, "DELETE", "/cluster/members/" + self).statusCode())
+        assertThat(put("/cluster/", "operation=prepare-for-full-shutdown").statusCode())
+                .isEqualTo(404);
+        assertThat(put("/cluster/members/../", "operation=prepare-for-full-shutdown")
+                        .statusCode())
+                .isEqualTo(404);
+        assertThat(node.send(server, "POST", "/cluster/members/" + self).statusCode())
                 .isEqualTo(405);
+        assertThat(put("/cluster/members/" + self, "operation=Join").statusCode())
+                .isEqualTo(400);
         assertThat(cluster.selfMember().status()).isEqualTo(MemberStatus.up());
+    }
+
+    @Test
+    void leaveAndDownNameAMemberThatDoesNotExist() {
+        String path = "/cluster/members/barnabas@127.0.0.1:1";
+
+        assertThat(List.of(node.send(server, "DELETE", path), put(path, "operation=Down")))
+                .allSatisfy(response -> {
+                    assertThat(response.statusCode()).isEqualTo(404);
+                    assertThat(response.body()).contains("Member [barnabas@127.0.0.1:1] not found");
+                });
+    }
+
+    private static HttpResponse<String> put(String path, String form) {
+        return node.send(TestNode.request(server, path)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(HttpRequest.BodyPublishers.ofString(form)));
     }
 
     @Test

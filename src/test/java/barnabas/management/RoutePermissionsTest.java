@@ -157,6 +157,8 @@ class RoutePermissionsTest {
                 "GET, /api/topics/a/partitions/0/transactions, READ on TOPIC 'a'",
                 "POST, /api/topics/a/partitions/0/leader, ALTER on the cluster",
                 "POST, /api/topics/a/partitions/0/replicas, ALTER on the cluster",
+                "PUT, /cluster/members/barnabas@127.0.0.1:1, ALTER on the cluster",
+                "DELETE, /cluster/members/barnabas@127.0.0.1:1, ALTER on the cluster",
                 "GET, /api/groups/a, DESCRIBE on GROUP 'a'",
                 "DELETE, /api/groups/a, DELETE on GROUP 'a'",
                 "POST, /api/groups/a/offsets, READ on GROUP 'a'",

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every frame is decoded as it was encoded. All other bytes are refused. */
 class FrameCodecTest {
-    private static final int KINDS = 20;
+    private static final int KINDS = 21;
 
     @Property(tries = 500)
     void everyFrameIsDecodedAsItWasEncoded(@ForAll("frames") Frame frame) throws BadFrameException {
@@ -128,6 +128,7 @@ class FrameCodecTest {
             case 17 -> new Frame.RelayEnded(broker(random));
             case 18 -> new Frame.Request(random.nextLong(), (byte) random.nextInt(), body(random));
             case 19 -> new Frame.Response(random.nextLong(), (byte) random.nextInt(), body(random));
+            case 20 -> new Frame.Fenced(random.nextLong());
             default -> new Frame.RaftMessage(partition(random), message(kind, random), random.nextInt());
         };
     }

@@ -69,6 +69,7 @@ class LinkLossTest {
             quickly().atMost(Duration.ofMillis(500)).until(() -> !member.link.isAlive(killed.id));
             quickly().until(() -> member.changes.get() > changes);
             assertThat(left.links.contacts().get(killed.id).knownDead()).isTrue();
+            assertThat(left.links.liveness(killed.id).orElseThrow().refused()).isTrue();
             assertThat(left.links.contacts().get(killed.id).connected()).isFalse();
             if (killed.equals(two)) {
                 two.close();
@@ -151,6 +152,45 @@ class LinkLossTest {
         two.links.close();
         one.links.suspect(TWO);
         quickly().atMost(Duration.ofMillis(500)).until(() -> !atOne.link.isAlive(TWO));
+    }
+
+    /** Rule F9. */
+    @Test
+    void aFencedProcessCountsAsDeadOnlyAfterItsLeaseHasEnded() {
+        connect();
+        atTwo.link.announceLeader(3);
+        quickly().until(() -> atOne.link.announcedEpoch(TWO) == 3 && atTwo.link.echoedMs(ONE) != Links.NEVER);
+
+        one.links.fence(TWO, incarnationOfTwo());
+
+        quickly().until(() -> !atOne.link.isAlive(TWO));
+        assertThat(two.links.nowMs() - atTwo.link.echoedMs(ONE))
+                .as("since the last echoed ping")
+                .isGreaterThan(800);
+        assertThat(one.links.leader(partition(0))).isEmpty();
+        assertThat(one.links.liveness(TWO).orElseThrow().refused()).isFalse();
+        assertThat(two.links.fencedBy()).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(ONE);
+        assertThat(one.connectedTo(two)).isFalse();
+    }
+
+    @Test
+    void theNextProcessOfAFencedBrokerIsConnectedAndStaysSo() {
+        connect();
+        long former = incarnationOfTwo();
+        one.links.fence(TWO, former);
+        two.close();
+        two = new LinkedBroker(TWO);
+        connect();
+
+        one.links.fence(TWO, former);
+
+        assertThat(one.connectedTo(two)).isTrue();
+        assertThat(incarnationOfTwo()).isGreaterThan(former);
+        assertThat(two.links.fencedBy()).isNotDone();
+    }
+
+    private long incarnationOfTwo() {
+        return one.links.liveness(TWO).orElseThrow().incarnation();
     }
 
     @Test

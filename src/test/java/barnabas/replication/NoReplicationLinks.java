@@ -35,6 +35,16 @@ public class NoReplicationLinks implements ReplicationLinks {
     public void forget(BrokerId broker) {}
 
     @Override
+    public void fence(BrokerId broker, long incarnation) {
+        throw new UnsupportedOperationException("fence");
+    }
+
+    @Override
+    public Optional<Liveness> liveness(BrokerId broker) {
+        return Optional.empty();
+    }
+
+    @Override
     public void suspect(BrokerId broker) {
         throw new UnsupportedOperationException("suspect");
     }

@@ -41,6 +41,7 @@ class MembershipBridgeTest {
     private static final class Told extends NoReplicationLinks {
         final Map<BrokerId, InetSocketAddress> peers = new ConcurrentHashMap<>();
         final Set<BrokerId> suspected = ConcurrentHashMap.newKeySet();
+        final Map<BrokerId, Long> fenced = new ConcurrentHashMap<>();
 
         @Override
         public void setPeerAddress(BrokerId broker, InetSocketAddress address) {
@@ -50,6 +51,11 @@ class MembershipBridgeTest {
         @Override
         public void forget(BrokerId broker) {
             peers.remove(broker);
+        }
+
+        @Override
+        public void fence(BrokerId broker, long incarnation) {
+            fenced.put(broker, incarnation);
         }
 
         @Override
@@ -80,9 +86,9 @@ class MembershipBridgeTest {
     }
 
     @Test
-    void linksLearnTheAddressOfABrokerAndThatItMayBeOffline() {
-        ActorTestKit here = ActorTestKit.create("test", member(BrokerRoles.of(ONE, 777)));
-        ActorTestKit there = ActorTestKit.create("test", member(BrokerRoles.of(TWO, 888)));
+    void linksLearnTheAddressOfABrokerAndFenceItWhenItIsDown() {
+        ActorTestKit here = ActorTestKit.create("test", member(BrokerRoles.of(ONE, 777, 11)));
+        ActorTestKit there = ActorTestKit.create("test", member(BrokerRoles.of(TWO, 888, 22)));
         Told links = new Told();
         try (DataDirectory directory = DataDirectory.open(dir.resolve("data"), ONE, Optional.empty())) {
             KnownPeers kept = new KnownPeers(directory);
@@ -121,6 +127,12 @@ class MembershipBridgeTest {
             await("the former member is forgotten").atMost(TIMEOUT).until(() -> kept.read()
                     .isEmpty());
             assertThat(links.peers).isEmpty();
+            await("its process is fenced").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.fenced)
+                    .containsOnly(Map.entry(TWO, 22L)));
+            assertThat(happened)
+                    .filteredOn(event -> event.kind() == EventKind.BROKER_LEFT)
+                    .singleElement()
+                    .satisfies(event -> assertThat(event.details()).containsEntry("member", "down"));
         } finally {
             there.shutdownTestKit();
             here.shutdownTestKit();

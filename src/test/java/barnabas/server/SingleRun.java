@@ -31,7 +31,7 @@ final class SingleRun implements AutoCloseable {
         opened.replaceStateLog(stateLog.log());
         storage = opened;
         system = ActorSystem.create(
-                NodeGuardian.create(config, storage, started, out::complete),
+                NodeGuardian.create(config, storage, started, out::complete, () -> {}),
                 AkkaSettings.SYSTEM,
                 AkkaSettings.of(config));
     }

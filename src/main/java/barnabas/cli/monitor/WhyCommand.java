@@ -37,6 +37,8 @@ public final class WhyCommand extends Subcommand {
     private static final String BROKER_EVENT_KINDS =
             "broker-started,broker-stopping,broker-joined,broker-doubted,broker-back,broker-left";
 
+    private static final int EVENTS_MAX = 1000;
+
     @Mixin
     private final ManagementOptions management = new ManagementOptions();
 
@@ -93,13 +95,18 @@ public final class WhyCommand extends Subcommand {
                 .ask(management);
         List<StoredEvent> all = new ArrayList<>(history.events());
         if (!all.isEmpty()) {
-            Instant first = Instant.ofEpochMilli(all.get(0).event().timeMs());
-            all.addAll(new EventQuery()
+            long firstMs = all.get(0).event().timeMs();
+            List<StoredEvent> ofBrokers = new EventQuery()
                     .with("kind", BROKER_EVENT_KINDS)
-                    .with("since", first)
-                    .with("limit", limit)
+                    .with("since", Instant.ofEpochMilli(firstMs - MembershipCauses.BEFORE_MS))
+                    .with("limit", EVENTS_MAX)
                     .ask(management)
-                    .events());
+                    .events();
+            all.replaceAll(stored -> MembershipCauses.explain(stored, ofBrokers));
+            ofBrokers.stream()
+                    .skip(Math.max(0, ofBrokers.size() - limit))
+                    .filter(stored -> stored.event().timeMs() >= firstMs)
+                    .forEach(all::add);
             all.sort(Comparator.comparingLong(stored -> stored.event().timeMs()));
         }
         printHistory(partition, all, history.silent());

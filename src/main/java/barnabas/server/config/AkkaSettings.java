@@ -35,6 +35,7 @@ public final class AkkaSettings {
         return system.dispatchers().lookup(DispatcherSelector.fromConfig(BLOCKING_DISPATCHER));
     }
 
+    /** Each call describes a new incarnation of the broker. */
     public static Config of(NodeConfig node) {
         Config all = node.config();
         return ConfigFactory.parseMap(derived(node))
@@ -49,7 +50,7 @@ public final class AkkaSettings {
         Map<String, Object> derived = new HashMap<>();
         derived.put(
                 "akka.cluster.roles",
-                BrokerRoles.of(node.brokerId(), node.replication().port()));
+                BrokerRoles.of(node.brokerId(), node.replication().port(), System.currentTimeMillis()));
         derived.put("akka.remote.artery.canonical.hostname", node.cluster().host());
         derived.put("akka.remote.artery.canonical.port", node.cluster().port());
         // ClusterPort binds the address for other brokers, and passes their connections on to this one.
