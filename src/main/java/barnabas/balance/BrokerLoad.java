@@ -53,7 +53,8 @@ final class BrokerLoad {
     /** The size of the replicas that leave this broker. They take their room until their moves have ended. */
     private long leavingBytes;
 
-    private long plannedBytes;
+    /** The size of the replicas that are under way to this broker, or planned for it. */
+    private long comingBytes;
 
     BrokerLoad(BrokerId id, String rack, BrokerStatus status, Facts facts) {
         this.id = id;
@@ -81,7 +82,8 @@ final class BrokerLoad {
     }
 
     boolean hasRoomFor(long bytes) {
-        long peakBytes = Math.max(after.usedBytes + leavingBytes, reportedBytes + plannedBytes);
+        // The first sum lacks partitions of unknown size, and the second one moves that have ended since the report.
+        long peakBytes = Math.max(after.usedBytes + leavingBytes, reportedBytes + comingBytes);
         return peakBytes + bytes <= (diskLimit - DISK_MARGIN) * diskBytes;
     }
 
@@ -91,7 +93,9 @@ final class BrokerLoad {
 
     /** Counts a replica that the metadata give this broker. */
     void hold(PartitionLoad partition) {
-        if (!partition.image.adding().contains(id)) {
+        if (partition.image.adding().contains(id)) {
+            comingBytes += partition.usage.bytes();
+        } else {
             now.addReplica(partition.usage, 1);
         }
         if (partition.image.removing().contains(id)) {
@@ -102,7 +106,7 @@ final class BrokerLoad {
     }
 
     void receive(PartitionLoad partition) {
-        plannedBytes += partition.usage.bytes();
+        comingBytes += partition.usage.bytes();
         include(partition);
     }
 

@@ -29,9 +29,8 @@ final class Cancellations {
             int epoch = requireNonNull(facts.seen().image().partition(id.topicId(), id.partition()))
                     .epoch();
             // A destination in sync votes already. Its predecessor may have been removed, and may never come back.
-            moving.to().stream()
-                    .filter(to -> !moving.from().contains(to)
-                            && !facts.seen().inSync(id).contains(to))
+            moving.added().stream()
+                    .filter(to -> !facts.seen().inSync(id).contains(to))
                     .flatMap(to -> Stream.ofNullable(fault(to, facts)))
                     .findFirst()
                     .ifPresent(fault -> cancellations.add(new Move(

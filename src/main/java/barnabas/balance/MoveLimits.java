@@ -1,5 +1,7 @@
 package barnabas.balance;
 
+import static java.util.Objects.requireNonNull;
+
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.util.ArrayList;
@@ -24,14 +26,18 @@ final class MoveLimits {
     private final Observation seen;
     private final Map<BrokerId, Integer> received = new HashMap<>();
     private final Map<BrokerId, Integer> sent = new HashMap<>();
+    /** What is under way for each partition. */
+    private final Map<PartitionId, Integer> copies = new HashMap<>();
+
     private int transfers;
 
     MoveLimits(Observation seen, List<Plan.Moving> underWay) {
         this.seen = seen;
         for (Plan.Moving moving : underWay) {
-            moving.to().stream()
-                    .filter(broker -> !moving.from().contains(broker))
-                    .forEach(to -> count(seen.leader(moving.partition()), to, weight(moving.bytes())));
+            for (BrokerId to : moving.added()) {
+                count(seen.leader(moving.partition()), to, weight(moving.bytes()));
+                copies.merge(moving.partition(), weight(moving.bytes()), Integer::sum);
+            }
         }
     }
 
@@ -50,6 +56,8 @@ final class MoveLimits {
     private boolean admit(Move move) {
         BrokerId to = move.added();
         if (to == null) {
+            // The next leader continues the copies of the partition.
+            sent.merge(requireNonNull(move.leader()), copies.getOrDefault(move.partition(), 0), Integer::sum);
             return ++transfers <= TRANSFERS_MAX;
         }
         if (move.partition().equals(PartitionId.METADATA)) {

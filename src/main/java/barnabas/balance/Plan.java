@@ -30,7 +30,12 @@ public record Plan(
 
     /** A reassignment. That of an operator has no reason. */
     public record Moving(
-            PartitionId partition, List<BrokerId> from, List<BrokerId> to, long bytes, @Nullable MoveReason reason) {}
+            PartitionId partition, List<BrokerId> from, List<BrokerId> to, long bytes, @Nullable MoveReason reason) {
+        /** The brokers that get a replica. */
+        List<BrokerId> added() {
+            return to.stream().filter(broker -> !from.contains(broker)).toList();
+        }
+    }
 
     /** What the balancer wants to mend and cannot. It has no partition if it concerns only brokers. */
     public record Stuck(@Nullable PartitionId partition, MoveReason reason, String detail) {}

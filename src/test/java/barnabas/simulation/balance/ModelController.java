@@ -82,7 +82,9 @@ final class ModelController {
 
     private void begin(Move move) {
         checker.checkBeginning(move);
-        request(move);
+        if (!move.to().equals(move.from())) {
+            request(move);
+        }
         ModelPartition partition = cluster.partitions.get(move.partition());
         balancing.began(move, partition == null ? null : partition.leader);
         if (move.leader() != null) {

@@ -183,7 +183,7 @@ final class Simulation {
                 cluster.partitions.values().stream()
                         .allMatch(partition ->
                                 cluster.placement(partition).replicas().size()
-                                        >= BalancePolicy.replicationFactor(cluster.image.topic(partition.id.topic()))),
+                                        >= factor(partition.id.topic(), open.size())),
                 MoveReason.DISK_FULL,
                 open.stream().allMatch(broker -> use(broker) <= 0.85),
                 MoveReason.REPLICA_COUNT,
@@ -194,6 +194,11 @@ final class Simulation {
                 isEven(open.stream().filter(policy::mayLead).toList(), cluster::leaders));
         isMended.forEach(
                 (reason, mended) -> require(mended != stuck.contains(reason), reason + " is listed wrongly", plan));
+    }
+
+    private int factor(String topic, int brokers) {
+        int internal = topic.equals(ModelController.INTERNAL_TOPIC) && brokers >= 3 ? 3 : 0;
+        return Math.max(internal, BalancePolicy.replicationFactor(cluster.image.topic(topic)));
     }
 
     private double use(BrokerId broker) {
