@@ -156,6 +156,14 @@ final class MetadataEvents {
                 .at(name(before, moved.topicId()), moved.partition())
                 .with("to", moved.replicas())
                 .with("state", ended ? "done" : "under way");
+        if (!moved.removing().isEmpty()) {
+            // Meanwhile the partition has both the old and the new replicas.
+            event = event.with(
+                    "target",
+                    moved.replicas().stream()
+                            .filter(broker -> !moved.removing().contains(broker))
+                            .toList());
+        }
         return was == null ? event : event.with("from", was.replicas());
     }
 

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -113,8 +114,10 @@ public final class EventLines {
             case SHARE_PARTITION_FULL -> "was full" + times(details);
             case DEAD_LETTERS_BLOCKED -> "failed to write dead letters" + times(details);
             case CONFIG_CHANGED -> "has new settings (" + removeDetail(details, "keys") + ")";
-            case REPLICAS_MOVED -> "its replicas move to " + removeDetail(details, "to") + " ("
-                    + removeDetail(details, "state") + ")";
+            case REPLICAS_MOVED -> replicasMoved(details);
+            case LEADER_MOVED -> "its leadership has moved" + from("broker ", details) + " to broker "
+                    + removeDetail(details, "to");
+            case BALANCE_PLANNED -> "plans " + removeDetail(details, "moves") + " moves to even out loads";
             case REQUEST_REFUSED -> "refused" + times(details);
             case CONNECTION_REFUSED -> "refused a connection" + times(details);
             case ACCESS_DENIED -> "denied access" + times(details);
@@ -122,6 +125,21 @@ public final class EventLines {
             case THROTTLED -> "throttled" + times(details);
             default -> event.kind().label();
         };
+    }
+
+    private static String replicasMoved(Map<String, String> details) {
+        String all = removeDetail(details, "to");
+        if ("done".equals(details.remove("state"))) {
+            details.remove("from"); // These are the old and the new replicas together.
+            return "its replicas have moved to " + all;
+        }
+        return "its replicas move" + from("", details) + " to "
+                + Objects.requireNonNullElse(details.remove("target"), all);
+    }
+
+    private static String from(String noun, Map<String, String> details) {
+        String from = details.remove("from");
+        return from == null ? "" : " from " + noun + from;
     }
 
     private static String times(Map<String, String> details) {

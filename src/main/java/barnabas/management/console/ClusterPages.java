@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The pages that show the cluster, its brokers, topics and consumer groups, and the events. */
@@ -29,13 +30,14 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
     CompletionStage<HttpResponse> overview() {
         long now = clock.millis();
         long from = now - TIMELINE_SPAN.toMillis();
-        CompletionStage<List<Map<String, Object>>> failovers = events(Map.of(
-                "kind", String.join(",", EventSummaries.FAILOVER_KINDS),
-                "since", Long.toString(from),
-                "limit", Integer.toString(TIMELINE_EVENTS)));
+        // Moves have their own limit, and no rows, so that thousands of them do not hide a failover.
+        CompletionStage<List<Map<String, Object>>> events = eventsSince(from, EventSummaries.FAILOVER_KINDS)
+                .thenCombine(eventsSince(from, EventSummaries.MOVE_KINDS), (failovers, moves) -> Stream.concat(
+                                failovers.stream(), moves.stream())
+                        .toList());
         CompletionStage<Api.Answer> disks = api.get(Api.uri(List.of("brokers"), Map.of()));
         return api.get(Api.uri(List.of("cluster"), Map.of()))
-                .thenCombine(failovers, AnswerAndEvents::new)
+                .thenCombine(events, AnswerAndEvents::new)
                 .thenCompose(both -> {
                     if (both.answer().status() == StatusCodes.FORBIDDEN.intValue()) {
                         // Not every user may see the cluster, but each has a list of topics.
@@ -45,7 +47,9 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                         return pages.failure(both.answer());
                     }
                     Map<String, Object> cluster = both.answer().body();
-                    List<Map<String, @Nullable Object>> rows = EventSummaries.rows(both.events());
+                    List<Map<String, @Nullable Object>> rows = EventSummaries.rows(both.events().stream()
+                            .filter(event -> !EventSummaries.MOVE_KINDS.contains(event.get("kind")))
+                            .toList());
                     Map<String, @Nullable Object> model = new HashMap<>();
                     model.put("cluster", cluster);
                     model.put("timeline", Timeline.of(both.events(), brokers(cluster), from, now));
@@ -68,6 +72,16 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
             }
         }
         return disks;
+    }
+
+    private CompletionStage<List<Map<String, Object>>> eventsSince(long fromMs, List<String> kinds) {
+        return events(Map.of(
+                "kind",
+                String.join(",", kinds),
+                "since",
+                Long.toString(fromMs),
+                "limit",
+                Integer.toString(TIMELINE_EVENTS)));
     }
 
     /** An answer, and the events that the page shows beside it. */

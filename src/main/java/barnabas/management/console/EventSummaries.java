@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * So a broker that fails with a hundred leaderships does not fill the page with elections.
  */
 final class EventSummaries {
-    /** The kinds of events that show which brokers came and went, and which brokers became leaders then. */
+    /** The kinds of events that show which brokers came and went, and what became of their partitions. */
     static final List<String> FAILOVER_KINDS = List.of(
             "broker-started",
             "broker-stopping",
@@ -36,7 +36,11 @@ final class EventSummaries {
             "flush-log-damaged",
             "flush-log-failed",
             "data-at-risk",
+            "balance-planned",
             "events-lost");
+
+    /** The kinds of events of which there is one for each partition that moves. */
+    static final List<String> MOVE_KINDS = List.of("replicas-moved", "leader-moved");
 
     private static final Set<String> GOOD = Set.of(
             "broker-started", "broker-joined", "broker-back", "clock-trusted", "replica-online", "topic-created");
@@ -68,16 +72,19 @@ final class EventSummaries {
             "connection-refused",
             "topic-deleted");
     private static final Set<String> PARTITION_DETAILS = Set.of("epoch", "attemptsBefore");
+    private static final Set<String> MOVE_DETAILS = Set.of("from", "to", "target");
 
     private static final long MERGE_WINDOW_MS = 3000;
     private static final int SUBJECTS_MAX = 4;
 
     private EventSummaries() {}
 
-    /** The tone of an event: "good", "warn", "bad", "change" or "info". */
+    /** The tone of an event: "good", "warn", "bad", "change", "move" or "info". */
     static String tone(String kind) {
         if (kind.equals("leader-elected")) {
             return "change";
+        } else if (MOVE_KINDS.contains(kind) || kind.equals("balance-planned")) {
+            return "move";
         } else if (GOOD.contains(kind)) {
             return "good";
         } else if (BAD.contains(kind)) {
@@ -93,6 +100,7 @@ final class EventSummaries {
             case "bad" -> "✕";
             case "warn" -> "▲";
             case "change" -> "◆";
+            case "move" -> "→";
             default -> "•";
         };
     }
@@ -129,12 +137,28 @@ final class EventSummaries {
      */
     private static String key(Map<String, Object> event) {
         String kind = text(event, "kind");
-        Map<String, Object> details = new TreeMap<>(details(event));
-        details.keySet().removeAll(PARTITION_DETAILS);
         String reporter = event.containsKey("partition") || event.containsKey("group") || kind.equals("broker-started")
                 ? text(event, "broker")
                 : "";
-        return String.join("\0", kind, text(event, "cause"), text(event, "group"), details.toString(), reporter);
+        return String.join(
+                "\0",
+                kind,
+                sharedCause(event),
+                text(event, "group"),
+                sharedDetails(event).toString(),
+                reporter);
+    }
+
+    /** The cause of the balancer's move is its reason, a colon, and figures that differ for each move. */
+    private static String sharedCause(Map<String, Object> event) {
+        String cause = text(event, "cause");
+        return MOVE_KINDS.contains(text(event, "kind")) ? cause.split(": ", 2)[0] : cause;
+    }
+
+    private static Map<String, Object> sharedDetails(Map<String, Object> event) {
+        Map<String, Object> details = new TreeMap<>(details(event));
+        details.keySet().removeAll(MOVE_KINDS.contains(text(event, "kind")) ? MOVE_DETAILS : PARTITION_DETAILS);
+        return details;
     }
 
     private static String text(Map<String, Object> event, String name) {
@@ -184,10 +208,6 @@ final class EventSummaries {
 
         Map<String, @Nullable Object> model() {
             String kind = text(first, "kind");
-            Map<String, Object> details = new TreeMap<>(details(first));
-            if (count > 1) {
-                details.keySet().removeAll(PARTITION_DETAILS);
-            }
             Map<String, @Nullable Object> model = new LinkedHashMap<>();
             model.put("timeMs", firstMs);
             model.put("kind", kind);
@@ -198,9 +218,9 @@ final class EventSummaries {
             // An event of a share partition concerns a group too.
             model.put("group", first.containsKey("topic") ? first.get("group") : null);
             model.put("more", Math.max(0, count - Math.max(1, subjects.size())));
-            model.put("cause", text(first, "cause"));
+            model.put("cause", count > 1 ? sharedCause(first) : text(first, "cause"));
             model.put("tookMs", tookMs < 0 ? null : tookMs);
-            model.put("details", details);
+            model.put("details", count > 1 ? sharedDetails(first) : new TreeMap<>(details(first)));
             return model;
         }
     }

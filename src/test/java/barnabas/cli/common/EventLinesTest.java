@@ -7,6 +7,7 @@ import barnabas.events.EventKind;
 import barnabas.events.StoredEvent;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class EventLinesTest {
@@ -37,6 +38,31 @@ class EventLinesTest {
 
         assertThat(List.of(lines.line(full), lines.lineWithoutSubject(full)))
                 .allMatch(line -> line.endsWith("group mailers in mails-3: was full: too many\n"));
+    }
+
+    @Test
+    void theBalancersEventsSayWhatMovesAndWhy() {
+        Event moved = Event.of(EventKind.REPLICAS_MOVED, 0, "rack: east has 2").at("orders", 3);
+        Stream<Event> events = Stream.of(
+                Event.of(EventKind.BALANCE_PLANNED, 0, "leader-count: 9 and 0")
+                        .with("moves", 4)
+                        .with("bytes", 0),
+                moved.with("state", "under way")
+                        .with("from", "[1, 2]")
+                        .with("to", "[1, 4, 2]")
+                        .with("target", "[1, 4]"),
+                moved.with("state", "done").with("from", "[1, 4, 2]").with("to", "[1, 4]"),
+                Event.of(EventKind.LEADER_MOVED, 0, "leader-count: 9 and 0")
+                        .at("orders", 3)
+                        .with("from", 1)
+                        .with("to", 4));
+        assertThat(events.map(event ->
+                        lines.lineWithoutSubject(new StoredEvent(1, 1, event)).split("  ", -1)[2]))
+                .containsExactly(
+                        "plans 4 moves to even out loads: leader-count: 9 and 0 (bytes=0)\n",
+                        "its replicas move from [1, 2] to [1, 4]: rack: east has 2\n",
+                        "its replicas have moved to [1, 4]: rack: east has 2\n",
+                        "its leadership has moved from broker 1 to broker 4: leader-count: 9 and 0\n");
     }
 
     @Test

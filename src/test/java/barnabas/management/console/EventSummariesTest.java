@@ -28,6 +28,35 @@ class EventSummariesTest {
     }
 
     @Test
+    void movesWithTheSameReasonShareARowAndASingleOneKeepsItsFigures() {
+        var rows = EventSummaries.rows(List.of(
+                moved(0, "rack: east has 2"),
+                moved(1, "rack: west has 3"),
+                moved(2, "draining: broker 3 is draining")));
+        assertThat(rows)
+                .extracting(row -> row.get("cause") + " " + row.get("details"))
+                .containsExactly("draining: broker 3 is draining {state=under way, to=[2]}", "rack {state=under way}");
+    }
+
+    private static Map<String, Object> moved(int partition, String cause) {
+        return Map.of(
+                "time",
+                Instant.ofEpochMilli(START).toString(),
+                "broker",
+                1,
+                "kind",
+                "replicas-moved",
+                "topic",
+                "orders",
+                "partition",
+                partition,
+                "cause",
+                cause,
+                "details",
+                Map.of("state", "under way", "to", "[" + partition + "]"));
+    }
+
+    @Test
     void aLaterEventHasItsOwnRowAndTheNewestRowIsFirst() {
         var rows = EventSummaries.rows(List.of(suspected(1, 0), suspected(1, 60_000)));
 
