@@ -1,0 +1,76 @@
+package barnabas.bench.balance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import barnabas.it.Clients;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.SynchronizedHistogram;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** Kafka's producer with its default settings. It sends records with random keys on a schedule that does not wait. */
+final class SteadyProducer implements AutoCloseable {
+    static final int RECORD_BYTES = 1024;
+
+    private final Producer<byte[], byte[]> producer;
+    private final Thread sender;
+    private final AtomicReference<Exception> failure = new AtomicReference<>();
+    private volatile Histogram latencies = histogram();
+    private volatile boolean stopping;
+
+    SteadyProducer(Clients clients, String topic, int perSecond) {
+        this.producer = clients.producer(Map.of());
+        this.sender = new Thread(() -> send(topic, TimeUnit.SECONDS.toNanos(1) / perSecond), "steady-producer");
+        sender.setUncaughtExceptionHandler((thread, thrown) -> failure.set(new IllegalStateException(thrown)));
+        sender.start();
+    }
+
+    private static Histogram histogram() {
+        return new SynchronizedHistogram(TimeUnit.MINUTES.toMicros(5), 3);
+    }
+
+    /**
+     * The microseconds from due to acknowledged, of the records that are sent while {@code work} runs. The result is
+     * complete after {@link #close}.
+     */
+    Histogram during(Callable<?> work) throws Exception {
+        Histogram measured = histogram();
+        latencies = measured;
+        work.call();
+        latencies = histogram();
+        return measured;
+    }
+
+    private void send(String topic, long everyNanos) {
+        byte[] value = new byte[RECORD_BYTES];
+        ThreadLocalRandom.current().nextBytes(value);
+        for (long next = System.nanoTime(); !stopping; next += everyNanos) {
+            long due = next;
+            while (due - System.nanoTime() > 0) {
+                LockSupport.parkNanos(due - System.nanoTime());
+            }
+            byte[] key = new byte[Long.BYTES];
+            ThreadLocalRandom.current().nextBytes(key);
+            Histogram into = latencies;
+            producer.send(new ProducerRecord<>(topic, key, value), (stored, failed) -> {
+                into.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - due));
+                failure.compareAndSet(null, failed);
+            });
+        }
+    }
+
+    /** Waits for all acknowledgements, and fails if a record has got an error. */
+    @Override
+    public void close() throws InterruptedException {
+        stopping = true;
+        sender.join();
+        producer.close();
+        assertThat(failure.get()).as("the first error of the producer").isNull();
+    }
+}

@@ -1,0 +1,2 @@
+/** Measures what balancing costs clients. */
+package barnabas.bench.balance;
