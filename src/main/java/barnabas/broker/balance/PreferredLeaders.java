@@ -3,6 +3,7 @@ package barnabas.broker.balance;
 import barnabas.broker.Leaders;
 import barnabas.broker.balance.Transfers.Move;
 import barnabas.metadata.BalancePolicy;
+import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
@@ -16,9 +17,9 @@ import java.util.function.ToIntFunction;
 
 /**
  * Decides which leaderships this broker gives back to the partitions' preferred leaders. It gives one back if the
- * preferred replica lost the partition's first election or was out of sync while this broker led, and has been in sync
- * for some time. Otherwise the leadership was moved on purpose, by a transfer or because a broker stopped, and it stays
- * where it is. A broker that may not lead (rule W9) counts as out of sync.
+ * preferred replica lost the partition's first election, or restarted or was out of sync while this broker led, and has
+ * been in sync for some time. Otherwise the leadership was moved on purpose, by a transfer, and it stays where it
+ * is. A broker that may not lead (rule W9) counts as out of sync.
  *
  * <p>No actor or clock: one thread calls it about once a second.
  */
@@ -35,13 +36,17 @@ final class PreferredLeaders {
     /**
      * The state of a partition's preferred replica since this broker became the leader.
      *
-     * @param missed whether the replica lost the first election, or was out of sync for {@link #AWAY_MIN_MS}
+     * @param incarnation of its broker. A broker that was downed can be back too soon to be seen out of sync (rule F9)
+     * @param missed whether the replica lost the first election, restarted, or was out of sync for {@link #AWAY_MIN_MS}
      * @param sinceMs when the replica got in sync, or out of sync
      */
-    private record SyncState(int epoch, boolean missed, boolean inSync, long sinceMs) {
-        SyncState next(boolean inSyncNow, long nowMs) {
+    private record SyncState(int epoch, long incarnation, boolean missed, boolean inSync, long sinceMs) {
+        SyncState next(long incarnationNow, boolean inSyncNow, long nowMs) {
+            if (incarnationNow != incarnation) {
+                return new SyncState(epoch, incarnationNow, true, inSyncNow, nowMs);
+            }
             boolean missedNow = missed || (!inSyncNow && !inSync && nowMs - sinceMs >= AWAY_MIN_MS);
-            return new SyncState(epoch, missedNow, inSyncNow, inSyncNow == inSync ? sinceMs : nowMs);
+            return new SyncState(epoch, incarnation, missedNow, inSyncNow, inSyncNow == inSync ? sinceMs : nowMs);
         }
 
         boolean due(long nowMs) {
@@ -81,10 +86,11 @@ final class PreferredLeaders {
             }
             boolean ready =
                     leader.inSync().contains(preferred) && leaders.isAlive(preferred) && policy.mayLead(preferred);
-            SyncState next = next(id, leader.epoch(), ready, nowMs);
+            BrokerImage registered = image.brokers().get(preferred);
+            SyncState next = next(id, leader.epoch(), registered == null ? 0 : registered.incarnation(), ready, nowMs);
             if (next.due(nowMs) && moves.size() < MOVES_MAX) {
                 moves.add(new Move(id, preferred));
-                next = new SyncState(next.epoch(), true, true, nowMs);
+                next = new SyncState(next.epoch(), next.incarnation(), true, true, nowMs);
             }
             now.put(id, next);
         }
@@ -92,10 +98,10 @@ final class PreferredLeaders {
         return moves;
     }
 
-    private SyncState next(PartitionId id, int epoch, boolean inSync, long nowMs) {
+    private SyncState next(PartitionId id, int epoch, long incarnation, boolean inSync, long nowMs) {
         SyncState before = syncStates.get(id);
         return before == null || before.epoch() != epoch
-                ? new SyncState(epoch, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs)
-                : before.next(inSync, nowMs);
+                ? new SyncState(epoch, incarnation, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs)
+                : before.next(incarnation, inSync, nowMs);
     }
 }

@@ -43,6 +43,19 @@ class PreferredLeadersTest {
     }
 
     @Test
+    void aBrokerThatRestartedBetweenTwoChecksLeadsAgain() {
+        leaders.leads(ORDERS, 1, 5, 1, 2);
+        assertThat(decide(0)).isEmpty();
+        MetadataImage restarted =
+                image(1).replay(new MetadataRecord.BrokerRegistered(TWO, 2, Uuid.ZERO_UUID, "host", 9092, null));
+
+        assertThat(preferred.decide(restarted, leaders, List.of(ORDERS), 10_000))
+                .isEmpty();
+        assertThat(preferred.decide(restarted, leaders, List.of(ORDERS), 10_000 + PreferredLeaders.STEADY_MS))
+                .containsExactly(BACK);
+    }
+
+    @Test
     void aPreferredLeaderThatWasAlwaysInSyncGetsNothingBack() {
         leaders.leads(ORDERS, 1, 5, 1, 2);
 

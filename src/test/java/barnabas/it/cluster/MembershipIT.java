@@ -121,6 +121,7 @@ class MembershipIT {
         }
         assertThat(leader.log()).contains("says that it is no member any more");
         awaitRejoined();
+        awaitLeadsAgain();
     }
 
     private void awaitElection(String cause, String membership) {
