@@ -1,5 +1,7 @@
 package barnabas.cluster;
 
+import barnabas.consensus.SilenceTimeout;
+
 /**
  * Decides whether another member counts as reachable in the Akka cluster (rule F7). The link to its process decides.
  * Akka's heartbeats decide only where the link cannot, and they confirm that a member is back.
@@ -19,16 +21,19 @@ final class Reachability {
     }
 
     /** Three heartbeats. If only the link is cut, they go on, and a relay has time to begin. */
-    static final long SILENT_MS = 1_500;
+    private static final long SILENT_MS = 1_500;
 
     /** Shorter than a broker waits for the end of an older member with its own id. */
-    static final long WITHOUT_LINK_MS = 5_000;
+    private static final long WITHOUT_LINK_MS = 5_000;
 
     /** Requests to the controller travel through Akka, so a link alone is not enough for ever. */
-    static final long WITHOUT_HEARTBEAT_MS = 10_000;
+    private static final long WITHOUT_HEARTBEAT_MS = 10_000;
 
     /** A longer time between two calls is a pause of this broker, and no silence of the member (rule T4). */
     private static final long STEP_MAX_MS = 400;
+
+    /** For a timeout of 1, its value is the factor by which a broker without processor time waits longer (decision 33). */
+    private final SilenceTimeout patience = new SilenceTimeout(1);
 
     private long calledMs;
     private long withoutHeartbeatMs;
@@ -53,21 +58,25 @@ final class Reachability {
             withoutLinkMs = 0;
         }
         // Without this, a dead member would be reachable again when its broker's next process takes the link.
-        awaitsHeartbeat |= isLost(link);
+        awaitsHeartbeat |= isLost(link, patience.ms(nowMs));
         reachable = !awaitsHeartbeat && (reachable || link != Link.SILENT);
         return reachable;
     }
 
-    private boolean isLost(Link link) {
+    /** A silent link has waited longer already, so the factor does not apply to {@link #SILENT_MS}. */
+    private boolean isLost(Link link, long factor) {
         return switch (link) {
             case REFUSED -> true;
-            case SILENT -> withoutHeartbeatMs >= SILENT_MS || withoutLinkMs >= WITHOUT_LINK_MS;
-            case UNKNOWN -> withoutHeartbeatMs >= WITHOUT_LINK_MS;
-            case ALIVE -> withoutHeartbeatMs >= WITHOUT_HEARTBEAT_MS;
+            case SILENT -> withoutHeartbeatMs >= SILENT_MS || withoutLinkMs >= factor * WITHOUT_LINK_MS;
+            case UNKNOWN -> withoutHeartbeatMs >= factor * WITHOUT_LINK_MS;
+            case ALIVE -> withoutHeartbeatMs >= factor * WITHOUT_HEARTBEAT_MS;
         };
     }
 
     private void advance(long nowMs) {
+        if (nowMs - calledMs > STEP_MAX_MS) {
+            patience.onLocalPause(nowMs);
+        }
         long stepMs = Math.min(nowMs - calledMs, STEP_MAX_MS);
         calledMs = nowMs;
         withoutHeartbeatMs += stepMs;

@@ -90,4 +90,15 @@ class ReachabilityTest {
         assertThat(staysReachable(SILENT, 1000, false)).isTrue();
         assertThat(staysReachable(SILENT, 200, false)).isFalse();
     }
+
+    @Test
+    void aBrokerWithoutProcessorTimeWaitsFiveTimesAsLongForHeartbeats() {
+        int checks = 0;
+        do {
+            nowMs += 1000;
+            checks++;
+        } while (member.isReachable(UNKNOWN, nowMs));
+
+        assertThat(checks * 400).as("each late check counts 400 ms").isBetween(25_000, 25_400);
+    }
 }

@@ -36,8 +36,8 @@ class MembershipIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = Cluster.proxied("management.writable = true", "balance.initial-mode = off")
-                .start();
+        cluster = Cluster.proxied("balance.initial-mode = off");
+        cluster.start();
         members = new Members(cluster);
     }
 
