@@ -50,7 +50,7 @@ public final class ReplicationQuotas implements FeedThrottle.Rates {
                 : FeedThrottle.UNLIMITED;
     }
 
-    /** Without what producers write meanwhile, the move of a partition that is busier than the limit would never end. */
+    /** The limit grows by what producers write, or the move of a busy partition would never end. */
     @Override
     public long balancer(PartitionId partition) {
         Balancing now = balancing();

@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a file system for its size. One call is under way at most, so a disk that hangs holds one thread. Thread-safe. */
+/** Asks a file system for its size, one call at a time, so a disk that hangs holds one thread. Thread-safe. */
 final class DiskSpace {
     /** @param sizeBytes what is used and what is usable. As in {@code df}, blocks reserved for root count as neither */
     record Space(long sizeBytes, long freeBytes) {}
