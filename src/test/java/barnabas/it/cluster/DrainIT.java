@@ -73,12 +73,11 @@ class DrainIT {
 
             founder.start();
             assertThat(run(heir, "cluster drain 1 --cancel").succeeded()).isEqualTo("Broker 1 was not draining.\n");
-            run(heir, "topic replicate orders 2").succeeded();
+            assertThat(run(heir, "topic replicate --all 2").succeeded()).contains(TOPIC, "__consumer_offsets");
             try (Admin admin = Clients.of(heir).admin(new HashMap<>())) {
                 await("the second replica").until(() -> partition(admin).isr().size() == 2);
-                assertThat(run(heir, "cluster drain 2 --leaders-only").err())
-                        .contains("__consumer_offsets-0: no other replica is in sync")
-                        .doesNotContain(TOPIC);
+                assertThat(run(heir, "cluster drain 2 --leaders-only").succeeded())
+                        .endsWith("Broker 2 does not lead any partition now.\n");
                 assertThat(partition(admin).leader().id()).isEqualTo(1);
             }
             assertThat(run(heir, "cluster drain 2 --cancel").succeeded()).startsWith("Broker 2 may lead");
