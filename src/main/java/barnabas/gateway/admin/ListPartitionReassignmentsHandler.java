@@ -7,10 +7,12 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
@@ -45,7 +47,12 @@ final class ListPartitionReassignmentsHandler
         ListPartitionReassignmentsResponseData response = new ListPartitionReassignmentsResponseData();
         List<ListPartitionReassignmentsTopics> asked = request.body().topics();
         if (asked == null) {
-            image.topics().values().forEach(topic -> add(response, topic, partition -> true));
+            image.moving().stream()
+                    .map(PartitionId::topicId)
+                    .distinct()
+                    .map(image::topic)
+                    .filter(Objects::nonNull)
+                    .forEach(topic -> add(response, topic, partition -> true));
         } else {
             Map<String, Set<Integer>> partitions = new LinkedHashMap<>();
             asked.forEach(one -> partitions
