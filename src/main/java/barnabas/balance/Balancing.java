@@ -110,7 +110,7 @@ public final class Balancing {
                 .findFirst()
                 .orElse(
                         allowed.size() < whole.moves().size()
-                                ? "the mode is " + policy.mode().label()
+                                ? Plan.heldBy(policy.mode().label())
                                 : null);
         return new Step(whole.pausedBy(paused), announcement, Cancellations.of(whole.moving(), facts), moves);
     }

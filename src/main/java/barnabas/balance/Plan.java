@@ -24,6 +24,11 @@ public record Plan(
         List<Stuck> stuck,
         List<Broker> brokers) {
 
+    /** The value of {@link #paused} if nothing but this mode holds moves back. Clients compare with it. */
+    public static String heldBy(String mode) {
+        return "the mode is " + mode;
+    }
+
     Plan pausedBy(@Nullable String why) {
         return new Plan(mode, why, moving, moves, stuck, brokers);
     }

@@ -59,6 +59,11 @@ class MetadataEventsTest {
                 .containsExactly(
                         tuple(EventKind.REPLICAS_MOVED, "replica-count: broker 3 has 0"),
                         tuple(EventKind.METADATA_VOTERS_CHANGED, "broker-gone: for long"));
+        assertThat(MetadataEvents.changes(new ControllerRequest.MoveReplicas(moves), records, image, 7)
+                        .get(0)
+                        .details())
+                .containsEntry("from", "[1, 2]")
+                .containsEntry("target", "[3, 2]");
         assertThat(MetadataEvents.changes(
                         new ControllerRequest.EndReassignments(List.of()),
                         List.of(ended),

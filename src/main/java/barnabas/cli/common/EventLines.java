@@ -67,6 +67,8 @@ public final class EventLines {
     private static String took(Event event) {
         return switch (event.kind()) {
             case LEADER_RESIGNED -> ", having led for " + duration(event.tookMs());
+                // This is how long the controller took to commit its record, and not how long the move took.
+            case REPLICAS_MOVED -> "";
             case REQUEST_REFUSED,
                     CONNECTION_REFUSED,
                     ACCESS_DENIED,

@@ -1,6 +1,7 @@
 package barnabas.management.balance;
 
 import barnabas.balance.BrokerStatus;
+import barnabas.balance.Plan;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,7 @@ public final class BalanceViews {
         /** Whether nothing but the mode holds moves back. Any other pause ends by itself. */
         @JsonIgnore
         public boolean isHeldByMode() {
-            return ("the mode is " + mode).equals(paused);
+            return Plan.heldBy(mode).equals(paused);
         }
     }
 

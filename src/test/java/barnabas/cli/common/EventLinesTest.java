@@ -42,7 +42,9 @@ class EventLinesTest {
 
     @Test
     void theBalancersEventsSayWhatMovesAndWhy() {
-        Event moved = Event.of(EventKind.REPLICAS_MOVED, 0, "rack: east has 2").at("orders", 3);
+        Event moved = Event.of(EventKind.REPLICAS_MOVED, 0, "rack: east has 2")
+                .at("orders", 3)
+                .took(9);
         Stream<Event> events = Stream.of(
                 Event.of(EventKind.BALANCE_PLANNED, 0, "leader-count: 9 and 0")
                         .with("moves", 4)

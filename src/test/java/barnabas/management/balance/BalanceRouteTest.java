@@ -232,7 +232,7 @@ class BalanceRouteTest extends ManagementTestBase {
     void theConsoleShowsTheBeginningOfALongPlan() {
         PLANS.set(SamplePlans.of(
                 BalanceMode.OFF,
-                "the mode is off",
+                Plan.heldBy("off"),
                 IntStream.range(0, 1200)
                         .mapToObj(number -> move(orders(number), "uneven"))
                         .toList()));
