@@ -81,11 +81,9 @@ public interface ControllerApi {
      */
     CompletionStage<List<Outcome>> moveReplicas(List<BalancerMove> moves, Duration timeout);
 
-    /** Lets the balancer move the replicas of a topic that an operator has placed (rule W3). It needs the same level. */
+    /** Lets the balancer move the replicas that an operator has placed (rule W3). It needs the same level. */
     CompletionStage<Outcome> releasePlacements(String topic, Duration timeout);
 
-    /**
-     * Makes the cluster forget a broker, see {@link barnabas.metadata.BrokerRemoval}. It needs the same level.
-     */
+    /** Makes the cluster forget a broker, see {@link barnabas.metadata.BrokerRemoval}. It needs the same level. */
     CompletionStage<Outcome> removeBroker(BrokerId broker, Duration timeout);
 }

@@ -30,7 +30,7 @@ public record BalancePolicy(BalanceMode mode, Set<BrokerId> draining, Set<Broker
         noLeaders = Set.copyOf(noLeaders);
     }
 
-    /** Below the balancer's feature level, the policy has the defaults: older versions store any text under any name. */
+    /** Below its feature level, the policy has the defaults: older versions store any text under any name. */
     public static BalancePolicy of(MetadataImage image) {
         Map<String, String> configs = image.featureLevel() < FeatureLevel.BALANCING ? Map.of() : image.clusterConfigs();
         BrokerConfigLayers cluster = new BrokerConfigLayers(Map.of(), configs, Map.of());

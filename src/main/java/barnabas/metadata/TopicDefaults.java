@@ -11,8 +11,8 @@ package barnabas.metadata;
  */
 public record TopicDefaults(int partitions, int replicationFactor, int brokersExpected) {
     /**
-     * The replication factor of a topic that does not set one. Draining brokers do not count. The result may still exceed
-     * the brokers that can be used: the topic cannot be created then.
+     * The replication factor of a topic that does not set one. Draining brokers do not count. The result may still
+     * exceed the brokers that can be used: the topic cannot be created then.
      */
     int replicationFactor(MetadataImage image) {
         int usable = BalancePolicy.of(image).usable(image).size();
