@@ -21,6 +21,9 @@ final class MembershipChange {
 
     private final ReplicaState state;
 
+    /** The voter that this leader has added last, until it has been offered the leadership. */
+    private @Nullable ReplicaId newVoter;
+
     MembershipChange(ReplicaState state) {
         this.state = state;
     }
@@ -41,6 +44,7 @@ final class MembershipChange {
                 Optional<ReplicaId> wiped = membership.otherVoterOn(wanted.broker(), wanted);
                 boolean goesFirst = wiped.isPresent() && !wiped.get().equals(state.self);
                 Membership next = goesFirst ? membership.without(wiped.get()) : membership.with(wanted);
+                newVoter = wanted;
                 return stepIfQuorumAvailable(next, wanted, followers, isConnected);
             }
         }
@@ -60,11 +64,21 @@ final class MembershipChange {
                 }
             }
         }
-        if (!state.target().voters().contains(state.self)) {
-            for (ReplicaId successor : state.target().voters()) {
-                if (isCaughtUp(successor, followers)) {
-                    return new Step(null, successor);
-                }
+        return state.target().voters().contains(state.self) ? Step.NONE : handOver(followers, isConnected);
+    }
+
+    /**
+     * The first voter of the target that has caught up takes over. A voter that was just added has caught up a moment
+     * ago, but may still lack the batch that has added it. So it gets one chance in any case (rule W13).
+     */
+    private Step handOver(Collection<Progress> followers, Predicate<Progress> isConnected) {
+        for (ReplicaId successor : state.target().voters()) {
+            boolean isNew = successor.equals(newVoter)
+                    && followers.stream()
+                            .anyMatch(follower -> follower.replica().equals(successor) && isConnected.test(follower));
+            if (isNew || isCaughtUp(successor, followers)) {
+                newVoter = null;
+                return new Step(null, successor);
             }
         }
         return Step.NONE;

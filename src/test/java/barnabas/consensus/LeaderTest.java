@@ -332,6 +332,28 @@ class LeaderTest {
                 .isEmpty();
     }
 
+    /** Rule W13. The other voters commit the change before the new one has it. */
+    @Test
+    void handsOverToTheNewVoterThatTakesItsPlace() {
+        Bench bench = serving();
+        ReplicaId four = Bench.replica(4);
+        bench.links.alive.add(four.broker());
+        bench.links.echoedMs.put(THREE.broker(), bench.nowMs);
+        bench.on(new Input.Target(List.of(four, TWO, THREE), java.util.Set.of()));
+        bench.flushed(0, 11);
+        bench.receive(bench.ack(TWO, 2, 11));
+        bench.receive(bench.ack(four, 2, 10));
+        bench.receive(bench.ack(four, 2, 11));
+        bench.flushed(0, 12);
+        bench.receive(bench.ack(TWO, 2, 12));
+        bench.receive(bench.ack(THREE, 2, 12));
+        assertThat(bench.last.highWatermark()).isEqualTo(12);
+        assertThat(bench.sent(Message.TakeOver.class)).isEmpty();
+
+        bench.receive(bench.ack(four, 2, 12));
+        assertThat(bench.sent(Message.TakeOver.class)).containsExactly(new Message.TakeOver(ONE, four, 2, 12));
+    }
+
     /** A leader of epoch 2 with a lease, both followers at its end, offset 10. */
     private static Bench serving() {
         Bench bench = Bench.leader(10, 1);
