@@ -63,9 +63,9 @@ final class EvenOut {
         return null;
     }
 
-    /** While replicas move, their partitions cannot move again. That is no reason to call a load stuck. */
+    /** Partitions cannot move while they are moving or lack a replica. That is no reason to call a load stuck. */
     private void reportRest() {
-        if (!brokers.isEmpty() && !loads.isAnyMoving()) {
+        if (!brokers.isEmpty() && loads.isAtRest()) {
             BrokerLoad fullest = brokers.get(brokers.size() - 1);
             if (band.separates(fullest, brokers.get(0))) {
                 loads.stuck(

@@ -113,8 +113,11 @@ final class Loads {
         return moves.size() >= MOVES_MAX;
     }
 
-    boolean isAnyMoving() {
-        return !moving.isEmpty();
+    /** Whether nothing moves, and all brokers with replicas are up. */
+    boolean isAtRest() {
+        return moving.isEmpty()
+                && brokers(broker -> broker.status != BrokerStatus.UP && broker.now.replicas > 0)
+                        .isEmpty();
     }
 
     /** Why no replica of the partition may be added or replaced now; null if one may. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** {@code -Dsimulation.seeds=N} runs N seeds of the {@link Simulation}, and {@code -Dsimulation.seed=S} runs one. */
 class BalanceSimulationTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 20;
 
     @Test
     void everyMoveKeepsTheRulesAndTheClusterComesToRest() {

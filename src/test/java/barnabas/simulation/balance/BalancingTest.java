@@ -156,6 +156,7 @@ class BalancingTest {
         cluster.setOnline(broker(2), false);
         controller.run(ofMinutes(15));
         assertThat(controller.begun).isEmpty();
+        assertThat(controller.plan().stuck()).isEmpty();
 
         controller.run(ofMinutes(2));
         assertThat(replicas()).containsExactly(20, 0, 20, 20);
