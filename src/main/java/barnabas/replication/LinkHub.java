@@ -47,6 +47,7 @@ final class LinkHub extends AbstractActorWithTimers {
         /** Dial the brokers that are due. */
         DIAL,
         TICK,
+        PING,
         CLOSE,
         GIVE_UP_CLOSING
     }
@@ -61,7 +62,7 @@ final class LinkHub extends AbstractActorWithTimers {
     private final Set<ActorRef> connections = new HashSet<>();
     private @Nullable ActorRef socket;
     private boolean closing;
-    private long pingedMs = Long.MIN_VALUE / 2;
+
     private long dropsLoggedMs = Long.MIN_VALUE / 2;
 
     LinkHub(LinkRouter router, CompletableFuture<InetSocketAddress> bound, CompletableFuture<Void> closed) {
@@ -107,6 +108,7 @@ final class LinkHub extends AbstractActorWithTimers {
         socket = getSender();
         socket.tell(TcpMessage.resumeAccepting(1), getSelf());
         getTimers().startTimerAtFixedRate(Command.TICK, Command.TICK, Duration.ofMillis(LinkRouter.TICK_MS));
+        schedulePings();
         bound.complete(event.localAddress());
     }
 
@@ -153,6 +155,7 @@ final class LinkHub extends AbstractActorWithTimers {
         switch (command) {
             case DIAL -> dial(router.nowAfterPauseCheckMs());
             case TICK -> onTick();
+            case PING -> ping();
             case CLOSE -> close();
             case GIVE_UP_CLOSING -> getContext().stop(getSelf());
         }
@@ -160,15 +163,32 @@ final class LinkHub extends AbstractActorWithTimers {
 
     private void onTick() {
         long now = router.tick();
-        if (now - pingedMs >= router.settings().heartbeatMs()) {
-            pingedMs = now;
-            router.peers().forEach(Peer::ping);
-        }
         if (now - dropsLoggedMs >= DROP_LOG_INTERVAL_MS) {
             dropsLoggedMs = now;
             router.peers().forEach(LinkHub::logDrops);
         }
         dial(now);
+    }
+
+    private void ping() {
+        long recentMs = router.nowAfterPauseCheckMs() - router.settings().pingSlackMs();
+        for (Peer peer : router.peers()) {
+            LinkSession session = peer.current();
+            if (session != null) {
+                session.pingUnlessSentAfter(recentMs);
+            }
+        }
+        schedulePings();
+    }
+
+    /**
+     * All brokers ping at the same moments of the wall clock, because waking a thread costs more than the ping itself
+     * (decision 48). Only that cost depends on the wall clock: the pause is never longer than an interval.
+     */
+    private void schedulePings() {
+        long intervalMs = router.settings().heartbeatMs();
+        long pauseMs = intervalMs - Math.floorMod(System.currentTimeMillis(), intervalMs);
+        getTimers().startSingleTimer(Command.PING, Command.PING, Duration.ofMillis(pauseMs));
     }
 
     private static void logDrops(Peer peer) {

@@ -57,6 +57,9 @@ final class LinkRouter {
     private final SilenceTimeout silenceTimeout;
     private volatile long tickedMs;
 
+    /** The number of links at the last tick, if no broker was missing; otherwise -1. While it stays, no relay changes. */
+    private int completeLinks = -1;
+
     /** @param clock monotonic, in milliseconds */
     LinkRouter(LinkSettings settings, LongSupplier clock) {
         this.settings = settings;
@@ -144,13 +147,29 @@ final class LinkRouter {
         synchronized (this) {
             tickedMs = Math.max(tickedMs, now);
         }
-        // A broker without a lease may already count as dead elsewhere. Passing on its announcements would revive it
-        // there.
-        Set<BrokerId> connected = ids(peer -> peer.isConnected(now) && !peer.isWithoutLease(now));
-        Set<BrokerId> missing = ids(peer -> peer.isKnown() && !peer.isConnected(now));
-        relay.update(connected, relayChoice.choose(connected, missing, now));
+        updateRelays(now);
         requests.expire(peers.values(), now);
         return now;
+    }
+
+    private void updateRelays(long now) {
+        int linked = 0;
+        boolean complete = true;
+        for (Peer peer : peers.values()) {
+            if (peer.mayHaveLease(now)) {
+                linked++;
+            } else {
+                complete &= !peer.isKnown();
+            }
+        }
+        if (!complete || linked != completeLinks) {
+            // A broker without a lease may already count as dead elsewhere. Passing on its announcements would revive
+            // it there.
+            Set<BrokerId> connected = ids(peer -> peer.mayHaveLease(now));
+            Set<BrokerId> missing = ids(peer -> peer.isKnown() && !peer.isConnected(now));
+            relay.update(connected, relayChoice.choose(connected, missing, now));
+            completeLinks = missing.isEmpty() && connected.size() == linked && complete ? linked : -1;
+        }
     }
 
     /** Closes the links of silent brokers, and notifies the replicas that depend on those brokers. */

@@ -100,6 +100,12 @@ final class LinkSession {
         wakeIf(outbox.ping());
     }
 
+    /** The same, unless a ping has left after this time. */
+    void pingUnlessSentAfter(long sinceMs) {
+        credit(ReceiveWindow::remainingCredit);
+        wakeIf(outbox.pingUnlessSentAfter(sinceMs));
+    }
+
     void echo(long sentMs) {
         wakeIf(outbox.echo(sentMs));
     }

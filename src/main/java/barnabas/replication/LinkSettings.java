@@ -124,6 +124,11 @@ public record LinkSettings(
         return certificates == null || certificates.isCertificateOf(broker.value(), connection.certificate());
     }
 
+    /** How much earlier or later a ping may leave, so that it shares a packet or a thread's waking with others. */
+    long pingSlackMs() {
+        return heartbeatMs / 4;
+    }
+
     /** How long a lease lasts after a ping that was echoed (rule T2). */
     long leaseMs() {
         return electionTimeoutMs * 4 / 5;

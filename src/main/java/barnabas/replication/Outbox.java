@@ -85,6 +85,10 @@ final class Outbox {
     private boolean begun;
 
     private boolean pingDue;
+
+    /** When the last ping was taken. */
+    private long pingedMs = Long.MIN_VALUE / 2;
+
     private @Nullable Long echo;
     private @Nullable Long credit;
     /** Whether the taker is at work, or was woken. */
@@ -154,6 +158,11 @@ final class Outbox {
     synchronized boolean ping() {
         pingDue = true;
         return markAwake();
+    }
+
+    /** The same, unless a ping was taken after this time. */
+    synchronized boolean pingUnlessSentAfter(long sinceMs) {
+        return pingedMs <= sinceMs && ping();
     }
 
     /**
@@ -260,6 +269,7 @@ final class Outbox {
         if (pingDue) {
             writeBuffer.put(FrameCodec.encode(new Frame.Ping(nowMs)));
             pingDue = false;
+            pingedMs = nowMs;
         }
     }
 

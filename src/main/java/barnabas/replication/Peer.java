@@ -162,6 +162,11 @@ final class Peer {
         return isConnected(nowMs) && !watch.receivedWithin(leaseMs, nowMs);
     }
 
+    /** Whether the broker is connected, and has not been silent for as long as a lease lasts. */
+    synchronized boolean mayHaveLease(long nowMs) {
+        return current != null && watch.receivedWithin(leaseMs, nowMs);
+    }
+
     /** The connection for messages; null if there is no session. */
     synchronized @Nullable LinkSession current() {
         return current;

@@ -75,6 +75,9 @@ final class PendingRequests {
     }
 
     private synchronized List<Sent> removeExpired(long nowMs) {
+        if (sent.isEmpty()) {
+            return List.of();
+        }
         List<Sent> expired = new ArrayList<>();
         sent.values().removeIf(request -> request.deadlineMs() <= nowMs && expired.add(request));
         expired.forEach(request -> budget.release(request.bytes()));

@@ -61,6 +61,19 @@ class OutboxTest {
     }
 
     @Test
+    void aPingThatHasLeftRecentlyIsNotRepeated() {
+        begin();
+        outbox.ping();
+        outbox.take(1000);
+        outbox.onWritten();
+
+        outbox.pingUnlessSentAfter(999);
+        assertThat(drained()).isZero();
+        outbox.pingUnlessSentAfter(1000);
+        assertThat(drained()).isEqualTo(FrameCodec.HEAD_BYTES + Long.BYTES);
+    }
+
+    @Test
     void smallMessagesShareAWrite() {
         begin();
         for (int i = 0; i < 100; i++) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks.AnnouncedLeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +121,23 @@ class RelayTest {
         one.links.setPeerAddress(TWO, between.address());
 
         await().until(() -> leader(one, 0).equals(Optional.of(new AnnouncedLeader(TWO, 3, Set.of(TWO)))));
+    }
+
+    /** Broker 1 asks brokers 4 and 5 first. */
+    @Test
+    void moreBrokersAreAskedIfTheFirstOnesDoNotReachTheMissingOne() {
+        try (LinkedBroker four = new LinkedBroker(new BrokerId(4));
+                LinkedBroker five = new LinkedBroker(new BrokerId(5));
+                LinkedBroker six = new LinkedBroker(new BrokerId(6))) {
+            two.member(0, ONE, THREE).link.announceLeader(3);
+            one.knows(four, five, six);
+            await().until(() -> Stream.of(three, four, five, six).allMatch(one::connectedTo));
+            between.freeze();
+
+            one.links.setPeerAddress(TWO, between.address());
+
+            await().until(() -> leader(one, 0).equals(Optional.of(new AnnouncedLeader(TWO, 3, Set.of(TWO)))));
+        }
     }
 
     @Test
