@@ -95,10 +95,11 @@ class MembershipIT {
 
     @Test
     void aDownedLeaderHandsOverRejoinsAndLeadsAgainOnlyWhenItMay() throws Exception {
+        members.down(other, leader);
+        await("another broker leads").until(() -> !leads());
+        // Not earlier, or the balancer would move the leadership before the Down does.
         changeNoLeaders(AlterConfigOp.OpType.APPEND);
         try {
-            members.down(other, leader);
-
             awaitElection(HANDED_OVER, "was downed");
             awaitRejoined();
             await("it gets nothing back").during(Duration.ofSeconds(7)).until(() -> !leads());
