@@ -24,6 +24,9 @@ public final class FeatureLevel {
     /** From this level on, the cluster balances itself (rule W1). */
     public static final int BALANCING = 3;
 
+    /** From this level on, brokers fence a process whose member is down, and tell it so (rule F9). */
+    public static final int FENCES = 3;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 3;
 

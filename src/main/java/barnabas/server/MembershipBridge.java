@@ -15,6 +15,7 @@ import barnabas.events.Events;
 import barnabas.log.directory.KnownPeers;
 import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.replication.ReplicationLinks;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,7 @@ final class MembershipBridge {
     private final BrokerId self;
     private final ReplicationLinks links;
     private final KnownPeers peerStore;
+    private final IntSupplier featureLevel;
     private final Executor blocking;
     private final Events events;
     private final MemberEvents memberEvents;
@@ -65,12 +68,14 @@ final class MembershipBridge {
             BrokerId self,
             ReplicationLinks links,
             KnownPeers peerStore,
+            IntSupplier featureLevel,
             Executor blocking,
             Events events) {
         this.context = context;
         this.self = self;
         this.links = links;
         this.peerStore = peerStore;
+        this.featureLevel = featureLevel;
         this.blocking = blocking;
         this.events = events;
         this.memberEvents = new MemberEvents(self);
@@ -78,10 +83,15 @@ final class MembershipBridge {
 
     /** Blocks at its start, to read a small file. */
     static Behavior<Command> create(
-            BrokerId self, ReplicationLinks links, KnownPeers peerStore, Executor blocking, Events events) {
+            BrokerId self,
+            ReplicationLinks links,
+            KnownPeers peerStore,
+            IntSupplier featureLevel,
+            Executor blocking,
+            Events events) {
         return Behaviors.setup(context -> {
             context.setLoggerName(MembershipBridge.class);
-            return new MembershipBridge(context, self, links, peerStore, blocking, events).start();
+            return new MembershipBridge(context, self, links, peerStore, featureLevel, blocking, events).start();
         });
     }
 
@@ -134,7 +144,6 @@ final class MembershipBridge {
         });
     }
 
-    /** A broker of 0.1.0 is not fenced, because the link might already be that of its next process. */
     private void fenceLater(Member member) {
         BrokerRoles.broker(member).filter(broker -> !broker.equals(self)).ifPresent(broker -> BrokerRoles.incarnation(
                         member)
@@ -143,7 +152,9 @@ final class MembershipBridge {
     }
 
     private Behavior<Command> onFence(Fence fence) {
-        links.fence(fence.broker(), fence.incarnation());
+        if (featureLevel.getAsInt() >= FeatureLevel.FENCES) {
+            links.fence(fence.broker(), fence.incarnation());
+        }
         return Behaviors.same();
     }
 

@@ -354,7 +354,13 @@ final class NodeParts {
     void startMembershipBridge(ActorContext<?> context) {
         LinkDowning.DowningInputs.of(system.classicSystem()).set(config.brokerId(), this::metadataVoters, links);
         membershipBridge = context.spawn(
-                MembershipBridge.create(config.brokerId(), links, storage.peers(), blocking, storage.events()),
+                MembershipBridge.create(
+                        config.brokerId(),
+                        links,
+                        storage.peers(),
+                        () -> storage.directory().meta().formatVersion(),
+                        blocking,
+                        storage.events()),
                 "neighbours");
     }
 

@@ -15,6 +15,7 @@ import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.KnownPeers;
 import barnabas.log.directory.KnownPeers.Address;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.replication.NoReplicationLinks;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -93,8 +94,8 @@ class MembershipBridgeTest {
         try (DataDirectory directory = DataDirectory.open(dir.resolve("data"), ONE, Optional.empty())) {
             KnownPeers kept = new KnownPeers(directory);
             kept.write(Map.of(THREE, new Address("three", 998, 999)));
-            ActorRef<MembershipBridge.Command> bridge =
-                    here.spawn(MembershipBridge.create(ONE, links, kept, Runnable::run, happened::add));
+            ActorRef<MembershipBridge.Command> bridge = here.spawn(
+                    MembershipBridge.create(ONE, links, kept, () -> FeatureLevel.FENCES, Runnable::run, happened::add));
             await("the stored addresses").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.peers)
                     .containsOnly(Map.entry(THREE, InetSocketAddress.createUnresolved("three", 999))));
 
