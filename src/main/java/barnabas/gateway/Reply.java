@@ -5,9 +5,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Sends the response to one request. The handler calls exactly one of {@link #send}, {@link #sendLarge}, {@link #sendNothing},
- * {@link #disconnect} and {@link #fail}, from any thread. Further calls are ignored. The connection sends responses in
- * the order of the requests, even if handlers respond in another order.
+ * Sends the response to one request. The handler calls exactly one of {@link #send}, {@link #sendLarge},
+ * {@link #sendNothing}, {@link #disconnect} and {@link #fail}, from any thread. Further calls are ignored. The
+ * connection sends responses in the order of the requests, even if handlers respond in another order.
  */
 public interface Reply<A extends ApiMessage> {
     void send(A response);
@@ -46,7 +46,8 @@ public interface Reply<A extends ApiMessage> {
 
     /**
      * For handlers that wait: {@code cancel} runs on the connection's thread if the client disconnects before it gets
-     * the response, or if the request fails. Call this while handling the request. A later call replaces an earlier one.
+     * the response, or if the request fails. Call this while handling the request. A later call replaces an earlier
+     * one.
      */
     void onDisconnect(Runnable cancel);
 
@@ -58,8 +59,8 @@ public interface Reply<A extends ApiMessage> {
     void onNext(Runnable answer);
 
     /**
-     * For state that belongs to the connection: {@code closed} runs on its thread when it has ended, AFTER what was given
-     * to {@link #onDisconnect}. Call this while handling a request. It replaces what earlier requests have given.
+     * For state that belongs to the connection: {@code closed} runs on its thread when it has ended, AFTER what was
+     * given to {@link #onDisconnect}. Call this while handling a request. It replaces what earlier requests have given.
      */
     void onClose(Runnable closed);
 

@@ -74,8 +74,8 @@ sealed interface Frame {
     }
 
     /**
-     * The brokers that the sender is not connected to, and for which it asks this receiver. The receiver answers with {@link Relayed}
-     * announcements of those that it is connected to. Sent whenever they change.
+     * The brokers that the sender is not connected to, and for which it asks this receiver. The receiver answers with
+     * {@link Relayed} announcements of those that it is connected to. Sent whenever they change.
      */
     record Unreachable(Set<BrokerId> brokers) implements Frame {
         public Unreachable {

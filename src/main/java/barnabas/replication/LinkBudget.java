@@ -3,8 +3,8 @@ package barnabas.replication;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory that all links together may use in one direction (rule A8). A link may have as much as is still free, up to
- * a limit of its own. So slow links leave room for the others, and equally busy links get equal parts. Thread-safe.
+ * The memory that all links together may use in one direction (rule A8). A link may have as much as is still free, up
+ * to a limit of its own. So slow links leave room for the others, and equally busy links get equal parts. Thread-safe.
  */
 final class LinkBudget {
 

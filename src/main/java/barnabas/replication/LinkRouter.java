@@ -57,7 +57,9 @@ final class LinkRouter {
     private final SilenceTimeout silenceTimeout;
     private volatile long tickedMs;
 
-    /** The number of links at the last tick, if no broker was missing; otherwise -1. While it stays, no relay changes. */
+    /**
+     * The number of links at the last tick, if no broker was missing; otherwise -1. While it stays, no relay changes.
+     */
     private int completeLinks = -1;
 
     /** @param clock monotonic, in milliseconds */

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The send queue of a connection. Frames leave in the order in which they were queued. Once the session has begun,
- * pings, echoes and credits overtake the rest. The queue is limited by a {@link LinkBudget}. Replicas' messages also wait until the
- * other side has processed enough of the earlier ones, which it reports as credits. Requests and responses between
- * brokers overtake replicas' messages, need no credit, and have a limit of their own. Thread-safe, but only one thread,
- * the taker, may take from it.
+ * pings, echoes and credits overtake the rest. The queue is limited by a {@link LinkBudget}. Replicas' messages also
+ * wait until the other side has processed enough of the earlier ones, which it reports as credits. Requests and
+ * responses between brokers overtake replicas' messages, need no credit, and have a limit of their own. Thread-safe,
+ * but only one thread, the taker, may take from it.
  */
 final class Outbox {
     /** How much the socket gets at a time. A ping waits for no more than that. */
@@ -17,7 +17,10 @@ final class Outbox {
     /** A write with less room than this counts as full. */
     private static final int FREE_BYTES_MIN = 2 << 10;
 
-    /** Messages without records may exceed the limit by {@code 1 / RESERVE_DIVISOR} of it, because elections depend on them. */
+    /**
+     * Messages without records may exceed the limit by {@code 1 / RESERVE_DIVISOR} of it, because elections depend on
+     * them.
+     */
     private static final int RESERVE_DIVISOR = 4;
 
     /** They get this much however little the other links have left of the budget. */

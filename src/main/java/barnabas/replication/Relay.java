@@ -10,7 +10,8 @@ import java.util.function.Function;
 
 /**
  * Passes on the announcements of leaders between brokers that are not connected to each other. So two brokers that are
- * cut off from each other still know each other's leaders through a third one. For this, each broker tells some others which brokers it is not connected to, as {@link RelayChoice} decides. Thread-safe.
+ * cut off from each other still know each other's leaders through a third one. For this, each broker tells some others
+ * which brokers it is not connected to, as {@link RelayChoice} decides. Thread-safe.
  */
 final class Relay {
     /**

@@ -67,8 +67,8 @@ public interface ReplicationLinks {
 
     /**
      * Forgets a broker that was removed from the cluster (rule W10): its address, its announcements, and its entries in
-     * {@link #contacts} and {@link #directories}. If it is alive, that happens when it counts as dead. A later session or
-     * address makes it known again.
+     * {@link #contacts} and {@link #directories}. If it is alive, that happens when it counts as dead. A later session
+     * or address makes it known again.
      */
     void forget(BrokerId broker);
 
@@ -79,8 +79,8 @@ public interface ReplicationLinks {
     void suspect(BrokerId broker);
 
     /**
-     * A process of a broker is no member of the cluster any more. Its link ends, and it gets no other. It counts as dead
-     * after an election timeout, like any silent broker. The broker's other processes are not affected (rule F9).
+     * A process of a broker is no member of the cluster any more. Its link ends, and it gets no other. It counts as
+     * dead after an election timeout, like any silent broker. The broker's other processes are not affected (rule F9).
      */
     void fence(BrokerId broker, long incarnation);
 
@@ -117,10 +117,10 @@ public interface ReplicationLinks {
      * request travels over a third one that has links to both. Only brokers that have reached feature level 2 send
      * requests to others.
      *
-     * <p>The stage fails with a {@link NoResponseException} if the broker is not within reach, if a link's session ends,
-     * if the time is over, if too many requests wait for a response, or if the broker refuses the request. The broker
-     * may have carried out the request nevertheless. The stage completes on the links' threads, so what depends on it
-     * must not block.
+     * <p>The stage fails with a {@link NoResponseException} if the broker is not within reach, if a link's session
+     * ends, if the time is over, if too many requests wait for a response, or if the broker refuses the request. The
+     * broker may have carried out the request nevertheless. The stage completes on the links' threads, so what depends
+     * on it must not block.
      *
      * @param kind says who answers, see {@link #registerHandler}; from 1 on
      * @param body at most {@link #REQUEST_MAX} bytes, from position to limit

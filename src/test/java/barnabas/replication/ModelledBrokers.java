@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Other brokers for one real broker, on the loopback address. Their links are the real ones. Their replicas store nothing:
- * they vote for the real broker and acknowledge all that it sends, or announce that they lead.
+ * Other brokers for one real broker, on the loopback address. Their links are the real ones. Their replicas store
+ * nothing: they vote for the real broker and acknowledge all that it sends, or announce that they lead.
  */
 public final class ModelledBrokers implements AutoCloseable {
 

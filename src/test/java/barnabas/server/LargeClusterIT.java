@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a cluster of 100 brokers and 100,000 partitions costs one of its brokers, compared with a cluster of three that has
- * only this broker's partitions. All figures are processor time of the broker's threads.
+ * What a cluster of 100 brokers and 100,000 partitions costs one of its brokers, compared with a cluster of three that
+ * has only this broker's partitions. All figures are processor time of the broker's threads.
  */
 @Tag("bench")
 class LargeClusterIT {
