@@ -43,7 +43,11 @@ final class ReplicaPlacer {
 
         void add(List<BrokerId> placed) {
             leaders.merge(placed.get(0), 1, Integer::sum);
-            placed.forEach(broker -> replicas.merge(broker, 1, Integer::sum));
+            placed.forEach(this::addReplica);
+        }
+
+        void addReplica(BrokerId broker) {
+            replicas.merge(broker, 1, Integer::sum);
         }
 
         int leaders(BrokerId broker) {
@@ -87,37 +91,52 @@ final class ReplicaPlacer {
     List<PartitionImage> place(List<PartitionImage> present, int count, int replicationFactor) {
         Counts ofTopic = new Counts(Map.of(), Map.of());
         present.forEach(partition -> ofTopic.add(partition.target()));
+        // All leaders come first. Otherwise a broker with its share of followers could still be due to lead.
+        List<BrokerId> leaders = new ArrayList<>(count);
+        while (leaders.size() < count) {
+            BrokerId leader = chooseLeader(ofTopic);
+            ofTopic.add(List.of(leader));
+            ofAll.add(List.of(leader));
+            leaders.add(leader);
+        }
         List<PartitionImage> added = new ArrayList<>(count);
-        while (added.size() < count) {
-            List<BrokerId> placed = placeOne(ofTopic, replicationFactor);
-            ofTopic.add(placed);
-            ofAll.add(placed);
+        for (BrokerId leader : leaders) {
+            List<BrokerId> placed = new ArrayList<>(List.of(leader));
+            while (placed.size() < replicationFactor) {
+                BrokerId follower = chooseFollower(ofTopic, placed);
+                ofTopic.addReplica(follower);
+                ofAll.addReplica(follower);
+                placed.add(follower);
+            }
             added.add(PartitionImage.on(image.brokers(), present.size() + added.size(), placed, false));
         }
         return added;
     }
 
-    private List<BrokerId> placeOne(Counts ofTopic, int replicationFactor) {
+    private BrokerId chooseLeader(Counts ofTopic) {
         Collections.shuffle(brokers, random);
-        Comparator<BrokerId> onlineFirst = Comparator.comparing(offline::contains);
-        List<BrokerId> placed = new ArrayList<>(replicationFactor);
-        placed.add(Collections.min(
+        return Collections.min(
                 brokers,
-                onlineFirst
+                onlineFirst()
                         .thenComparing(broker -> !policy.mayLead(broker))
                         .thenComparingInt(ofTopic::leaders)
                         .thenComparingInt(ofTopic::replicas)
                         .thenComparingInt(ofAll::replicas)
-                        .thenComparingInt(ofAll::leaders)));
-        while (placed.size() < replicationFactor) {
-            placed.add(brokers.stream()
-                    .filter(broker -> !placed.contains(broker))
-                    .min(onlineFirst
-                            .thenComparing(racks.preference(placed, ofTopic::replicas))
-                            .thenComparingInt(ofAll::replicas))
-                    .orElseThrow());
-        }
-        return placed;
+                        .thenComparingInt(ofAll::leaders));
+    }
+
+    private BrokerId chooseFollower(Counts ofTopic, List<BrokerId> placed) {
+        Collections.shuffle(brokers, random);
+        return brokers.stream()
+                .filter(broker -> !placed.contains(broker))
+                .min(onlineFirst()
+                        .thenComparing(racks.preference(placed, ofTopic::replicas))
+                        .thenComparingInt(ofAll::replicas))
+                .orElseThrow();
+    }
+
+    private Comparator<BrokerId> onlineFirst() {
+        return Comparator.comparing(offline::contains);
     }
 
     /** The partitions that a client has assigned to brokers by hand. The balancer leaves them alone (rule W3). */
