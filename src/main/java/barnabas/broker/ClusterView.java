@@ -30,7 +30,7 @@ public record ClusterView(
         return metadata.image();
     }
 
-    /** The brokers that have ever registered. */
+    /** The brokers that have registered, and were not removed. */
     public Set<BrokerId> registered() {
         return image().brokers().keySet();
     }
