@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -91,8 +92,10 @@ class NewBrokerIT {
             before = producer.during(() -> watch(BEFORE_SECONDS));
             moving = producer.during(this::balance);
         }
-        JsonNode filled = api("brokers/" + NEW).path("load");
-        int replicas = filled.path("replicas").asInt();
+        List<TopicPartitionInfo> partitions = cluster.describe(topic).partitions();
+        int replicas = (int) partitions.stream()
+                .filter(partition -> partition.replicas().stream().anyMatch(replica -> replica.id() == NEW))
+                .count();
         int moved = movesBegun(topic, replicas);
         System.out.printf(
                 Locale.ROOT,
@@ -102,7 +105,9 @@ class NewBrokerIT {
                 text(moving),
                 moved,
                 replicas,
-                filled.path("leads").asInt());
+                partitions.stream()
+                        .filter(partition -> partition.leader().id() == NEW)
+                        .count());
         // The balancer stops within its band, which is a tenth of the mean (rule W5).
         assertThat(replicas).as("replicas of broker 4").isGreaterThanOrEqualTo((int) (0.9 * SHARE));
         cluster.admin().deleteTopics(List.of(topic)).all().get(60, SECONDS);
