@@ -7,6 +7,7 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,9 @@ public final class Balancing {
      * @param moves those that begin now. Report each with {@link #began} or {@link #failed}
      */
     public record Step(Plan plan, List<Move> announcement, List<Move> cancellations, List<Move> moves) {}
+
+    /** Evening out is not urgent. A broker begins to receive one replica for it in this time (rule W14). */
+    public static final Duration PACE = Duration.ofMillis(400);
 
     /** Leaders and in-sync replicas change without the metadata. So unfinished work is looked at this often. */
     private static final long RECHECK_MS = 1_000;
@@ -54,7 +58,7 @@ public final class Balancing {
         this.usageDueMs = electedMs;
     }
 
-    /** Looks at the brokers, and says whether a new plan is due. Call this about once a second. */
+    /** Looks at the brokers, and says whether a new plan is due. Call this at least once a second. */
     public boolean observe(Observation seen, long nowMs) {
         brokers.observe(seen, nowMs);
         return nowMs >= planDueMs
@@ -94,7 +98,7 @@ public final class Balancing {
         Pauses pauses = new Pauses(facts, whole);
         List<Move> announcement = announce(allowed, pauses, whole, nowMs);
         Function<Move, @Nullable String> pause = move -> pauses.of(move, nowMs - announcedMs.orElse(nowMs));
-        List<Move> moves = new MoveLimits(seen, whole.moving())
+        List<Move> moves = new MoveLimits(seen, whole.moving(), history.justReceiving())
                 .choose(allowed, move -> pause.apply(move) == null && isItsTurn(move, allowed.get(0), whole));
 
         plannedImage = seen.image();
@@ -102,7 +106,8 @@ public final class Balancing {
         boolean isUnfinished = !allowed.isEmpty()
                 || !whole.moving().isEmpty()
                 || whole.stuck().stream().anyMatch(stuck -> stuck.partition() != null);
-        planDueMs = isUnfinished ? nowMs + RECHECK_MS : usageDueMs;
+        boolean isWorking = allowed.stream().anyMatch(move -> pause.apply(move) == null);
+        planDueMs = isUnfinished ? nowMs + (isWorking ? PACE.toMillis() : RECHECK_MS) : usageDueMs;
 
         String paused = allowed.stream()
                 .map(pause)

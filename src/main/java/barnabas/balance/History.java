@@ -30,6 +30,7 @@ final class History {
     private final Map<Replica, Long> replicasLeft = new HashMap<>();
     private final Map<Replica, Long> leadersLeft = new HashMap<>();
     private final Map<Replica, Long> outOfSync = new HashMap<>();
+    private final Map<BrokerId, Long> paced = new HashMap<>();
     private final Map<PartitionId, Failure> failures = new HashMap<>();
 
     private long nowMs;
@@ -41,7 +42,7 @@ final class History {
     /** Forgets what counts no longer, and looks at the replicas of pinned topics. */
     void observe(Observation seen, long atMs) {
         nowMs = atMs;
-        for (Map<Replica, Long> times : List.of(replicasLeft, leadersLeft, outOfSync)) {
+        for (Map<?, Long> times : List.of(replicasLeft, leadersLeft, outOfSync, paced)) {
             times.values().removeIf(untilMs -> untilMs <= nowMs);
         }
         failures.values().removeIf(failure -> failure.untilMs() <= nowMs);
@@ -70,6 +71,7 @@ final class History {
         BrokerId added = move.added();
         if (added != null) {
             outOfSync.put(new Replica(move.partition(), added), nowMs + settleMs);
+            paced.put(added, nowMs + Balancing.PACE.toMillis());
         }
         if (move.reason().emptiesBroker()) {
             return;
@@ -84,6 +86,11 @@ final class History {
 
     void failed(Move move, String cause) {
         failures.put(move.partition(), new Failure(cause, nowMs + PAUSE_AFTER_FAILURE.toMillis()));
+    }
+
+    /** The brokers that have just begun to receive a replica. */
+    Set<BrokerId> justReceiving() {
+        return Set.copyOf(paced.keySet());
     }
 
     boolean hasReplicaLeft(PartitionId partition, BrokerId broker) {

@@ -24,6 +24,7 @@ final class MoveLimits {
     private static final int COPIES_MAX = 4 * LARGE;
 
     private final Observation seen;
+    private final Set<BrokerId> justReceiving;
     private final Map<BrokerId, Integer> received = new HashMap<>();
     private final Map<BrokerId, Integer> sent = new HashMap<>();
     /** What is under way for each partition. */
@@ -31,8 +32,9 @@ final class MoveLimits {
 
     private int transfers;
 
-    MoveLimits(Observation seen, List<Plan.Moving> underWay) {
+    MoveLimits(Observation seen, List<Plan.Moving> underWay, Set<BrokerId> justReceiving) {
         this.seen = seen;
+        this.justReceiving = new HashSet<>(justReceiving);
         for (Plan.Moving moving : underWay) {
             for (BrokerId to : moving.added()) {
                 count(seen.leader(moving.partition()), to, weight(moving.bytes()));
@@ -66,10 +68,12 @@ final class MoveLimits {
         BrokerId leader = seen.leader(move.partition());
         int weight = weight(move.bytes());
         boolean fits = leader != null
+                && !(move.reason().evensOut() && justReceiving.contains(to))
                 && received.getOrDefault(to, 0) + weight <= COPIES_MAX
                 && sent.getOrDefault(leader, 0) + weight <= COPIES_MAX;
         if (fits) {
             count(leader, to, weight);
+            justReceiving.add(to);
         }
         return fits;
     }

@@ -64,7 +64,7 @@ public final class Balancer {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
 
-    /** Without new metadata, a round looks at the brokers this often. */
+    /** Without new metadata and planned moves, a round looks at the brokers this often. */
     private static final Duration ROUND_INTERVAL = Duration.ofSeconds(1);
 
     /** The balancer rests this many times as long as it has planned, so that the broker serves clients above all. */
@@ -114,7 +114,10 @@ public final class Balancer {
             }
             return waiting(CHECK_INTERVAL);
         }
-        if (wanted == null && image.equals(lastImage) && System.nanoTime() - lastNanos < ROUND_INTERVAL.toNanos()) {
+        boolean isIdle = wanted == null
+                && image.equals(lastImage)
+                && plans.latest().map(plan -> plan.moves().isEmpty()).orElse(true);
+        if (isIdle && System.nanoTime() - lastNanos < ROUND_INTERVAL.toNanos()) {
             return waiting(CHECK_INTERVAL);
         }
         lastImage = image;

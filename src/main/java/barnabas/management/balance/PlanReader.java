@@ -1,5 +1,6 @@
 package barnabas.management.balance;
 
+import barnabas.balance.Balancing;
 import barnabas.balance.Move;
 import barnabas.balance.Plan;
 import barnabas.management.balance.BalanceViews.Balance;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns a plan into a response that fits into one message between brokers. */
@@ -77,8 +79,23 @@ record PlanReader(Plan plan, MetadataImage image) {
                 seconds());
     }
 
-    /** Each sender has its own rate (rule W14), so the busiest one decides. The preferred leader usually sends. */
     private long seconds() {
+        return Math.max(sendingSeconds(), pacedSeconds());
+    }
+
+    /** Many small replicas take longer than their bytes (rule W14). */
+    private long pacedSeconds() {
+        Map<BrokerId, Long> received = plan.moves().stream()
+                .filter(move -> move.reason().evensOut())
+                .flatMap(move -> Stream.ofNullable(move.added()))
+                .collect(Collectors.groupingBy(broker -> broker, Collectors.counting()));
+        return Balancing.PACE
+                .multipliedBy(received.values().stream().max(Long::compare).orElse(0L))
+                .toSeconds();
+    }
+
+    /** Each sender has its own rate (rule W14), so the busiest one decides. The preferred leader usually sends. */
+    private long sendingSeconds() {
         Map<BrokerId, Long> sent = new HashMap<>();
         plan.moving().stream()
                 .filter(moving -> moving.reason() != null)

@@ -35,7 +35,7 @@ class NewBrokerIT {
     private static final int WARM_TURNS = Integer.getInteger("balance.warm-turns", 2);
     private static final int PARTITION_MIB = Integer.getInteger("balance.partition-mib", 2);
     private static final int PER_SECOND = Integer.getInteger("balance.rate", 500);
-    private static final int BEFORE_SECONDS = Integer.getInteger("balance.seconds", 10);
+    private static final int BEFORE_SECONDS = Integer.getInteger("balance.seconds", 20);
 
     private static final int PARTITIONS = 100;
     private static final int REPLICAS = 3;

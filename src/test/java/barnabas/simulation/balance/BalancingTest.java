@@ -6,6 +6,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.balance.Balancing;
 import barnabas.balance.Move;
 import barnabas.balance.Plan;
 import barnabas.metadata.BalancerMoves;
@@ -367,6 +368,20 @@ class BalancingTest {
         controller.round(false);
 
         assertThat(controller.begun).hasSize(atATime);
+    }
+
+    @Test
+    void eveningOutBeginsOneReplicaAtATimeForEachBroker() {
+        brokers(3);
+        topic(TOPIC, 30, 1, 1, MIB);
+        controller.run(ofMinutes(2));
+        controller.round(false);
+        controller.round(false);
+        assertThat(copies()).extracting(Move::added).containsExactly(broker(2), broker(3));
+
+        cluster.pass(Balancing.PACE, () -> 1);
+        controller.round(false);
+        assertThat(copies()).hasSize(4);
     }
 
     @ParameterizedTest
