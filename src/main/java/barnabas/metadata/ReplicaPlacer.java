@@ -100,10 +100,13 @@ final class ReplicaPlacer {
             leaders.add(leader);
         }
         List<PartitionImage> added = new ArrayList<>(count);
+        Map<BrokerId, Integer> leadsLater = new HashMap<>();
+        leaders.forEach(leader -> leadsLater.merge(leader, 1, Integer::sum));
         for (BrokerId leader : leaders) {
+            leadsLater.merge(leader, -1, Integer::sum);
             List<BrokerId> placed = new ArrayList<>(List.of(leader));
             while (placed.size() < replicationFactor) {
-                BrokerId follower = chooseFollower(ofTopic, placed);
+                BrokerId follower = chooseFollower(ofTopic, placed, leadsLater);
                 ofTopic.addReplica(follower);
                 ofAll.addReplica(follower);
                 placed.add(follower);
@@ -125,12 +128,14 @@ final class ReplicaPlacer {
                         .thenComparingInt(ofAll::leaders));
     }
 
-    private BrokerId chooseFollower(Counts ofTopic, List<BrokerId> placed) {
+    /** A broker that leads more of the remaining partitions has fewer chances to follow, so it wins a tie. */
+    private BrokerId chooseFollower(Counts ofTopic, List<BrokerId> placed, Map<BrokerId, Integer> leadsLater) {
         Collections.shuffle(brokers, random);
         return brokers.stream()
                 .filter(broker -> !placed.contains(broker))
                 .min(onlineFirst()
                         .thenComparing(racks.preference(placed, ofTopic::replicas))
+                        .thenComparingInt(broker -> -leadsLater.getOrDefault(broker, 0))
                         .thenComparingInt(ofAll::replicas))
                 .orElseThrow();
     }

@@ -30,7 +30,7 @@ class ReplicaPlacerTest {
         assertThat(spread(placed.stream().map(places -> places.get(0)).toList(), brokers))
                 .isLessThanOrEqualTo(1);
         assertThat(spread(placed.stream().flatMap(List::stream).toList(), brokers))
-                .isLessThanOrEqualTo(2);
+                .isLessThanOrEqualTo(1);
     }
 
     @Property(tries = 200)
