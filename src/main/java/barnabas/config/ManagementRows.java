@@ -16,7 +16,7 @@ public final class ManagementRows {
 
     public static final Setting<Boolean> WRITABLE = ROWS.bool("management.writable", false)
             .variable("BARNABAS_MANAGEMENT_WRITABLE")
-            .doc("Whether topics, groups, leaders and replicas can be changed there.");
+            .doc("Whether topics, groups, leaders, replicas and members can be changed there.");
 
     public static final Setting<String> USER = ROWS.text("management.user", "admin")
             .variable("BARNABAS_MANAGEMENT_USER")

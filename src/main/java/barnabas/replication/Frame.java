@@ -24,7 +24,7 @@ sealed interface Frame {
 
     /**
      * Answers the hello of a process that is no member of the cluster any more, before the connection is closed (rule
-     * F9). Only processes that announce their incarnation in the Akka cluster are fenced, and they all know this frame.
+     * F9). Needs feature level 3.
      */
     record Fenced(long incarnation) implements Frame {}
 
