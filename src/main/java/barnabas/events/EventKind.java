@@ -59,9 +59,9 @@ public enum EventKind {
     LOG_CONTRADICTED,
     /** The ends of logs were written back from the flush log (rule B6). The duration is how long that took. */
     FLUSH_LOG_REPLAYED,
-    /** Replicas on this broker may have lost acknowledged records (rule B8). */
+    /** Replicas on this broker may have lost acknowledged records (rules B6, B8). */
     FLUSH_LOG_DAMAGED,
-    /** The flush log cannot be written, so each partition flushes its own files (rule B9). */
+    /** The flush log cannot be written (rule B9), or the replay of a partition has failed (rule B6). */
     FLUSH_LOG_FAILED(true),
 
     TOPIC_CREATED,

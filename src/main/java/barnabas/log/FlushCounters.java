@@ -17,7 +17,7 @@ public final class FlushCounters {
         NEW_SEGMENT,
         /** It has not joined the flush log, or has left it. */
         NO_TOKEN,
-        /** The flush log is full, has failed, or is not replayed yet. */
+        /** The flush log is full, has failed, or is not replayed yet; or the disk was full. */
         UNAVAILABLE,
         /** The cluster's feature level has no flush log (rule B12). */
         FEATURE_LEVEL;

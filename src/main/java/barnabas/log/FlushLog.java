@@ -35,6 +35,16 @@ public final class FlushLog implements AutoCloseable {
     public interface Listener {
         void replayed(Replayed replayed);
 
+        /** This log stays closed until a replay succeeds (rule B6). */
+        void replayFailed(Path folder, IOException cause);
+
+        /**
+         * Acknowledged records were lost earlier, and others have taken their place (rule B6).
+         *
+         * @param copiesSuffix ends the names of the copies of both files, which have the lost records
+         */
+        void conflicted(Conflict conflict, String copiesSuffix);
+
         /** Acknowledged records may be lost (rule B8). */
         void damaged(Path file, String how);
 
@@ -48,6 +58,9 @@ public final class FlushLog implements AutoCloseable {
      * @param restoredBytes by how much the segments have grown
      */
     public record Replayed(int logs, long entries, long bytes, long restoredBytes, Duration took) {}
+
+    /** The offsets of a log that a replay has skipped, because the log has other batches there (rule B6). */
+    public record Conflict(Path folder, long firstOffset, long lastOffset) {}
 
     /** Records that logs may have lost acknowledged records, because the flush log is damaged (rule B8). */
     @FunctionalInterface
@@ -146,6 +159,10 @@ public final class FlushLog implements AutoCloseable {
 
     /** Rule B6: replays all closed logs if this one needs it, or if it is the first one. Blocks. */
     synchronized void beforeOpening(Path folder) throws IOException {
+        if (!partitions.equals(folder.getParent())) {
+            // Logs are known by their paths. Under another name, a log would miss the failure of its replay.
+            throw new IllegalArgumentException("log=" + folder + " is not named by its path in folder=" + partitions);
+        }
         Map<Path, IOException> failures = Map.of();
         if (!started && allowed.getAsBoolean()) {
             replay.expectIn(partitions);
@@ -188,7 +205,7 @@ public final class FlushLog implements AutoCloseable {
     private @Nullable OwnFlush whyNotCopied(PartitionLog log) {
         LogToken.End safe = log.flushes().token().safe();
         if (safe != null) {
-            return writer.whyNotCopied(safe, log.view());
+            return writer.whyNotCopied(log, safe, log.view());
         }
         if (!allowed.getAsBoolean()) {
             return OwnFlush.FEATURE_LEVEL;

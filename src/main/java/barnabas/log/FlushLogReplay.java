@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +38,10 @@ final class FlushLogReplay {
     private final Set<Path> closedLogs = new ConcurrentSkipListSet<>();
     /** The closed logs that have failed in this process. */
     private final Set<Path> failedLogs = new ConcurrentSkipListSet<>();
-    /** A replay is repeated while one of its logs fails, but reports each damage once. */
+    /** A replay is repeated while one of its logs fails, but reports each damage and failure once. */
     private final Set<String> reported = new HashSet<>();
+    /** Set when the files were copied because of a conflict. A repeated replay does not copy them again. */
+    private @Nullable String copiesSuffix;
 
     FlushLogReplay(
             List<FlushLogFile> files, FlushLog.Machine machine, FlushLog.Doubts doubts, FlushLog.Listener listener) {
@@ -98,16 +102,29 @@ final class FlushLogReplay {
      * @return the failures, by the folder of their log. These logs keep their token files
      */
     synchronized Map<Path, IOException> run() {
-        long began = System.nanoTime();
         Map<Path, IOException> failures = new HashMap<>();
         List<ReplayedLog> logs = list(failures);
-        if (logs.isEmpty()) {
-            return failures;
+        if (!logs.isEmpty()) {
+            replay(logs, failures);
         }
+        failures.forEach((folder, failure) -> {
+            if (reported.add(folder + failure.toString())) {
+                listener.replayFailed(folder, failure);
+            }
+        });
+        return failures;
+    }
+
+    private void replay(List<ReplayedLog> logs, Map<Path, IOException> failures) {
+        long began = System.nanoTime();
         try {
-            if (writeBack(logs)) {
+            boolean damaged = readEntries(logs, ReplayedLog::compare);
+            logs.forEach(ReplayedLog::findConflict);
+            damaged |= readEntries(logs, ReplayedLog::write);
+            if (damaged) {
                 recordDoubts(logs);
             }
+            reportConflicts(logs);
         } catch (IOException e) {
             logs.forEach(log -> log.fail(e));
         }
@@ -117,7 +134,6 @@ final class FlushLogReplay {
             log.failure().ifPresentOrElse(failure -> failures.put(log.folder(), failure), () -> done(log.folder()));
         }
         report(logs.stream().filter(log -> !failures.containsKey(log.folder())).toList(), began);
-        return failures;
     }
 
     private List<ReplayedLog> list(Map<Path, IOException> failures) {
@@ -138,25 +154,65 @@ final class FlushLogReplay {
         return logs;
     }
 
-    /** Returns whether a file is damaged. */
-    private boolean writeBack(List<ReplayedLog> logs) throws IOException {
+    /** Gives each log its entries. Returns whether a file is damaged. */
+    private boolean readEntries(List<ReplayedLog> logs, BiConsumer<ReplayedLog, List<Entry>> consumer)
+            throws IOException {
         Map<Long, ReplayedLog> byToken = new HashMap<>();
         logs.forEach(log -> log.tokens().forEach(file -> byToken.put(file.token(), log)));
         boolean damaged = false;
         for (FlushLogFile file : files) {
-            Optional<String> damage = file.read(entries -> writeBack(entries, byToken));
+            Optional<String> damage =
+                    file.read(entries -> byLog(entries, byToken).forEach(consumer));
             damage.ifPresent(how -> reportDamage(file.path(), how));
             damaged |= damage.isPresent();
         }
         return damaged;
     }
 
-    private static void writeBack(List<Entry> entries, Map<Long, ReplayedLog> byToken) {
-        entries.stream()
+    private static Map<ReplayedLog, List<Entry>> byLog(List<Entry> entries, Map<Long, ReplayedLog> byToken) {
+        return entries.stream()
                 .filter(entry -> byToken.containsKey(entry.token()))
                 .collect(Collectors.groupingBy(
-                        entry -> byToken.get(entry.token()), LinkedHashMap::new, Collectors.toList()))
-                .forEach(ReplayedLog::write);
+                        entry -> byToken.get(entry.token()), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** The files may have the only copy of the skipped records, so they are kept BEFORE the token files are deleted. */
+    private void reportConflicts(List<ReplayedLog> logs) {
+        List<ReplayedLog> conflicting =
+                logs.stream().filter(log -> log.conflict().isPresent()).toList();
+        if (conflicting.isEmpty()) {
+            return;
+        }
+        try {
+            String suffix = copiesSuffix == null ? keepCopies() : copiesSuffix;
+            copiesSuffix = suffix;
+            conflicting.forEach(log -> listener.conflicted(log.conflict().orElseThrow(), suffix));
+        } catch (IOException e) {
+            conflicting.forEach(log -> log.fail(new IOException("the flush log cannot be copied: " + e, e)));
+        }
+    }
+
+    /** Returns the suffix of the copies' names. */
+    private String keepCopies() throws IOException {
+        String suffix = ".skipped-" + System.currentTimeMillis();
+        try {
+            for (FlushLogFile file : files) {
+                if (DurableFiles.exists(file.path())) {
+                    DurableFiles.copy(file.path(), withSuffix(file.path(), suffix));
+                }
+            }
+            return suffix;
+        } catch (IOException e) {
+            // The replay is repeated, and must not fill the disk with incomplete copies.
+            for (FlushLogFile file : files) {
+                Files.deleteIfExists(withSuffix(file.path(), suffix));
+            }
+            throw e;
+        }
+    }
+
+    private static Path withSuffix(Path file, String suffix) {
+        return file.resolveSibling(file.getFileName() + suffix);
     }
 
     private void reportDamage(Path file, String damage) {
@@ -165,7 +221,7 @@ final class FlushLogReplay {
         }
         // A copy, because open logs may still rely on the file.
         try {
-            Files.copy(file, file.resolveSibling(file.getFileName() + ".damaged-" + System.currentTimeMillis()));
+            Files.copy(file, withSuffix(file, ".damaged-" + System.currentTimeMillis()));
         } catch (IOException e) {
             LOG.warn("file={} cannot be kept for inspection: {}", file, e.toString());
         }

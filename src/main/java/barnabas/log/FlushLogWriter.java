@@ -53,7 +53,10 @@ final class FlushLogWriter {
     }
 
     /** Why the end of this view cannot be copied (rule B3); null if it can. */
-    @Nullable OwnFlush whyNotCopied(End safe, LogView view) {
+    @Nullable OwnFlush whyNotCopied(PartitionLog log, End safe, LogView view) {
+        if (log.flushes().hasUnflushedCut()) {
+            return OwnFlush.UNAVAILABLE;
+        }
         if (safe.segment() != view.activeSegment() || safe.position() == 0) {
             return OwnFlush.NEW_SEGMENT;
         }
@@ -116,7 +119,7 @@ final class FlushLogWriter {
             return OwnFlush.NO_TOKEN;
         }
         LogView view = request.log().view();
-        OwnFlush reason = whyNotCopied(safe, view);
+        OwnFlush reason = whyNotCopied(request.log(), safe, view);
         if (reason != null) {
             return reason;
         }

@@ -4,6 +4,7 @@ import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +32,8 @@ final class LogFlushes {
     /** Whether the folder has entries that a power failure can take (rule L10). */
     private volatile boolean folderUnflushed;
 
+    private final AtomicLong cuts = new AtomicLong();
+    private volatile long flushedCuts;
     private volatile boolean flushing;
     private volatile @Nullable LogFailedException failure;
 
@@ -80,6 +83,19 @@ final class LogFlushes {
         return folderUnflushed;
     }
 
+    /** A write that a full disk had refused was cut off, without a flush. */
+    void writeWasCut() {
+        cuts.incrementAndGet();
+    }
+
+    /**
+     * Whether the disk may still have batches that were cut off. A replay would not overwrite them (rule B6), so the
+     * batches in their place need an own flush.
+     */
+    boolean hasUnflushedCut() {
+        return cuts.get() > flushedCuts;
+    }
+
     // flushing
 
     synchronized void flush() throws IOException {
@@ -94,6 +110,7 @@ final class LogFlushes {
         flushing = true;
         try {
             force(now);
+            token.keepOpen(now.activeSegment());
         } catch (IOException e) {
             throw markFailed("cannot be flushed", e);
         } finally {
@@ -105,11 +122,13 @@ final class LogFlushes {
 
     private void force(LogView now) throws IOException {
         if (now.endOffset() > flushedOffset) {
+            long cutsBefore = cuts.get();
             for (int i = now.segmentOf(flushedOffset); i < now.segments().length; i++) {
                 if (now.bytes(i) > 0) {
                     now.segments()[i].force();
                 }
             }
+            flushedCuts = cutsBefore;
         }
         if (folderUnflushed) {
             folderUnflushed = false;
@@ -153,18 +172,21 @@ final class LogFlushes {
             } catch (IOException e) {
                 throw markFailed("cannot delete its token file", e);
             }
+            token.closeSegment();
         }
     }
 
     /**
      * Rule B10: a log that has failed keeps its token file, because the flush log may have the only copy of its end.
      */
-    void leaveToClose() {
+    synchronized void leaveToClose() {
         try {
             leaveFlushLog();
         } catch (IOException e) {
             LOG.info("log={} is replayed from the flush log when it is opened again: {}", directory, e.toString());
             Objects.requireNonNull(flushLog).closedWithToken(directory);
+        } finally {
+            token.closeSegment();
         }
     }
 

@@ -37,7 +37,6 @@ final class LogRecovery {
             CleanerCheckpoint cleaner) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
-    private static final int NAME_LENGTH = 20 + Segment.LOG.length();
 
     private final Path directory;
     private final SegmentFiles files;
@@ -162,7 +161,7 @@ final class LogRecovery {
     private void loadSegments() throws IOException {
         Set<Long> withAborted = new HashSet<>();
         for (String name : LogFolder.names(directory)) {
-            if (name.length() == NAME_LENGTH && name.endsWith(Segment.LOG)) {
+            if (Segment.isLogFile(name)) {
                 long baseOffset = Long.parseLong(name.substring(0, 20));
                 long size = Files.size(directory.resolve(name));
                 if (size > Integer.MAX_VALUE) {

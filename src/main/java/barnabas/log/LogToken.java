@@ -33,12 +33,16 @@ final class LogToken {
         }
     }
 
+    private record OpenSegment(Segment segment, LogFile file) {}
+
     private final Path folder;
     private final AtomicInteger requests = new AtomicInteger();
     /** Null while the log has no token. */
     private final AtomicReference<@Nullable End> safe = new AtomicReference<>();
     /** Set from before the file is created until its deletion is on disk. */
     private volatile @Nullable TokenFile file;
+    /** The segment that may have entries. Needs the flush lock. */
+    private @Nullable OpenSegment keptOpen;
 
     LogToken(Path folder) {
         this.folder = folder;
@@ -73,6 +77,30 @@ final class LogToken {
             LOG.debug("log={} cannot create a token file, and goes on flushing its own files", folder, e);
             requests.set(0);
             return false;
+        }
+    }
+
+    /**
+     * Rule B10: while the log has a token file, the segment that gets entries stays open. Otherwise Linux could forget a
+     * failed write-back before the late flush. Call this AFTER the former segment was flushed. Needs the flush lock.
+     */
+    void keepOpen(Segment active) throws IOException {
+        if (file != null && (keptOpen == null || keptOpen.segment() != active)) {
+            closeSegment();
+            keptOpen = new OpenSegment(active, active.openUncached());
+        }
+    }
+
+    /** Ends {@link #keepOpen}. Needs the flush lock. */
+    void closeSegment() {
+        OpenSegment open = keptOpen;
+        keptOpen = null;
+        try {
+            if (open != null) {
+                open.file().close();
+            }
+        } catch (IOException e) {
+            LOG.warn("a segment of log={} could not be closed; nothing is lost", folder, e);
         }
     }
 

@@ -90,6 +90,10 @@ public final class PartitionLog implements AutoCloseable {
         if (DamageFile.applyIfPresent(directory)) {
             files.failedLogs().remove(directory); // the flushed offset of the old files does not apply any more
         }
+        if (!TokenFile.in(directory).isEmpty()) {
+            throw new IOException("log=" + directory + " has a token file, so its last records may be only in the flush"
+                    + " log: restart the broker to replay it");
+        }
         OptionalLong failedAt = files.failedLogs().flushedOffset(directory);
         LogStart known = recorded.flushedTo(failedAt.orElse(0));
         PartitionLog log = new PartitionLog(

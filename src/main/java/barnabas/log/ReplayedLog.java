@@ -1,30 +1,42 @@
 package barnabas.log;
 
 import barnabas.log.FlushLogFormat.Entry;
+import barnabas.log.file.LogFolder;
+import barnabas.records.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A closed log during a {@link FlushLogReplay}. It keeps a failure to itself, so that the replay of the others goes on.
- * For one thread at a time.
+ * A closed log during a {@link FlushLogReplay}. It gets its entries twice: to compare them with its segments, and then
+ * to write them. It keeps a failure to itself, so that the replay of the others goes on. For one thread at a time.
  */
 final class ReplayedLog {
-    /** A segment that has entries. */
-    private record Target(CachedFile file, long sizeBefore) {}
+    /** What is done with the bytes of adjacent entries. */
+    @FunctionalInterface
+    private interface Step {
+        void apply(ReplayedSegment segment, int position, ByteBuffer copy) throws IOException;
+    }
 
     private final Path folder;
     private final List<TokenFile> tokens;
     private final SegmentFiles files;
-    private final Map<Long, Target> targets = new TreeMap<>();
+    private final Map<Long, ReplayedSegment> segments = new TreeMap<>();
+    /** The base offsets of segments that have entries, and were deleted by retention. */
+    private final Set<Long> deletedSegments = new HashSet<>();
+
     private @Nullable IOException failure;
+    private OptionalLong conflictingOffset = OptionalLong.empty();
+    private long lastSkippedOffset;
     private long entries;
     private long bytes;
     private long restoredBytes;
@@ -43,47 +55,91 @@ final class ReplayedLog {
         return tokens;
     }
 
-    /**
-     * Writes even if the segments seem to have these bytes, because after a failed flush only the page cache has them.
-     */
-    void write(List<Entry> inOrder) {
-        int from = 0;
-        for (int to = 1; to <= inOrder.size() && failure == null; to++) {
-            if (to == inOrder.size() || !inOrder.get(to).continues(inOrder.get(to - 1))) {
-                writeTogether(inOrder.subList(from, to));
-                from = to;
-            }
-        }
+    void compare(List<Entry> inOrder) {
+        forEachRun(inOrder, ReplayedSegment::compare);
     }
 
-    /** A system call for each small entry would take most of a replay's time. */
-    private void writeTogether(List<Entry> adjacent) {
-        ByteBuffer all = ByteBuffer.allocate(
-                adjacent.stream().mapToInt(entry -> entry.bytes().remaining()).sum());
-        adjacent.forEach(entry -> all.put(entry.bytes().duplicate()));
-        entries += adjacent.size();
-        bytes += all.capacity();
-        Entry first = adjacent.get(0);
-        try (OpenFile lease = target(first.baseOffset()).file().lease()) {
-            lease.file().writeFully(all.flip(), first.position());
+    /** Call this AFTER all entries were compared, and BEFORE any is written. */
+    void findConflict() {
+        try {
+            for (ReplayedSegment segment : segments.values()) {
+                if (conflictingOffset.isEmpty()) {
+                    conflictingOffset = segment.conflictingOffset();
+                }
+            }
         } catch (IOException e) {
             fail(e);
         }
     }
 
-    private Target target(long baseOffset) throws IOException {
-        Target target = targets.get(baseOffset);
-        if (target == null) {
-            CachedFile file = new CachedFile(files, folder, baseOffset, Segment.LOG, true);
-            try {
-                target = new Target(file, Files.size(file.path()));
-            } catch (NoSuchFileException missing) {
-                throw new DamagedLogException(
-                        "segment=" + file.path() + " is missing, but has entries in the flush log");
-            }
-            targets.put(baseOffset, target);
+    /**
+     * Writes even if the segments seem to have these bytes, because after a failed flush only the page cache has them.
+     * Writes nothing to a log with a conflict.
+     */
+    void write(List<Entry> inOrder) {
+        if (conflictingOffset.isPresent()) {
+            inOrder.forEach(this::skip);
+            return;
         }
-        return target;
+        entries += inOrder.size();
+        forEachRun(inOrder, (segment, position, copy) -> {
+            bytes += copy.remaining();
+            segment.write(position, copy);
+        });
+    }
+
+    private void skip(Entry entry) {
+        RecordBatches.forEachHeader(
+                entry.bytes().duplicate(),
+                (header, position) -> lastSkippedOffset = Math.max(lastSkippedOffset, header.lastOffset()));
+    }
+
+    /** Joins adjacent entries, because a system call for each small one would take most of a replay's time. */
+    private void forEachRun(List<Entry> inOrder, Step step) {
+        int from = 0;
+        for (int to = 1; to <= inOrder.size() && failure == null; to++) {
+            if (to == inOrder.size() || !inOrder.get(to).continues(inOrder.get(to - 1))) {
+                apply(step, inOrder.subList(from, to));
+                from = to;
+            }
+        }
+    }
+
+    private void apply(Step step, List<Entry> adjacent) {
+        ByteBuffer all = ByteBuffer.allocate(
+                adjacent.stream().mapToInt(entry -> entry.bytes().remaining()).sum());
+        adjacent.forEach(entry -> all.put(entry.bytes().duplicate()));
+        Entry first = adjacent.get(0);
+        try {
+            ReplayedSegment segment = segment(first.baseOffset());
+            if (segment != null) {
+                step.apply(segment, first.position(), all.flip());
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    /** Null if the log begins with a later segment. Its recovery then checks that the log's start has moved. */
+    private @Nullable ReplayedSegment segment(long baseOffset) throws IOException {
+        if (!segments.containsKey(baseOffset) && !deletedSegments.contains(baseOffset)) {
+            try {
+                segments.put(baseOffset, new ReplayedSegment(files, folder, baseOffset));
+            } catch (NoSuchFileException missing) {
+                requireBelowFirstSegment(Segment.fileName(baseOffset, Segment.LOG));
+                deletedSegments.add(baseOffset);
+            }
+        }
+        return segments.get(baseOffset);
+    }
+
+    private void requireBelowFirstSegment(String missing) throws IOException {
+        Optional<String> first =
+                LogFolder.names(folder).stream().filter(Segment::isLogFile).min(String::compareTo);
+        if (first.isEmpty() || first.get().compareTo(missing) < 0) {
+            throw new DamagedLogException(
+                    "segment=" + folder.resolve(missing) + " is missing, but has entries in the flush log");
+        }
     }
 
     void fail(IOException cause) {
@@ -101,7 +157,21 @@ final class ReplayedLog {
         } catch (IOException e) {
             fail(e);
         } finally {
-            targets.values().forEach(target -> target.file().close());
+            segments.values().forEach(ReplayedSegment::close);
+        }
+    }
+
+    private void flush() throws IOException {
+        try {
+            for (ReplayedSegment segment : segments.values()) {
+                restoredBytes += segment.flush();
+            }
+        } catch (IOException e) {
+            files.failedLogs().add(folder, 0); // the flush also covered batches that have no entries (rule L7)
+            throw e;
+        }
+        for (TokenFile token : tokens) {
+            token.delete();
         }
     }
 
@@ -109,19 +179,11 @@ final class ReplayedLog {
         return Optional.ofNullable(failure);
     }
 
-    private void flush() throws IOException {
-        for (Target target : targets.values()) {
-            try (OpenFile lease = target.file().lease()) {
-                lease.file().force();
-                restoredBytes += lease.file().size() - target.sizeBefore();
-            } catch (IOException e) {
-                files.failedLogs().add(folder, 0); // the flush also covered batches that have no entries (rule L7)
-                throw e;
-            }
-        }
-        for (TokenFile token : tokens) {
-            token.delete();
-        }
+    /** Present if the entries were not written, because the log has other batches in their place. */
+    Optional<FlushLog.Conflict> conflict() {
+        return failure != null || conflictingOffset.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new FlushLog.Conflict(folder, conflictingOffset.getAsLong(), lastSkippedOffset));
     }
 
     long entries() {

@@ -60,6 +60,11 @@ final class Segment {
         return "0".repeat(NAME_DIGITS - digits.length()) + digits + suffix;
     }
 
+    /** Whether this is the name of a file with the batches of a log's segment. */
+    static boolean isLogFile(String name) {
+        return name.length() == NAME_DIGITS + LOG.length() && name.endsWith(LOG);
+    }
+
     long baseOffset() {
         return baseOffset;
     }
@@ -74,6 +79,11 @@ final class Segment {
 
     CachedFile writing() {
         return writing;
+    }
+
+    /** Opens the file apart from the cache of open files. The caller closes it. */
+    LogFile openUncached() throws IOException {
+        return files.openUncached(path());
     }
 
     Path path() {

@@ -140,6 +140,7 @@ final class SegmentAppender {
         }
         try (OpenFile lease = now.activeSegment().writing().lease()) {
             lease.file().truncate(now.active().bytes());
+            flushes.writeWasCut();
         } catch (IOException e) {
             cause.addSuppressed(e);
             return flushes.markFailed("is on a full disk and its last write cannot be undone", cause);

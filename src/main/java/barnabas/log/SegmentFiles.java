@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the files of all logs of a broker open, up to a limit. When there are more, it closes some that are not in use
- * at the moment, roughly the least recently used first, and opens them again when they are needed. No error gets lost
- * by this: Linux reports a failed write-back to the next fdatasync, even through a descriptor that was opened later.
- * Thread-safe. Using an open file takes no lock.
+ * at the moment, roughly the least recently used first, and opens them again when they are needed. Thread-safe. Using
+ * an open file takes no lock.
+ *
+ * <p>Linux reports a failed write-back to the next fdatasync, even through a descriptor that was opened later. But it
+ * may forget the failure while no descriptor is open. So {@link LogToken} keeps a segment open whose flush is late.
  */
 public final class SegmentFiles {
     /** Enough for a thousand busy logs. The usual limit of a process is many times as high. */
@@ -88,6 +90,11 @@ public final class SegmentFiles {
         open.add(opened);
         closeUnused();
         return opened;
+    }
+
+    /** Opens a file that does not count for the limit. The caller closes it. */
+    LogFile openUncached(Path path) throws IOException {
+        return disk.open(path, true);
     }
 
     /**

@@ -4,6 +4,7 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.log.FlushLog;
+import barnabas.log.directory.PartitionFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -28,6 +29,32 @@ record FlushLogEvents(Events events, InstantSource clock) implements FlushLog.Li
                 .with("entries", replayed.entries())
                 .with("bytes", replayed.bytes())
                 .with("restoredBytes", replayed.restoredBytes()));
+    }
+
+    @Override
+    public void replayFailed(Path folder, IOException cause) {
+        LOG.error(
+                "log={} stays offline, because its replay from the flush log has failed: {}", folder, cause.toString());
+        events.emit(eventAt(folder, EventKind.FLUSH_LOG_FAILED, "the replay has failed: " + cause));
+    }
+
+    @Override
+    public void conflicted(FlushLog.Conflict conflict, String copiesSuffix) {
+        String copies = "flush-*.log" + copiesSuffix;
+        String cause = "the flush log has older records for the offsets " + conflict.firstOffset() + " to "
+                + conflict.lastOffset() + ", which the log had lost. The log stays as it is, and they are kept in "
+                + copies;
+        LOG.error("log={} is not replayed: {}", conflict.folder(), cause);
+        events.emit(eventAt(conflict.folder(), EventKind.FLUSH_LOG_DAMAGED, cause)
+                .with("firstOffset", conflict.firstOffset())
+                .with("lastOffset", conflict.lastOffset())
+                .with("file", copies));
+    }
+
+    private Event eventAt(Path folder, EventKind kind, String cause) {
+        PartitionFolder partition =
+                PartitionFolder.parse(String.valueOf(folder.getFileName())).orElseThrow();
+        return Event.of(kind, clock.millis(), cause).at(partition.topic(), partition.partition());
     }
 
     @Override

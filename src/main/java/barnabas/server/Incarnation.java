@@ -15,6 +15,7 @@ import barnabas.config.ConfigException;
 import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
 import barnabas.tls.BrokerCertificates;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,7 @@ final class Incarnation {
                             restartRequested::complete,
                             () -> leaving.complete(Done.getInstance())),
                     AkkaSettings.SYSTEM,
-                    setup(config));
+                    setup(config, storage.directory().root()));
             scheduleRefreshes(system, config);
             return new Incarnation(system, storage, started, restartRequested, leaving);
         } catch (RuntimeException refused) {
@@ -106,8 +107,8 @@ final class Incarnation {
         }
     }
 
-    private static ActorSystemSetup setup(NodeConfig config) {
-        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(AkkaSettings.of(config)));
+    private static ActorSystemSetup setup(NodeConfig config, Path dataDir) {
+        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(AkkaSettings.of(config, dataDir)));
         BrokerCertificates certificates = config.brokerCertificates();
         return certificates == null
                 ? setup

@@ -142,7 +142,7 @@ final class NodeParts {
                 storage.events());
         this.transfers = new ClusterTransfers(cluster, system.executionContext());
         this.usage = new ClusterUsage(cluster, links::ask, links::nowMs);
-        UsageResponder.serve(links, directory::all, config.dataDir());
+        UsageResponder.serve(links, directory::all, storage.directory().root());
         this.blocking = AkkaSettings.blocking(system);
         this.coordinators =
                 new NodeCoordinators(config, cache, directory, leaders, links, clockWatch, storage.events(), meters);

@@ -27,7 +27,7 @@ class FlushLogMutationTest {
         B5_LEAVES_WITHOUT_FLUSHING_THE_FOLDER(TokenFile.class, "void delete(", "DurableFiles.syncFolder(folder);"),
         B5_KEEPS_A_COPY_WHOSE_TOKEN_IS_GONE(LogToken.class, "boolean stillHas(", "return ", "return true | "),
         B5_ANSWERS_FOR_A_TOKEN_THAT_IS_GONE(LogToken.class, "boolean advanceSafeEnd(", "return ", "return true | "),
-        B6_REPLAYS_WITHOUT_A_FLUSH(ReplayedLog.class, "void flush(", "lease.file().force();"),
+        B6_REPLAYS_WITHOUT_A_FLUSH(ReplayedSegment.class, "long flush(", "lease.file().force();"),
         B7_KEEPS_ITS_SALT(FlushLogFile.class, "void empty(", "salt = salts.nextLong();"),
         B7_HAS_NO_LATE_FLUSH(FlushLogFile.class, "void flushLate(", "log.flush();"),
         B10_EMPTIES_THE_FILE_OF_A_FAILED_LOG(FlushLogFile.class, "boolean isNeeded(", "return true;"),

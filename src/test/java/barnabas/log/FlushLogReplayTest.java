@@ -258,6 +258,7 @@ class FlushLogReplayTest extends FlushLogFixture {
             process.lateFlushes.runNext();
         }
         assertThat(ownFlushes(OwnFlush.UNAVAILABLE)).isEqualTo(3);
+        assertThat(process.failedReplays).containsExactly(folder(0));
         disk.heal();
         cutPower();
         assertThat(open(0).endOffset()).isEqualTo(JOINED + 1);

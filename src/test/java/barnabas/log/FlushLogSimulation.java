@@ -109,6 +109,9 @@ final class FlushLogSimulation {
         } catch (DiskFaults.Crash crash) {
             restart();
         }
+        if (!process.conflicts.isEmpty()) {
+            throw new AssertionError("a replay has skipped entries: " + process.conflicts);
+        }
         if (!process.damage.isEmpty()) {
             throw new AssertionError("the flush log is taken for damaged: " + process.damage);
         }

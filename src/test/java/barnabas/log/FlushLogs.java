@@ -12,6 +12,12 @@ public final class FlushLogs {
         public void replayed(FlushLog.Replayed replayed) {}
 
         @Override
+        public void replayFailed(Path folder, IOException cause) {}
+
+        @Override
+        public void conflicted(FlushLog.Conflict conflict, String copiesSuffix) {}
+
+        @Override
         public void damaged(Path file, String how) {}
 
         @Override

@@ -35,6 +35,8 @@ final class SteppedFlushLog implements FlushLog.Listener {
     final List<Integer> rounds = new ArrayList<>();
 
     final List<FlushLog.Replayed> replays = new ArrayList<>();
+    final List<Path> failedReplays = new ArrayList<>();
+    final List<FlushLog.Conflict> conflicts = new ArrayList<>();
     final List<String> damage = new ArrayList<>();
     final List<IOException> failures = new ArrayList<>();
 
@@ -57,8 +59,12 @@ final class SteppedFlushLog implements FlushLog.Listener {
     }
 
     PartitionLog open(Path folder, long recordedFlushedOffset) throws IOException {
+        return open(folder, recordedFlushedOffset, files);
+    }
+
+    PartitionLog open(Path folder, long recordedFlushedOffset, SegmentFiles through) throws IOException {
         return PartitionLog.open(
-                folder, OPTIONS, new LogStart(0, recordedFlushedOffset), files, () -> Instant.EPOCH, flushLog);
+                folder, OPTIONS, new LogStart(0, recordedFlushedOffset), through, () -> Instant.EPOCH, flushLog);
     }
 
     /** Asks to make the whole log safe. */
@@ -85,6 +91,16 @@ final class SteppedFlushLog implements FlushLog.Listener {
     @Override
     public void replayed(FlushLog.Replayed replayed) {
         replays.add(replayed);
+    }
+
+    @Override
+    public void replayFailed(Path folder, IOException cause) {
+        failedReplays.add(folder);
+    }
+
+    @Override
+    public void conflicted(FlushLog.Conflict conflict, String copiesSuffix) {
+        conflicts.add(conflict);
     }
 
     @Override

@@ -6,6 +6,7 @@ import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
 import java.security.Security;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,8 @@ class LauncherTest {
         assertThat(Security.getProperty(ttl)).isEqualTo("3");
         assertThat(Security.getProperty(unknownTtl)).isEqualTo("1");
 
-        Config akka = AkkaSettings.of(NodeConfig.of(ConfigFactory.empty())).getConfig("akka.io.dns.inet-address");
+        Config akka = AkkaSettings.of(NodeConfig.of(ConfigFactory.empty()), Path.of("data"))
+                .getConfig("akka.io.dns.inet-address");
         assertThat(akka.getString("positive-ttl")).isEqualTo("never");
         assertThat(akka.getString("negative-ttl")).isEqualTo("never");
     }

@@ -33,7 +33,7 @@ final class SingleRun implements AutoCloseable {
         system = ActorSystem.create(
                 NodeGuardian.create(config, storage, started, out::complete, () -> {}),
                 AkkaSettings.SYSTEM,
-                AkkaSettings.of(config));
+                AkkaSettings.of(config, storage.directory().root()));
     }
 
     /** Waits until the broker serves clients, and returns its address for them. */

@@ -86,6 +86,15 @@ public final class DurableFiles {
         rename(temporary, file);
     }
 
+    /** Copies a file to a new name. Returns when the copy is on disk. */
+    public static void copy(Path from, Path to) throws IOException {
+        Files.copy(from, to);
+        try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        syncParent(to);
+    }
+
     /** Renames a file within its folder, replaces an existing file of that name, and flushes the folder. */
     public static void rename(Path from, Path to) throws IOException {
         try {

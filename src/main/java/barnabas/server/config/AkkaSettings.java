@@ -8,6 +8,7 @@ import barnabas.server.config.NodeConfig.Endpoint;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -35,12 +36,16 @@ public final class AkkaSettings {
         return system.dispatchers().lookup(DispatcherSelector.fromConfig(BLOCKING_DISPATCHER));
     }
 
-    /** Each call describes a new incarnation of the broker. */
-    public static Config of(NodeConfig node) {
+    /**
+     * Each call describes a new incarnation of the broker.
+     *
+     * @param dataDir the real path of the data directory. The configured one may be relative, or contain links
+     */
+    public static Config of(NodeConfig node, Path dataDir) {
         Config all = node.config();
         return ConfigFactory.parseMap(derived(node))
                 .withFallback(all.getConfig("barnabas").withOnlyPath("akka"))
-                .withFallback(PartitionJournalActor.section(node.dataDir()).atPath(JOURNAL))
+                .withFallback(PartitionJournalActor.section(dataDir).atPath(JOURNAL))
                 .withFallback(all)
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
                 .resolve();

@@ -171,6 +171,7 @@ class DataDirectoryTest {
         openAndClose(UNKNOWN);
         Process other = new ProcessBuilder(
                         java(),
+                        "-Xmx64m",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Locker.class.getName(),
@@ -249,6 +250,7 @@ class DataDirectoryTest {
     private static String lockInAnotherProcess(Path dataDir) throws Exception {
         Process other = new ProcessBuilder(
                         java(),
+                        "-Xmx64m",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Locker.class.getName(),
