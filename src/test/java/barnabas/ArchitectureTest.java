@@ -7,7 +7,9 @@ import barnabas.architecture.Rules;
 import barnabas.architecture.SourceRules;
 import barnabas.architecture.SourceTree;
 import barnabas.architecture.SourceTree.Source;
+import barnabas.consensus.Input;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.nio.file.Path;
@@ -67,6 +69,28 @@ class ArchitectureTest {
     @Test
     void onlyTheJournalAppendsToTheLog() {
         RULES.onlyJournalAppends().check(classes);
+    }
+
+    /** Otherwise a simulation would test a path that no broker takes. */
+    @Test
+    void aBrokerCreatesEachInputOfRaft() {
+        assertThat(classes.get(Input.class).getAllSubclasses()).isNotEmpty().allSatisfy(input -> assertThat(
+                        input.getConstructors())
+                .as("constructors of %s that the main code uses", input.getName())
+                .anyMatch(constructor -> !constructor.getAccessesToSelf().isEmpty()));
+    }
+
+    /** The same for the other state machines, whose inputs are the methods that return a step. */
+    @Test
+    void aBrokerAsksForEachStepOfAStateMachine() {
+        assertThat(classes.stream().flatMap(type -> type.getMethods().stream()))
+                .filteredOn(method -> method.getModifiers().contains(JavaModifier.PUBLIC)
+                        && !method.getOwner().isEnum()
+                        && method.getRawReturnType().getSimpleName().equals("Step"))
+                .isNotEmpty()
+                .filteredOn(method -> method.getAccessesToSelf().isEmpty())
+                .as("steps that only tests ask for")
+                .isEmpty();
     }
 
     @Test

@@ -51,12 +51,6 @@ public sealed interface Input {
     record StateStored(long sequence) implements Input {}
 
     /**
-     * A write, flush or store has failed, or its result is unknown. The replica resigns, and the driver opens a new one
-     * from the disk (rule L7).
-     */
-    record StorageFailed() implements Input {}
-
-    /**
      * The driver has sent the append that an {@link Output.SendBatches} asked for.
      *
      * @param nextOffset the offset after the last batch that was read

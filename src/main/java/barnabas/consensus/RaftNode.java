@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * leader    --newer epoch, or leadership withdrawn by the driver--> follower
  * leader    --no majority for two election timeouts, or a disk that hangs--> follower
  * leader    --handed over, but the other replica does not lead (C6)--> candidate in the next epoch
- * any       --storage failed, or log contradicted (L7, A1)--> resigned, until the driver opens the replica again
+ * any       --log contradicted (A1)--> resigned, until the driver opens the replica again
  * </pre>
  *
  * <p>A replica opens as a follower (L5). A single voter elects itself on its first tick.
@@ -145,9 +145,7 @@ public final class RaftNode {
     }
 
     private Role onCommand(Input input) {
-        if (input instanceof Input.StorageFailed) {
-            return state.rules.resignsOnFailure() ? new Resigned(state) : role;
-        } else if (input instanceof Input.Target target) {
+        if (input instanceof Input.Target target) {
             state.target(target);
         } else if (input instanceof Input.MinInsync minInsync) {
             state.minInsync(minInsync.replicas());

@@ -1,8 +1,8 @@
 package barnabas.consensus;
 
 /**
- * A replica that has stopped, because a write or flush has failed, or because the leader's log contradicts a record
- * that is committed here (rules L7, A1). It sends and writes nothing. The driver replaces it by a new one.
+ * A replica that has stopped, because the leader's log contradicts a record that is committed here (rule A1). It
+ * sends and writes nothing. The driver replaces it by a new one.
  */
 final class Resigned extends Role {
     Resigned(ReplicaState state) {

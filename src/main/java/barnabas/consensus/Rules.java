@@ -126,11 +126,6 @@ public class Rules {
         return !writing;
     }
 
-    /** L7: a replica resigns after a failed write, because what is on the disk is unknown. */
-    boolean resignsOnFailure() {
-        return true;
-    }
-
     /**
      * M3: one change at a time, and only after a batch of the leader's own epoch is committed (Ongaro's correction of
      * 2015).

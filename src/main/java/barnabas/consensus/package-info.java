@@ -18,8 +18,8 @@
  *       it, and echoes none of its pings.
  *   <li>The driver ticks a replica at {@code wakeAtMs}, and when a link that the partition uses connects, disconnects
  *       or begins a session. Nothing else wakes an idle partition.
- *   <li>The driver discards a replica that has resigned, flushes the log's end, and opens a new one from the disk
- *       (rules L5, L7).
+ *   <li>The driver discards a replica that has resigned, or whose write, flush or store has failed. It flushes the
+ *       log's end, and opens a new one from the disk (rules L5, L7).
  *   <li>The driver keeps {@link barnabas.consensus.LogIntegrity} on disk until {@code SOUND_AGAIN}.
  * </ul>
  *

@@ -132,7 +132,7 @@ final class RaftEvents {
 
     private String whyResigned(Input input, RaftNode node) {
         if (node.kind() == Kind.RESIGNED) {
-            return "its log could not be written, or contradicts committed records";
+            return "the leader's log contradicts its committed records";
         } else if (node.diskHangs()) {
             return "its disk does not answer";
         } else if (successor != null) {

@@ -276,16 +276,6 @@ public final class Transactions {
         }
     }
 
-    /**
-     * Writes the ends of all transactions that are not in the log yet. Called BEFORE another broker takes over, so that
-     * it does not have to send their markers again.
-     */
-    public Step handOver() {
-        StepBuilder out = new StepBuilder();
-        ids.values().forEach(id -> id.writeCompleted(out));
-        return out.step();
-    }
-
     // Time
 
     /** When {@link #onTime} has to be called next. {@link Long#MAX_VALUE} if nothing is due. */

@@ -38,12 +38,6 @@ public enum BrokenRules {
             return true;
         }
     }),
-    L7_GOES_ON_AFTER_A_FAILED_WRITE(new Rules() {
-        @Override
-        boolean resignsOnFailure() {
-            return false;
-        }
-    }),
     L8_A_DAMAGED_REPLICA_VOTES(new Rules() {
         @Override
         boolean mayVote(LogIntegrity integrity) {

@@ -50,19 +50,4 @@ class SingleVoterTest {
         assertThat(flushed.ackThrough()).isEqualTo(5);
         assertThat(flushed.wakeAtMs()).as("an idle replica sets no timer").isEqualTo(Output.NO_WAKE);
     }
-
-    @Test
-    void acknowledgesNothingAfterAFailedFlush() {
-        Bench bench = Bench.open(ALONE, LogIntegrity.SOUND, 0);
-        bench.on(new Input.Tick());
-        bench.links.announced = 1;
-        bench.stored();
-        bench.on(new Input.Propose(List.of(1)));
-        bench.on(new Input.Written(0, 1));
-
-        Output failed = bench.on(new Input.StorageFailed());
-        assertThat(failed.leadership()).isEqualTo(new Output.Leadership(1, false));
-        assertThat(bench.on(new Input.Flushed(0, 1)).ackThrough()).isZero();
-        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.RESIGNED);
-    }
 }

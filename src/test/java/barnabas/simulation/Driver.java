@@ -227,7 +227,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         answer(output);
         wake(output.wakeAtMs());
         if (kind == RaftNode.Kind.RESIGNED && !gone) {
-            resigned();
+            discard();
         }
     }
 
@@ -288,8 +288,16 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         });
     }
 
-    /** The replica has resigned. The broker opens it again after a while. */
-    private void resigned() {
+    /** Rule L7. As in a broker, the replica gets no further input, and its producers learn nothing of their batches. */
+    void storageFailed() {
+        if (!gone && node.flaw != Flaw.GOES_ON_AFTER_A_FAILED_WRITE) {
+            waiting.forEach(open -> open.request().answer().accept(Request.Answer.NOT_LEADER));
+            discard();
+        }
+    }
+
+    /** The broker opens the replica again after a while. */
+    private void discard() {
         gone();
         node.disown();
         node.later(

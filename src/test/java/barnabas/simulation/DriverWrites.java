@@ -84,7 +84,7 @@ final class DriverWrites {
         storedAtMs = Math.max(storedAtMs, world.nowMs() + delay(0, 4));
         later(storedAtMs - world.nowMs(), () -> {
             if (replicaSet.faults().failsStore(node.id)) {
-                tell(new Input.StorageFailed());
+                node.toReplica(driver::storageFailed);
                 return;
             }
             disk.stored(store.sequence());
@@ -107,7 +107,7 @@ final class DriverWrites {
         later(writtenAtMs - world.nowMs(), () -> {
             pending--;
             if (replicaSet.faults().failsWrite(node.id) || !disk.written(persist.expectedEnd())) {
-                tell(new Input.StorageFailed());
+                node.toReplica(driver::storageFailed);
                 return;
             }
             if (replicaSet.acksWhenFlushed()) {
@@ -128,7 +128,7 @@ final class DriverWrites {
         flushedAtMs = Math.max(flushedAtMs, world.nowMs() + delay(1, 4));
         later(flushedAtMs - world.nowMs(), () -> {
             if (replicaSet.faults().failsFlush(node.id)) {
-                tell(new Input.StorageFailed());
+                node.toReplica(driver::storageFailed);
                 return;
             }
             if (node.flaw != Flaw.LIES_ABOUT_FLUSH && of == generation) {

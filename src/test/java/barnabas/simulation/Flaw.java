@@ -22,6 +22,8 @@ enum Flaw {
     TRUSTS_UNCLEAN_DISK,
     /** L8: a replica with a damaged log counts as sound. */
     TRUSTS_DAMAGED_DISK,
+    /** L7: a replica goes on after a failed write, flush or store. */
+    GOES_ON_AFTER_A_FAILED_WRITE,
     /** L7: flushes are reported that did not happen. */
     LIES_ABOUT_FLUSH
 }

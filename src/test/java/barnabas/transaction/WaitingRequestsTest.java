@@ -126,10 +126,6 @@ class WaitingRequestsTest {
         assertThat(f.lastRecord().status()).isEqualTo(Status.PREPARE_COMMIT);
         f.pass(1);
         assertThat(f.lastRecord().status()).isEqualTo(Status.COMPLETE_COMMIT);
-        f.add(producer, P0);
-        f.commit(3, producer);
-        f.take(f.transactions().handOver());
-        assertThat(f.lastRecord().status()).isEqualTo(Status.COMPLETE_COMMIT);
     }
 
     @Test

@@ -117,19 +117,6 @@ final class Coordinator implements Partition.Coordination, Server<TransactionReq
 
     // Taking over
 
-    /** The coordinator writes what is missing in its log, and then moves. */
-    void handOver() {
-        if (transactions != null) {
-            carryOut(transactions.handOver());
-            int now = epoch;
-            world.after(20, () -> {
-                if (epoch == now) {
-                    failOver();
-                }
-            });
-        }
-    }
-
     /** The coordinator goes on for a while, but commits nothing any more. Then it moves. */
     void failOver() {
         if (!isCutOff) {

@@ -174,10 +174,8 @@ final class Simulation {
             case 0, 1, 2 -> {
                 if (isCoordinatorSteady) {
                     deleteTopic();
-                } else if (world.chance(0.7)) {
-                    coordinator.failOver();
                 } else {
-                    coordinator.handOver();
+                    coordinator.failOver();
                 }
             }
             case 3 -> changeLeader(any());
