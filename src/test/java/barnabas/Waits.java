@@ -28,6 +28,7 @@ public final class Waits implements BeforeAllCallback {
         Awaitility.setDefaultPollDelay(Duration.ZERO);
         Awaitility.setDefaultPollInterval(new IterativePollInterval(Waits::next, FIRST_POLL));
         Awaitility.ignoreExceptionsByDefaultMatching(Waits::missedAFile);
+        Awaitility.setDefaultConditionEvaluationListener(new HiddenExceptions(Throwable::printStackTrace));
     }
 
     /** A running broker deletes files at any time. The next poll lists them again. */

@@ -2,8 +2,8 @@ package barnabas.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.server.EmbeddedBrokers;
 import barnabas.server.Node;
-import barnabas.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,23 +40,14 @@ class UseCasesIT {
 
     @BeforeAll
     static void startABroker() throws IOException {
-        Path file = dir.resolve("node.conf");
-        Files.writeString(
-                file,
-                """
-                barnabas {
-                  data-dir = "%s", kafka.port = 0, management.port = 0, cluster.port = 0, replication.port = 0, threads = 2
-                  groups.offsets-partitions = 2, management.writable = true
-                }
-                """
-                        .formatted(dir.resolve("data")));
-        broker = Node.start(NodeConfig.load(file));
+        broker = Node.start(EmbeddedBrokers.config(
+                dir.resolve("data"), "barnabas { groups.offsets-partitions = 2, management.writable = true }"));
         Path command = dir.resolve("barnabas");
         Files.writeString(
                 command,
                 """
                 #!/bin/sh
-                exec "%s/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "%s" barnabas.cli.Main "$@"
+                exec "%s/bin/java" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "%s" barnabas.cli.Main "$@"
                 """
                         .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
         Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -64,8 +55,7 @@ class UseCasesIT {
 
     @AfterAll
     static void stop() throws Exception {
-        broker.stop();
-        broker.terminated().toCompletableFuture().get(SECONDS_MAX, TimeUnit.SECONDS);
+        EmbeddedBrokers.stop(broker);
     }
 
     @TestFactory

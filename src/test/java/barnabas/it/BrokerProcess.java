@@ -52,6 +52,7 @@ public final class BrokerProcess
     private final int replicationPort;
     private Path distribution = DISTRIBUTION;
     private String heap = "-Xmx384m";
+    private String properties = "";
     private List<String> through = List.of();
     private Process process;
 
@@ -64,7 +65,7 @@ public final class BrokerProcess
         managementPort = ports.get(1);
         clusterPort = ports.get(2);
         replicationPort = ports.get(3);
-        with("data-dir = \"" + dataDir() + "\"");
+        with("data-dir = \"" + folder.relativize(DataDirs.behindLink(dataDir())) + "\"");
         with("kafka.port = " + kafkaPort);
         with("management.port = " + managementPort);
         with("management.writable = true");
@@ -72,6 +73,8 @@ public final class BrokerProcess
         with("replication.port = " + replicationPort);
         // Kafka's default is 50. They would take longer to start than most tests take.
         with("groups.offsets-partitions = 4");
+        // A broker that is killed leaves the native libraries there that it has unpacked.
+        property("java.io.tmpdir", folder.toString());
     }
 
     /**
@@ -80,7 +83,9 @@ public final class BrokerProcess
      */
     public static BrokerProcess create() {
         try {
-            return new BrokerProcess(Files.createTempDirectory("barnabas-it-"));
+            BrokerProcess broker = new BrokerProcess(Files.createTempDirectory("barnabas-it-"));
+            BrokerLogs.opened(broker);
+            return broker;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -109,6 +114,12 @@ public final class BrokerProcess
     /** Sets java's heap options, in place of those that suit most tests. */
     public BrokerProcess heap(String options) {
         heap = options;
+        return this;
+    }
+
+    /** Adds a system property from the next start on. Its value has no spaces. */
+    public BrokerProcess property(String name, String value) {
+        properties += " -D" + name + "=" + value;
         return this;
     }
 
@@ -146,7 +157,7 @@ public final class BrokerProcess
                 .directory(folder.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(err.toFile()));
-        builder.environment().put("BARNABAS_HEAP_OPTS", heap);
+        builder.environment().put("BARNABAS_HEAP_OPTS", heap + properties);
         // If a test needs an archive of classes, it creates one itself.
         builder.environment().put("BARNABAS_ARCHIVE_CLASSES", "no");
         process = builder.start();
@@ -217,6 +228,7 @@ public final class BrokerProcess
         return folder;
     }
 
+    /** The real path. The configuration names it in another way: see {@link DataDirs}. */
     public Path dataDir() {
         return folder.resolve("data");
     }
@@ -258,6 +270,10 @@ public final class BrokerProcess
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    Path logFile() {
+        return err;
     }
 
     /** The broker's log since its first start. */
@@ -315,6 +331,10 @@ public final class BrokerProcess
     @Override
     public void close() {
         killIfAlive();
+        if (!Files.exists(folder)) {
+            return;
+        }
+        BrokerLogs.closing(this);
         try (var files = Files.walk(folder)) {
             for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
                 Files.deleteIfExists(file);

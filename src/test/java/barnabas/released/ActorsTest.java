@@ -5,13 +5,11 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.ActorSystem;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
 import barnabas.it.FreePorts;
+import barnabas.server.EmbeddedBrokers;
 import barnabas.server.Node;
-import barnabas.server.config.NodeConfig;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -32,6 +30,9 @@ class ActorsTest {
             "/user/traffic",
             "/user/events",
             "/user/clock",
+            "/user/messages",
+            "/user/transactions",
+            "/user/balance",
             "/system/sharding/broker/7/7",
             "/system/sharding/brokerCoordinator/singleton/coordinator",
             "/system/sharding/partition",
@@ -46,15 +47,8 @@ class ActorsTest {
     @Test
     void everyReleasedActorKeepsItsPath() throws Exception {
         int port = FreePorts.take(1).get(0);
-        Node node = Node.start(NodeConfig.load(Files.writeString(
-                folder.resolve("node.conf"),
-                """
-                barnabas {
-                  broker-id = 7, data-dir = "%s", threads = 2
-                  kafka.port = 0, management.port = 0, replication.port = 0, cluster.port = %d
-                }
-                """
-                        .formatted(folder.resolve("data"), port))));
+        Node node = Node.start(EmbeddedBrokers.config(
+                folder.resolve("data"), "barnabas { broker-id = 7, cluster.port = %d }".formatted(port)));
         ActorSystem peer = Peer.start().classicSystem();
         try {
             // Cluster Bootstrap starts this actor, and a broker without seeds does not use it.
@@ -67,8 +61,7 @@ class ActorsTest {
                             + " keeps its name.");
         } finally {
             peer.terminate();
-            node.stop();
-            node.terminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
+            EmbeddedBrokers.stop(node);
         }
     }
 

@@ -14,7 +14,6 @@ import barnabas.it.Certificates;
 import barnabas.it.FreePorts;
 import barnabas.it.LiveFiles;
 import barnabas.server.config.AkkaSettings;
-import barnabas.server.config.NodeConfig;
 import barnabas.server.config.NodeConfig.Endpoint;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
@@ -66,21 +65,11 @@ class FormingNodesTest {
     private Node launch(int broker, List<Integer> management, int cluster, String more) {
         List<String> seeds =
                 management.stream().map(port -> "\"127.0.0.1:" + port + "\"").toList();
-        Node node = Node.launch(NodeConfig.of(ConfigFactory.parseString(
-                """
-                barnabas {
-                  broker-id = %d, data-dir = "%s", threads = 2
-                  kafka.port = 0, replication.port = 0, management.port = %d
-                  cluster { port = %d, seeds = %s }
-                }
-                """
-                                .formatted(
-                                        broker,
-                                        dir.resolve("data-" + broker),
-                                        management.get(broker - 1),
-                                        cluster,
-                                        seeds)
-                        + more)));
+        Node node = Node.launch(EmbeddedBrokers.config(
+                dir.resolve("data-" + broker),
+                "barnabas { broker-id = %d, management.port = %d, cluster { port = %d, seeds = %s } }\n"
+                                .formatted(broker, management.get(broker - 1), cluster, seeds)
+                        + more));
         nodes.add(node);
         return node;
     }

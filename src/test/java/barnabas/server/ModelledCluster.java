@@ -25,7 +25,6 @@ import barnabas.sockets.TaskTimes;
 import barnabas.sockets.WorkerPool;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.typesafe.config.ConfigFactory;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -76,12 +75,8 @@ final class ModelledCluster implements AutoCloseable {
         this.partitions = partitions;
         this.links = new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), FreePorts.take(1).get(0));
-        NodeConfig config = NodeConfig.of(ConfigFactory.parseString(
-                """
-                barnabas { data-dir = "%s", kafka.port = 0, management.port = 0, cluster.port = 0, replication.port = %d
-                  threads = 2, groups.offsets-partitions = 1 }
-                """
-                        .formatted(data, links.getPort())));
+        NodeConfig config = EmbeddedBrokers.config(
+                data, "barnabas { replication.port = %d, groups.offsets-partitions = 1 }".formatted(links.getPort()));
         this.node = CompletableFuture.supplyAsync(() -> Node.start(config), start -> new Thread(threads, start).start())
                 .join();
         this.system = (ActorSystem<?>) field(field(node, "current"), "system");
@@ -245,7 +240,6 @@ final class ModelledCluster implements AutoCloseable {
     @Override
     public void close() {
         others.close();
-        node.stop();
-        node.terminated().toCompletableFuture().join();
+        EmbeddedBrokers.stop(node);
     }
 }

@@ -8,7 +8,6 @@ import barnabas.it.Clients;
 import barnabas.it.FreePorts;
 import barnabas.model.TopicIdPartition;
 import barnabas.server.config.NodeConfig;
-import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -29,15 +28,9 @@ class NodeGuardianTest {
     Path dir;
 
     private NodeConfig config(int broker, int management, String more) {
-        return NodeConfig.of(ConfigFactory.parseString(
-                """
-                barnabas {
-                  broker-id = %d, data-dir = "%s", threads = 2
-                  kafka.port = 0, cluster.port = 0, replication.port = 0, management.port = %d
-                }
-                """
-                                .formatted(broker, dir.resolve("data-" + broker), management)
-                        + more));
+        return EmbeddedBrokers.config(
+                dir.resolve("data-" + broker),
+                "barnabas { broker-id = %d, management.port = %d }\n".formatted(broker, management) + more);
     }
 
     private static void loseStateLog(SingleRun broker) {
@@ -62,8 +55,7 @@ class NodeGuardianTest {
                 assertThat(broker.out.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                         .contains("state.log cannot be written", "Input/output error");
             } finally {
-                other.stop();
-                other.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                EmbeddedBrokers.stop(other);
             }
         }
     }

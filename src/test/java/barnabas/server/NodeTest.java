@@ -1,12 +1,12 @@
 package barnabas.server;
 
+import static barnabas.server.EmbeddedBrokers.stop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.config.ConfigException;
 import barnabas.it.FreePorts;
 import barnabas.server.config.NodeConfig;
-import com.typesafe.config.ConfigFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -34,16 +34,7 @@ class NodeTest {
     Path dir;
 
     private NodeConfig config() {
-        return NodeConfig.of(ConfigFactory.parseString(
-                """
-                barnabas { data-dir = "%s", kafka.port = 0, management.port = 0, cluster.port = 0, replication.port = 0, threads = 2 }
-                """
-                        .formatted(dir.resolve("data"))));
-    }
-
-    private static void stop(Node node) throws Exception {
-        node.stop();
-        node.terminated().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return EmbeddedBrokers.config(dir.resolve("data"), "");
     }
 
     private static Admin admin(Node node) {
@@ -52,7 +43,7 @@ class NodeTest {
 
     @Test
     void aRestartedNodeKeepsItsTopics() throws Exception {
-        Node first = Node.start(config());
+        Node first = Node.start(config().with("barnabas.kafka.port", 0));
         try (Admin admin = admin(first)) {
             Collection<org.apache.kafka.common.Node> brokers =
                     admin.describeCluster().nodes().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -8,7 +8,6 @@ import barnabas.gateway.RawClient;
 import barnabas.server.config.NodeConfig;
 import barnabas.server.config.Ports;
 import barnabas.sockets.SilentConnections;
-import com.typesafe.config.ConfigFactory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -40,22 +38,19 @@ class UnauthenticatedConnectionsTest {
     private Node node;
 
     private void start(String authenticationTimeout) {
-        config = Ports.assignPorts(NodeConfig.of(ConfigFactory.parseString(
+        config = Ports.assignPorts(EmbeddedBrokers.config(
+                dir.resolve("data"),
                 """
-                barnabas {
-                  data-dir = "%s", kafka.port = 0, management.port = 0, cluster.port = 0, replication.port = 0, threads = 2
-                  management.password = "%s"
-                  limits { authentication-timeout = %s, request-timeout = 10m }
-                }
+                barnabas.management.password = "%s"
+                barnabas.limits { authentication-timeout = %s, request-timeout = 10m }
                 """
-                        .formatted(dir.resolve("data"), PASSWORD, authenticationTimeout))));
+                        .formatted(PASSWORD, authenticationTimeout)));
         node = Node.start(config);
     }
 
     @AfterEach
     void stop() throws Exception {
-        node.stop();
-        node.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        EmbeddedBrokers.stop(node);
     }
 
     /** The start of a connection of Akka's remoting, with one frame. Akka drops it, because it has no serializer. */

@@ -2,7 +2,7 @@ package barnabas.gateway.transactions;
 
 import barnabas.gateway.RawClient;
 import barnabas.it.Clients;
-import barnabas.it.FreePorts;
+import barnabas.server.EmbeddedBrokers;
 import barnabas.server.Node;
 import barnabas.server.config.NodeConfig;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A whole broker in this process. As a static extension, it runs as long as its test class. */
+/** An {@link EmbeddedBrokers embedded broker} with its coordinators. As a static extension, it serves a test class. */
 final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
     private static final int TIMEOUT_SECONDS = 60;
 
@@ -28,6 +28,7 @@ final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
 
     private final String settings;
     private Path dir;
+    private NodeConfig config;
     private Node node;
 
     RunningBroker() {
@@ -42,34 +43,19 @@ final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
         dir = Files.createTempDirectory("barnabas-transactions-");
-        // For port 0, a broker chooses these before it binds them, and another test could take one in between.
-        List<Integer> ports = FreePorts.take(3);
-        Files.writeString(
-                config(),
-                """
-                barnabas {
-                  data-dir = "%s", threads = 2
-                  kafka.port = %d, management.port = 0, cluster.port = %d, replication.port = %d
-                  groups.offsets-partitions = 1, transactions.partitions = 1
-                  %s
-                }
-                """
-                        .formatted(dir.resolve("data"), ports.get(0), ports.get(1), ports.get(2), settings));
+        config = EmbeddedBrokers.config(
+                dir.resolve("data"),
+                "barnabas { groups.offsets-partitions = 1, transactions.partitions = 1\n" + settings + "\n}");
         start();
         awaitCoordinators();
     }
 
-    private Path config() {
-        return dir.resolve("node.conf");
-    }
-
     private void start() {
-        node = Node.start(NodeConfig.load(config()));
+        node = Node.start(config);
     }
 
-    private void stop() throws Exception {
-        node.stop();
-        node.terminated().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    private void stop() {
+        EmbeddedBrokers.stop(node);
     }
 
     /** Its coordinators read their logs. Clients have to connect again. */

@@ -51,7 +51,11 @@ final class BarnabasNode implements Node {
             broker.with("broker-id = " + id);
             shared.forEach(broker::with);
             nodes.add(new BarnabasNode(
-                    id, broker, network, network == null ? broker.kafkaPort() : proxied(id, broker, network), shared));
+                    id,
+                    broker,
+                    network,
+                    network == null ? broker.kafkaPort() : proxied(id, count, broker, network),
+                    shared));
         }
         return nodes;
     }
@@ -61,20 +65,27 @@ final class BarnabasNode implements Node {
         BrokerProcess broker = BrokerProcess.create().with("broker-id = " + id);
         first.shared.forEach(broker::with);
         settings.forEach(broker::with);
+        if (first.network != null) {
+            Network.connect(broker, Way.CLIENTS);
+        }
         return new BarnabasNode(id, broker, null, broker.kafkaPort(), first.shared);
     }
 
     /** Puts proxies before the broker's ports, and returns the port that clients get. */
-    private static int proxied(int id, BrokerProcess broker, Network network) {
+    private static int proxied(int id, int count, BrokerProcess broker, Network network) {
         List<Integer> ports = FreePorts.take(3);
         broker.with("kafka.advertised-port = " + ports.get(0))
+                .with("cluster.host = " + Network.HOST)
                 .with("cluster.port = " + ports.get(1))
-                .with("cluster.bind-port = " + broker.clusterPort())
+                .with("cluster { bind-host = 127.0.0.1, bind-port = " + broker.clusterPort() + " }")
                 .with("replication.port = " + ports.get(2))
-                .with("replication.bind-port = " + broker.replicationPort());
-        network.proxy(id, Channel.KAFKA, ports.get(0), broker.kafkaPort());
-        network.proxy(id, Channel.CLUSTER, ports.get(1), broker.clusterPort());
-        network.proxy(id, Channel.LINK, ports.get(2), broker.replicationPort());
+                .with("replication { bind-host = 127.0.0.1, bind-port = " + broker.replicationPort() + " }");
+        Network.connect(broker, id);
+        network.proxy(new Way(Way.CLIENTS, id, Channel.KAFKA), ports.get(0), broker.kafkaPort());
+        for (int dialer = Way.CLIENTS; dialer <= count; dialer++) {
+            network.proxy(new Way(dialer, id, Channel.CLUSTER), ports.get(1), broker.clusterPort());
+            network.proxy(new Way(dialer, id, Channel.LINK), ports.get(2), broker.replicationPort());
+        }
         return ports.get(0);
     }
 
@@ -91,9 +102,6 @@ final class BarnabasNode implements Node {
     @Override
     public void launch() {
         broker.launch();
-        if (network != null) {
-            network.registerProcess(id, broker.pid());
-        }
     }
 
     @Override

@@ -1,6 +1,12 @@
 package barnabas.it.cluster;
 
+import barnabas.it.BrokerProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +18,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /**
  * The proxies between the brokers of a cluster, and between brokers and clients. Data that is held waits as behind an
  * unplugged cable: it is not lost, and connections stay open. If a broker does not listen, its proxy refuses
- * connections too. The process at the other end of a connection shows which broker opened it.
+ * connections too.
+ *
+ * <p>Each pair of brokers has proxies of its own. All brokers advertise the name {@link #HOST}, and each resolves it to
+ * another loopback address. So the address at which a connection arrives shows who has opened it.
  */
 final class Network implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(100);
+    static final String HOST = "brokers.test";
 
-    private final Map<Long, Integer> brokersByPid = new ConcurrentHashMap<>();
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
     private final Set<Way> held = ConcurrentHashMap.newKeySet();
     private final Map<Way, Duration> delays = new ConcurrentHashMap<>();
     private final List<Proxy> proxies = new CopyOnWriteArrayList<>();
@@ -30,15 +40,26 @@ final class Network implements AutoCloseable {
         watch.start();
     }
 
-    /** Forwards {@code port} to the broker's port {@code target}, while the broker listens there. */
-    void proxy(int broker, Channel channel, int port, int target) {
-        proxies.add(new Proxy(this, broker, channel, port, target));
+    /** The address to which a broker connects. For clients, it is 127.0.0.1. */
+    static String addressFor(int dialer) {
+        return "127.0.0." + (1 + dialer);
     }
 
-    /** Sets the current process of a broker. */
-    void registerProcess(int broker, long pid) {
-        brokersByPid.values().removeIf(known -> known == broker);
-        brokersByPid.put(pid, broker);
+    /** Makes a broker resolve {@link #HOST} to the address of this dialer. */
+    static void connect(BrokerProcess broker, int dialer) {
+        Path hosts = broker.folder().resolve("hosts");
+        try {
+            String machine = InetAddress.getLocalHost().getHostName();
+            Files.write(hosts, List.of("127.0.0.1 localhost " + machine, addressFor(dialer) + " " + HOST));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        broker.property("jdk.net.hosts.file", hosts.toString());
+    }
+
+    /** Forwards {@code port} at the dialer's address to the broker's port {@code target}, while the broker listens. */
+    void proxy(Way way, int port, int target) {
+        proxies.add(new Proxy(this, way, new InetSocketAddress(addressFor(way.from()), port), target));
     }
 
     /** Holds all data from one broker to the other. */
@@ -77,12 +98,6 @@ final class Network implements AutoCloseable {
         }
     }
 
-    /** The broker that opened a connection to a proxy. */
-    int dialer(int port, int proxyPort) {
-        long pid = Sockets.owner(port, proxyPort, brokersByPid.keySet());
-        return brokersByPid.getOrDefault(pid, Way.CLIENTS);
-    }
-
     /** Waits while data in this direction is held or delayed. */
     void pass(Way way) throws InterruptedException {
         Duration delay = delays.get(way);
@@ -101,9 +116,8 @@ final class Network implements AutoCloseable {
 
     /** Makes proxies refuse connections if their brokers do not listen. A broker that is cut off refuses nothing. */
     synchronized void updateRefusals() throws IOException {
-        Set<Integer> listening = Sockets.listening();
         for (Proxy proxy : proxies) {
-            proxy.refuse(!proxy.listensAmong(listening) && !isHeldBefore(proxy));
+            proxy.refuse(!proxy.brokerListens() && !held.contains(proxy.way()));
         }
     }
 
@@ -116,15 +130,11 @@ final class Network implements AutoCloseable {
         }
     }
 
-    private boolean isHeldBefore(Proxy proxy) {
-        return held.stream().anyMatch(proxy::isThere);
-    }
-
     private void watch() {
         try {
             while (!closed) {
                 tryUpdateRefusals();
-                Thread.sleep(LOOK.toMillis());
+                Thread.sleep(CHECK_INTERVAL.toMillis());
             }
         } catch (InterruptedException end) {
             Thread.currentThread().interrupt();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class NetworkTest {
     private final Network network = new Network();
     private final List<Integer> ports = FreePorts.take(2);
+    private int dialer = 1;
     private ServerSocket server;
     private Socket near;
     private Socket far;
@@ -29,8 +30,8 @@ class NetworkTest {
     @BeforeEach
     void start() throws IOException {
         listen();
-        network.proxy(2, Channel.LINK, ports.get(0), ports.get(1));
-        network.registerProcess(1, ProcessHandle.current().pid());
+        network.proxy(new Way(1, 2, Channel.LINK), ports.get(0), ports.get(1));
+        network.proxy(new Way(Way.CLIENTS, 2, Channel.LINK), ports.get(0), ports.get(1));
         network.updateRefusals();
     }
 
@@ -39,7 +40,7 @@ class NetworkTest {
     }
 
     private void dial() throws IOException {
-        near = new Socket(InetAddress.getLoopbackAddress(), ports.get(0));
+        near = new Socket(Network.addressFor(dialer), ports.get(0));
         near.setSoTimeout(100);
     }
 
@@ -110,8 +111,8 @@ class NetworkTest {
     }
 
     @Test
-    void anUnknownProcessIsAClient() throws IOException {
-        network.registerProcess(1, Long.MAX_VALUE);
+    void theAddressShowsWhoHasConnected() throws IOException {
+        dialer = Way.CLIENTS;
         connect();
         network.hold(Way.CLIENTS, 2, Channel.LINK);
         assertHeld(near, far);

@@ -1,6 +1,7 @@
 package barnabas.it.cluster;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -9,14 +10,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A port that forwards to a port of a broker, while the broker listens there. Each connection has two threads. */
+/**
+ * A port for one dialer, which forwards to a port of a broker while the broker listens there. Each connection has two
+ * threads.
+ */
 final class Proxy implements AutoCloseable {
     private static final int PIECE = 64 * 1024;
     private static final int BACKLOG = 1000;
 
     private final Network network;
-    private final int broker;
-    private final Channel channel;
+    /** From the dialer to the broker. */
+    private final Way way;
+
     private final InetSocketAddress here;
     private final InetSocketAddress target;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -24,21 +29,29 @@ final class Proxy implements AutoCloseable {
     private Thread accepting;
     private boolean closed;
 
-    Proxy(Network network, int broker, Channel channel, int port, int target) {
+    Proxy(Network network, Way way, InetSocketAddress here, int target) {
         this.network = network;
-        this.broker = broker;
-        this.channel = channel;
-        this.here = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        this.way = way;
+        this.here = here;
         this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), target);
     }
 
-    boolean listensAmong(Set<Integer> listening) {
-        return listening.contains(target.getPort());
+    Way way() {
+        return way;
     }
 
-    /** Whether data in this direction passes this proxy. */
-    boolean isThere(Way way) {
-        return way.to() == broker && way.channel() == channel;
+    /**
+     * The broker does not notice this question. With SO_REUSEADDR, Linux refuses a port only if another socket listens
+     * there. So this socket, which never listens, does not hinder a broker that starts meanwhile.
+     */
+    boolean brokerListens() throws IOException {
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(target);
+            return false;
+        } catch (BindException inUse) {
+            return true;
+        }
     }
 
     /** Begins or stops to refuse connections. */
@@ -67,15 +80,13 @@ final class Proxy implements AutoCloseable {
 
     /** Resets the connections between two brokers, in both directions. */
     void reset(Way between) {
-        for (Connection connection : connections) {
-            if (connection.way.equals(between) || connection.way.equals(between.back())) {
-                connection.reset();
-            }
+        if (way.equals(between) || way.equals(between.back())) {
+            connections.forEach(Connection::reset);
         }
     }
 
     private Thread start(Runnable work, String name) {
-        Thread thread = new Thread(work, "proxy " + channel + " " + broker + " " + name);
+        Thread thread = new Thread(work, "proxy " + way + " " + name);
         thread.setDaemon(true);
         thread.start();
         return thread;
@@ -94,8 +105,7 @@ final class Proxy implements AutoCloseable {
     }
 
     private void carry(Socket dialer) {
-        Way way = new Way(network.dialer(dialer.getPort(), here.getPort()), broker, channel);
-        Connection connection = new Connection(way, dialer, new Socket());
+        Connection connection = new Connection(dialer, new Socket());
         connections.add(connection);
         connection.open();
     }
@@ -114,12 +124,10 @@ final class Proxy implements AutoCloseable {
     }
 
     private final class Connection {
-        private final Way way;
         private final Socket dialer;
         private final Socket dialed;
 
-        Connection(Way way, Socket dialer, Socket dialed) {
-            this.way = way;
+        Connection(Socket dialer, Socket dialed) {
             this.dialer = dialer;
             this.dialed = dialed;
         }

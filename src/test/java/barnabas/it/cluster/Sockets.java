@@ -5,21 +5,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** Reads the TCP sockets of this machine from {@code /proc}. */
 public final class Sockets {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
-    private static final String LISTENS = "0A";
 
     /** The inode of a socket that its process has closed. */
     private static final String CLOSED = "0";
 
     private static final int HEX = 16;
 
-    private record Row(int localPort, int remotePort, String state, String inode) {}
+    private record Row(int remotePort, String inode) {}
 
     private Sockets() {}
 
@@ -29,7 +27,7 @@ public final class Sockets {
             try {
                 Files.readAllLines(table).stream().skip(1).forEach(line -> {
                     String[] fields = line.strip().split("\\s+");
-                    rows.add(new Row(port(fields[1]), port(fields[2]), fields[3], fields[9]));
+                    rows.add(new Row(port(fields[2]), fields[9]));
                 });
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -42,17 +40,6 @@ public final class Sockets {
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1), HEX);
     }
 
-    /** The ports with a listening socket. */
-    static Set<Integer> listening() {
-        Set<Integer> ports = new HashSet<>();
-        for (Row row : rows()) {
-            if (row.state().equals(LISTENS)) {
-                ports.add(row.localPort());
-            }
-        }
-        return ports;
-    }
-
     /** The number of this process's sockets that are connected to one of these ports, or were and are not closed. */
     public static long openTo(Set<Integer> ports) {
         long pid = ProcessHandle.current().pid();
@@ -60,17 +47,6 @@ public final class Sockets {
                 .filter(row -> ports.contains(row.remotePort()) && !row.inode().equals(CLOSED))
                 .filter(row -> has(pid, "socket:[" + row.inode() + "]"))
                 .count();
-    }
-
-    /** Finds the process that has the end of a connection at {@code port}. Returns -1 if it is none of {@code pids}. */
-    static long owner(int port, int remotePort, Set<Long> pids) {
-        for (Row row : rows()) {
-            if (row.localPort() == port && row.remotePort() == remotePort) {
-                String socket = "socket:[" + row.inode() + "]";
-                return pids.stream().filter(pid -> has(pid, socket)).findAny().orElse(-1L);
-            }
-        }
-        return -1;
     }
 
     private static boolean has(long pid, String socket) {
