@@ -49,9 +49,12 @@ record KafkaConfigs(Admin admin, Map<String, String> resources, Set<String> line
             return null;
         }
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(parts[1], parts[2]), AlterConfigOp.OpType.SET);
+        // The settings of the balancer are described for each broker, but can only be set for all.
+        ConfigResource resource = parts[1].startsWith("barnabas.balance.")
+                ? new ConfigResource(ConfigResource.Type.BROKER, "")
+                : resource(parts[0]);
         try {
-            admin.incrementalAlterConfigs(
-                            Map.of(resource(parts[0]), List.of(set)), new AlterConfigsOptions().validateOnly(true))
+            admin.incrementalAlterConfigs(Map.of(resource, List.of(set)), new AlterConfigsOptions().validateOnly(true))
                     .all()
                     .get();
             return null;

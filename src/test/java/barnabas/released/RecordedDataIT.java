@@ -73,16 +73,20 @@ class RecordedDataIT {
         assertThat(recorded.differences(RecordedDataReader.read(broker, events)))
                 .as("%s, opened by today's broker, differs from what the release answered", archive)
                 .isEmpty();
+        new RecordedDataQueue(broker).assertThatItContinues(recorded);
         assertThatProducersContinue(recorded);
         assertThatOffsetsContinue(recorded);
         RecordedDataTransactions.commitPrepared(broker, recorded);
+        new RecordedDataPlacement(broker).assertThatItIsStillMarked(recorded);
     }
 
     private void startOn(Path archive) throws IOException {
         RecordedDataArchive.unpack(archive, broker.dataDir());
         movePeers(broker.dataDir().resolve("peers"));
         NOTHING_EXPIRES.forEach(broker::with);
-        broker.with(RecordedDataTransactions.SETTING).with("security.authorization = observe");
+        broker.with(RecordedDataTransactions.SETTING)
+                .with(RecordedDataQueue.SETTING)
+                .with("security.authorization = observe");
         broker.with("broker-id = " + brokerId(broker.dataDir()));
         try {
             broker.start();

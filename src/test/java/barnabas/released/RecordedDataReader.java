@@ -42,6 +42,7 @@ import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
@@ -275,10 +276,14 @@ final class RecordedDataReader implements AutoCloseable {
 
     private void groups() throws Exception {
         awaitCoordinators();
-        List<String> groups = get(admin.listGroups().all()).stream()
-                .map(GroupListing::groupId)
-                .sorted()
-                .toList();
+        List<String> groups = new ArrayList<>();
+        for (GroupListing group : sorted(get(admin.listGroups().all()), GroupListing::groupId)) {
+            if (group.type().equals(Optional.of(GroupType.SHARE))) {
+                RecordedDataQueue.read(admin, group.groupId(), data);
+            } else {
+                groups.add(group.groupId());
+            }
+        }
         Map<String, ConsumerGroupDescription> descriptions =
                 get(admin.describeConsumerGroups(groups).all());
         for (String group : groups) {

@@ -8,8 +8,10 @@ import static org.awaitility.Awaitility.await;
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
 import barnabas.it.cluster.AccessSettings;
+import barnabas.it.disk.FlushLogView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -48,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "released.record", matches = ".+")
 class RecordedDataRecorderIT {
     private static final int TORN_BYTES = 70;
+    private static final String IN_FLUSH_LOG = "in-the-flush-log";
 
     private final Path target = Released.FOLDER.resolve(System.getProperty("released.record", ""));
     private final BrokerProcess broker = BrokerProcess.create()
@@ -56,6 +59,8 @@ class RecordedDataRecorderIT {
             .with("limits.producer-age = 20000d")
             .with("transactions.partitions = 4")
             .with("security.authorization = observe")
+            .with("balance.initial-mode = off")
+            .with(RecordedDataQueue.SETTING)
             .with(RecordedDataTransactions.SETTING);
 
     /**
@@ -82,6 +87,8 @@ class RecordedDataRecorderIT {
         try (Admin admin = Clients.of(broker).admin()) {
             new RecordedDataTopics(broker, admin).create();
             new RecordedDataTransactions(broker).create(admin);
+            new RecordedDataQueue(broker).create(admin);
+            new RecordedDataPlacement(broker).create(admin);
             AccessSettings.create(admin);
             use(admin, 0);
             awaitMetadataSnapshot(admin);
@@ -95,12 +102,24 @@ class RecordedDataRecorderIT {
         // From now on, the metadata log keeps a record of each change.
         broker.with("cluster.metadata-snapshot-bytes = 4 MiB").start();
         Path killed = target.resolve("broker-killed.zip");
+        long flushedBytes;
+        try (Admin admin = Clients.of(broker).admin()) {
+            use(admin, 1);
+        }
+        broker.kill();
+
+        // Otherwise logs would come to rest, and leave the flush log (rule B5).
+        broker.with("log.retention-check-interval = 1h").start();
         try (Admin admin = Clients.of(broker).admin();
                 RecordedDataGroups groups = new RecordedDataGroups(Clients.of(broker), admin)) {
-            use(admin, 1);
             groups.join();
+            Clients.of(broker).createTopic(IN_FLUSH_LOG, 1, 1, Map.of());
+            flushedBytes = writeToFlushLog();
             writeContents(killed);
             broker.kill();
+        }
+        try (FileChannel segment = FileChannel.open(lastSegment(IN_FLUSH_LOG), StandardOpenOption.WRITE)) {
+            segment.truncate(flushedBytes); // as a power failure may
         }
         tearWhatWasWrittenLast();
         RecordedDataArchive.pack(broker.dataDir(), killed);
@@ -117,6 +136,7 @@ class RecordedDataRecorderIT {
                 .toURI());
         run(
                 "java",
+                "-Xmx256m",
                 "-cp",
                 BrokerProcess.DISTRIBUTION.resolve("lib/barnabas.jar") + ":" + classes,
                 RecordedDataApplication.class.getName(),
@@ -137,6 +157,7 @@ class RecordedDataRecorderIT {
             groups.commit(run);
         }
         new RecordedDataTransactions(broker).write(run);
+        new RecordedDataQueue(broker).write(run);
         get(admin.createPartitions(Map.of("never-written", NewPartitions.increaseTo(3 + run)))
                 .all());
         barnabas("topic", "create", "deleted", "--replication-factor", "1", "--bootstrap", broker.bootstrap());
@@ -150,6 +171,25 @@ class RecordedDataRecorderIT {
             for (int i = 0; i < 10; i++) {
                 producer.send(new ProducerRecord<>(topic, i % partitions, null, ("record " + i).getBytes(UTF_8)));
             }
+        }
+    }
+
+    /** Writes records that only the flush log has on disk. Returns the size of their segment before them. */
+    private long writeToFlushLog() throws Exception {
+        FlushLogView flushLog = new FlushLogView(broker, 1);
+        try (Producer<byte[], byte[]> producer = Clients.of(broker).producer(Map.of())) {
+            for (int i = 0; i < 2; i++) { // rule B4
+                producer.send(new ProducerRecord<>(IN_FLUSH_LOG, "flushed".getBytes(UTF_8)))
+                        .get();
+            }
+            long flushedBytes = Files.size(lastSegment(IN_FLUSH_LOG));
+            long frames = flushLog.frames();
+            for (int i = 0; i < 3; i++) {
+                producer.send(new ProducerRecord<>(IN_FLUSH_LOG, "copied".getBytes(UTF_8)))
+                        .get();
+            }
+            assertThat(flushLog.frames()).isGreaterThanOrEqualTo(frames + 3);
+            return flushedBytes;
         }
     }
 
@@ -217,12 +257,7 @@ class RecordedDataRecorderIT {
 
     /** Appends incomplete data, as a power failure leaves them: the beginning of a batch, of a frame and of a line. */
     private void tearWhatWasWrittenLast() throws IOException {
-        Path segment;
-        try (Stream<Path> files = Files.list(broker.partitionFolder("codecs", 0))) {
-            segment = files.filter(file -> file.toString().endsWith(".log"))
-                    .max(Path::compareTo)
-                    .orElseThrow();
-        }
+        Path segment = lastSegment("codecs");
         appendBeginning(segment, nextBatch(segment));
         Path stateLog = broker.dataDir().resolve("state.log");
         appendBeginning(stateLog, Files.readAllBytes(stateLog));
@@ -232,6 +267,11 @@ class RecordedDataRecorderIT {
                     .orElseThrow();
             appendBeginning(events, Files.readAllBytes(events));
         }
+    }
+
+    private Path lastSegment(String topic) {
+        return broker.partitionFolder(topic, 0)
+                .resolve(broker.segments(topic, 0).lastKey());
     }
 
     /** A batch that could follow the last one of a segment. */

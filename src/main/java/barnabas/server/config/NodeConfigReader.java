@@ -279,6 +279,8 @@ record NodeConfigReader(Config node) {
 
     private Groups groups() {
         GroupConfigs.requireShareDefaults(node);
+        // The broker takes it from the file later, because it can change. A wrong value must stop the start.
+        read(ShareRows.DEAD_LETTER_AUTO_CREATE);
         long shareMemory = read(ShareRows.MEMORY_BYTES);
         return new Groups(
                 read(GroupRows.OFFSETS_PARTITIONS),

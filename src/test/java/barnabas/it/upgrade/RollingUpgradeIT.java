@@ -92,6 +92,11 @@ class RollingUpgradeIT {
             if (levelRises) {
                 raisesTheLevel(brokers, old, oldLevel);
             }
+            if (oldLevel < FeatureLevel.BALANCING) {
+                aFourthBrokerGetsNothingUnasked(brokers);
+            } else {
+                theBalancerStaysOn(brokers);
+            }
             assertThat(clients.askedAgain()).isEqualTo(afterKills);
         });
     }
@@ -128,24 +133,35 @@ class RollingUpgradeIT {
         }
         queues.assertWorks();
         theOldVersionRefusesTheData(brokers, last, old);
-        aFourthBrokerGetsNothingUnasked(brokers);
     }
 
     /** Rule W1: neither an upgrade nor its finalization may move data. */
     private static void aFourthBrokerGetsNothingUnasked(MixedCluster brokers) throws Exception {
         Node fourth = brokers.cluster().addBroker();
-        fourth.start();
 
-        JsonNode plan = await("the plan gives the new broker its share")
-                .atMost(MixedCluster.TIMEOUT)
-                .ignoreExceptions()
-                .until(() -> brokers.ask(fourth, "/api/balance"), answer -> !answer.path("moves")
-                        .isEmpty());
+        JsonNode plan = planAfterStartOf(fourth, brokers);
+
         assertThat(plan.path("paused").asText()).isEqualTo("the mode is off");
         assertThat(plan.path("moving")).isEmpty();
         assertThat(brokers.cluster().describe(ClientsAtWork.TOPIC).partitions())
                 .flatExtracting(TopicPartitionInfo::replicas)
                 .noneMatch(replica -> replica.id() == fourth.id());
+    }
+
+    /** Rule W1: a cluster that began with a balancer has the mode {@code on}, and an upgrade keeps it. */
+    private static void theBalancerStaysOn(MixedCluster brokers) throws Exception {
+        JsonNode plan = planAfterStartOf(brokers.cluster().addBroker(), brokers);
+
+        assertThat(plan.path("mode").asText()).isEqualTo("on");
+    }
+
+    private static JsonNode planAfterStartOf(Node added, MixedCluster brokers) throws Exception {
+        added.start();
+        return await("the plan gives the new broker its share")
+                .atMost(MixedCluster.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> brokers.ask(added, "/api/balance"), answer -> !answer.path("moves")
+                        .isEmpty());
     }
 
     private static void commitsATransaction(Cluster cluster) throws Exception {
