@@ -48,6 +48,11 @@
     <nullaway.version>0.12.10</nullaway.version>
     <palantir.version>2.50.0</palantir.version>
     <class-archive.skip>false</class-archive.skip>
+    <!-- The archive, the Debian package and the jars for applications. -->
+    <packages.skip>false</packages.skip>
+    <!-- Exists while the classes in target are those of the profile dev. -->
+    <unchecked.mark>${project.build.directory}/unchecked</unchecked.mark>
+    <unchecked.keep>false</unchecked.keep>
     <distribution>${project.build.directory}/barnabas</distribution>
     <package-files>${project.build.directory}/package</package-files>
     <!-- The jars of the Apache Kafka that tests and benchmarks start. -->
@@ -64,6 +69,8 @@
     <!-- For the processes that run tests, because they are short. Metaspace begins large, because each time that it
          grows, Java collects all garbage. The verification of bytecode would take a tenth of the processor time. -->
     <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+    <!-- Starts these processes, and removes what they leave behind. -->
+    <jvm>${project.basedir}/src/test/bin/java</jvm>
     <!-- Heap of the processes that run the integration tests. They remember everything that was sent. -->
     <it.heap>512m</it.heap>
     <!-- As for unit tests. The profiles full and bench use all compilers, because their tests take longer. -->
@@ -537,6 +544,10 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <reportsDirectory>${unit-tests.reports}</reportsDirectory>
           <skip>${unit-tests.skip}</skip>
+          <environmentVariables>
+            <!-- Otherwise it would be the folder above that of the property jvm. -->
+            <JAVA_HOME>${java.home}</JAVA_HOME>
+          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -630,6 +641,7 @@
               <descriptors>
                 <descriptor>deploy/package/archive.xml</descriptor>
               </descriptors>
+              <skipAssembly>${packages.skip}</skipAssembly>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
             </configuration>
@@ -650,6 +662,7 @@
             </goals>
             <configuration>
               <deb>${project.build.directory}/barnabas_${project.version}_all.deb</deb>
+              <skip>${packages.skip}</skip>
               <controlDir>${project.basedir}/deploy/debian</controlDir>
               <attach>false</attach>
               <changesEnabled>false</changesEnabled>
@@ -793,9 +806,10 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <target>
                 <java classname="barnabas.cli.PackageFiles" classpathref="maven.runtime.classpath" fork="true" failonerror="true">
-                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                  <jvmarg line="-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                   <arg value="${package-files}"/>
                   <arg value="${project.version}"/>
                   <arg value="${project.build.outputTimestamp}"/>
@@ -854,6 +868,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <target>
                 <macrodef name="library">
                   <attribute name="name"/>
@@ -896,6 +911,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <target>
                 <checksum algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true">
                   <fileset dir="${project.build.directory}" includes="${project.build.finalName}.tar.gz,barnabas_${project.version}_all.deb"/>
@@ -989,9 +1005,12 @@
             <barnabas.kafka-tools>${kafka-tools}</barnabas.kafka-tools>
             <kills>${kills}</kills>
           </systemPropertyVariables>
-          <!-- For brokers and commands that tests start. Most of them also run only for seconds. -->
+          <!-- For brokers and commands that tests start. Most of them also run only for seconds. MaxRAM limits the heap
+               of commands to 512 MiB. Unlike -Xmx, it leaves that of a broker as the test has set it. -->
           <environmentVariables>
-            <JAVA_OPTS>${it.jit}</JAVA_OPTS>
+            <JAVA_OPTS>-XX:MaxRAM=2g ${it.jit}</JAVA_OPTS>
+            <JAVA_HOME>${java.home}</JAVA_HOME>
+            <MAVEN_OPTS>-Xmx1g</MAVEN_OPTS>
           </environmentVariables>
         </configuration>
         <executions>
@@ -1008,6 +1027,127 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The short way to the result of a test, without formatter, linters and packages:
+           mvn -Pdev test -Dtest=NAME, or mvn -Pdev verify -Dit.test=NAME. -->
+      <id>dev</id>
+      <properties>
+        <groups>!(soak | bench)</groups>
+        <packages.skip>true</packages.skip>
+        <unchecked.keep>true</unchecked.keep>
+        <unit-tests.forks>1</unit-tests.forks>
+        <it.forks>1</it.forks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Deletes the classes that use a changed one, so that they are compiled too. -->
+                <id>outdated-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <touch file="${unchecked.mark}" mkdirs="true" verbose="false"/>
+                    <mkdir dir="${project.build.outputDirectory}"/>
+                    <mkdir dir="${project.build.testOutputDirectory}"/>
+                    <depend srcdir="${project.build.sourceDirectory}:${project.build.testSourceDirectory}" destdir="${project.build.outputDirectory}:${project.build.testOutputDirectory}" cache="${project.build.directory}/class-dependencies"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- With true, each change compiles all sources. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
+              <proc>none</proc>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-XDstringConcat=inline</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-XDstringConcat=inline</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>formatting</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The linters check only what is compiled, so no other build uses the classes of the profile dev. -->
+      <id>after-dev</id>
+      <activation>
+        <file>
+          <exists>${basedir}/target/unchecked</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${unchecked.keep}</skip>
+                  <target>
+                    <delete dir="${project.build.outputDirectory}"/>
+                    <delete dir="${project.build.testOutputDirectory}"/>
+                    <delete file="${unchecked.mark}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>one-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit-tests.skip>true</unit-tests.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- Runs all tests of Barnabas itself, also the soaks, which take hours. -Dit.test=NAME selects one. -->
       <id>full</id>

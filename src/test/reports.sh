@@ -33,7 +33,7 @@ print_failures() {
 
 # print_results STAGE FOLDER: a line for each class. Fails if a class has failed, or if there is none.
 print_results() {
-  local class result tests skipped seconds note passed=0 failed=0
+  local class result tests skipped seconds processor note passed=0 failed=0
   for class in $(classes "$2"); do
     if has_passed "$2" "$class"; then
       result=passed passed=$((passed + 1))
@@ -44,6 +44,8 @@ print_results() {
       's/^Tests run: \([0-9]*\),.* Skipped: \([0-9]*\), Time elapsed: \([0-9,]*\).*/\1 \2 \3/p' "$2/$class.txt") || true
     note=
     if [ "${skipped:-0}" -gt 0 ]; then note=", $skipped skipped"; fi
+    processor=$(grep -ash '^Processor time: ' "$2/$class-output.txt" | tail -n 1 | tr -dc 0-9) || true
+    if [ -n "$processor" ]; then note="$note, $processor s of processor time"; fi
     if [ -f "$2/repeated/$class.txt" ]; then note="$note, repeated after a time limit"; fi
     printf '%-9s %s %5s s  %s (%s tests%s)\n' "$1" "$result" "$seconds" "${class#barnabas.}" "$tests" "$note"
   done

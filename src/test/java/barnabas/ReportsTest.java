@@ -67,8 +67,9 @@ class ReportsTest {
 
     @Test
     void eachClassIsPrintedWithItsResultAndTime() throws Exception {
-        Result passed = call("print_results cluster \"$1\"", PASSED, "");
-        assertThat(passed.output()).contains("cluster   passed    12 s  it.SomeIT (3 tests, 1 skipped)");
+        Result passed = call("print_results cluster \"$1\"", PASSED, "Processor time: 7 s\n");
+        assertThat(passed.output())
+                .contains("cluster   passed    12 s  it.SomeIT (3 tests, 1 skipped, 7 s of processor time)");
         assertThat(passed.exitCode()).isZero();
         Result failed = call("print_results cluster \"$1\"", FAILED + WRONG, "");
         assertThat(failed.output()).contains("cluster   FAILED    70 s  it.SomeIT (3 tests)");

@@ -36,6 +36,7 @@ class IpAddressesTest {
                 NAMES.stream().map(name -> "127.0.0.1 " + name).toList());
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx64m",
                         "-Djdk.net.hosts.file=" + hosts,
                         "-cp",
                         System.getProperty("java.class.path"),

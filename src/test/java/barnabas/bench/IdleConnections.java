@@ -44,7 +44,8 @@ record IdleConnections(int count) implements Exercise {
     /** The size of all objects on the heap, after a full collection. */
     private static double liveBytes(Bout bout) throws IOException, InterruptedException {
         List<String> lines = Child.run(
-                HISTOGRAM_MAX, List.of("jcmd", Long.toString(bout.pids().get(0)), "GC.class_histogram"));
+                HISTOGRAM_MAX,
+                List.of("jcmd", "-J-Xmx64m", Long.toString(bout.pids().get(0)), "GC.class_histogram"));
         String total = lines.stream()
                 .filter(line -> line.startsWith("Total"))
                 .findFirst()

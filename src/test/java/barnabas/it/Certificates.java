@@ -147,6 +147,7 @@ public record Certificates(Path folder) {
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-J-XX:TieredStopAtLevel=1", // it starts twice as fast
                 "-J-XX:+UseSerialGC",
+                "-J-Xmx64m",
                 // The password protects nothing here, so each reader may derive its keys quickly.
                 "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
                 "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",

@@ -122,7 +122,7 @@ class OtherProjectIT {
 
     /** Runs an application, and returns the last line of its output. What comes before is the log. */
     private static String java(String classPath, String main, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of("java", "-cp", classPath, main));
+        List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-cp", classPath, main));
         command.addAll(List.of(arguments));
         String output = run(command.toArray(String[]::new)).strip();
         return output.substring(output.lastIndexOf('\n') + 1);

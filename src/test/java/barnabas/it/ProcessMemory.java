@@ -17,7 +17,8 @@ record ProcessMemory(long heap, long resident) {
 
     /** Collects the garbage of the process first. */
     static ProcessMemory of(long pid) throws IOException, InterruptedException {
-        List<String> objects = Child.run(ANSWER_MAX, List.of("jcmd", Long.toString(pid), "GC.class_histogram"));
+        List<String> objects =
+                Child.run(ANSWER_MAX, List.of("jcmd", "-J-Xmx64m", Long.toString(pid), "GC.class_histogram"));
         String total = objects.get(objects.size() - 1); // Total, the number of objects, their bytes
         return new ProcessMemory(
                 Long.parseLong(total.trim().split("\\s+")[2]),

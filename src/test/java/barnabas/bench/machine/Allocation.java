@@ -22,7 +22,7 @@ public record Allocation(Map<String, Double> bytesByThread) {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
     public static Allocation of(long pid) throws IOException, InterruptedException {
-        return parse(Child.run(ANSWER_MAX, List.of("jcmd", Long.toString(pid), "Thread.print", "-e")));
+        return parse(Child.run(ANSWER_MAX, List.of("jcmd", "-J-Xmx64m", Long.toString(pid), "Thread.print", "-e")));
     }
 
     static Allocation parse(List<String> lines) {
