@@ -1034,6 +1034,8 @@
       <properties>
         <groups>!(soak | bench)</groups>
         <packages.skip>true</packages.skip>
+        <!-- It takes longer than it saves in the few starts of one test. -->
+        <class-archive.skip>true</class-archive.skip>
         <unchecked.keep>true</unchecked.keep>
         <unit-tests.forks>1</unit-tests.forks>
         <it.forks>1</it.forks>
@@ -1154,6 +1156,8 @@
       <properties>
         <groups>!(ecosystem | bench)</groups>
         <kills>10</kills>
+        <!-- The name of a release that is not built. -->
+        <releases.left-out>none</releases.left-out>
         <it.heap>2g</it.heap>
         <it.jit/>
         <!-- Some of these tests assert on times, so only one test class uses the machine at a time. -->
@@ -1176,6 +1180,7 @@
                     <exec executable="${project.basedir}/src/test/releases/build" failonerror="true">
                       <arg value="${project.version}"/>
                       <arg value="${maven.home}/bin/mvn"/>
+                      <arg value="${releases.left-out}"/>
                     </exec>
                   </target>
                 </configuration>
