@@ -1,5 +1,7 @@
 package barnabas.it;
 
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * closed its brokers when its failure becomes known, so each broker leaves a copy until then. JUnit registers this class
  * for all tests.
  */
-public final class BrokerLogs implements TestWatcher, AfterAllCallback {
+public final class BrokerLogs implements TestWatcher, InvocationInterceptor, AfterAllCallback {
     private static final Path KEPT = Path.of("target/failed-tests");
     private static final Path COPIES = Path.of(
             System.getProperty("java.io.tmpdir"),
@@ -70,6 +72,18 @@ public final class BrokerLogs implements TestWatcher, AfterAllCallback {
         keep(context);
     }
 
+    /** A {@link TestWatcher} is not told of dynamic tests. */
+    @Override
+    public void interceptDynamicTest(
+            Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context) throws Throwable {
+        try {
+            invocation.proceed();
+        } catch (Exception | AssertionError failed) {
+            keep(context.getParent().orElseThrow());
+            throw failed;
+        }
+    }
+
     @Override
     public void testSuccessful(ExtensionContext context) {
         deleteCopies();
@@ -82,7 +96,7 @@ public final class BrokerLogs implements TestWatcher, AfterAllCallback {
     }
 
     private static void keep(ExtensionContext failed) {
-        Path folder = KEPT.resolve(failed.getRequiredTestClass().getName())
+        Path folder = KEPT.resolve(failed.getTestClass().map(Class::getName).orElse("dynamic-tests"))
                 .resolve(failed.getTestMethod().map(method -> method.getName()).orElse("set-up"));
         OPEN.forEach(broker -> copy(broker, folder));
         list(COPIES).forEach(broker -> copy(list(broker), folder.resolve(broker.getFileName())));

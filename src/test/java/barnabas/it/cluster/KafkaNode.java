@@ -1,5 +1,6 @@
 package barnabas.it.cluster;
 
+import java.util.stream.Stream;
 import barnabas.it.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,6 +115,10 @@ final class KafkaNode implements Node {
     private void run(String options, String... main) throws IOException {
         List<String> command = new ArrayList<>(List.of("java"));
         command.addAll(List.of(options.split(" ")));
+        // As for Barnabas: short tests do without the optimizing compiler.
+        command.addAll(Stream.of(System.getenv().getOrDefault("JAVA_OPTS", "").split(" "))
+                .filter(option -> option.startsWith("-XX:TieredStopAtLevel"))
+                .toList());
         command.addAll(List.of("-XX:+UseG1GC", "-cp"));
         command.add(jars.toAbsolutePath() + "/*");
         command.addAll(List.of(main));
