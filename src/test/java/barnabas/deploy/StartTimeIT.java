@@ -73,8 +73,7 @@ class StartTimeIT {
     }
 
     @Test
-    @Tag("system")
-    @Tag("timed") // The archive is created with the lowest priority, which takes long beside other tests.
+    @Tag("system") // The archive is created with the lowest priority, which takes long beside other tests.
     void theFirstStartCreatesTheArchiveForTheNextOne() throws Exception {
         Path copy = copy();
         try (BrokerProcess broker =

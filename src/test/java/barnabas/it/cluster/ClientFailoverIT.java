@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
  * The Akka Streams client while leaders are killed and paused. Streams continue with every record once and in order.
  */
 @Tag("cluster")
-@Tag("timed")
 class ClientFailoverIT {
     private static final String TOPIC = "failover";
 

@@ -33,7 +33,6 @@ import org.openqa.selenium.Keys;
  * light and dark colours, and for the width of a phone.
  */
 @Tag("system")
-@Tag("timed")
 @Timeout(400)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The coordinator dies while a member commits. Acknowledged offsets are kept, and the group continues. */
 @Tag("cluster")
-@Tag("timed")
 class GroupFailoverIT {
     private static final String TOPIC = "orders";
     private static final String GROUP = "castle";

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** The links and Akka both report the death of a leader. One of them is enough for an election. */
 @Tag("cluster")
-@Tag("timed")
 class LossReportsIT {
     /** Akka reports a silent broker after 2 s. Replicas notice a silent link after 1 s. */
     private static final Duration ELECTED_MAX = Duration.ofSeconds(10);

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.TestFactory;
  * a broker is killed. The second half of the input comes after that, so the programs must also fetch from new leaders.
  */
 @Tag("cluster")
-@Tag("timed")
 class GuaranteeFailoverIT {
     private static final Predicate<Entry> FIRST_HALF = entry -> entry.offset() < 4;
     private static final int START_SECONDS_MAX = 15;
