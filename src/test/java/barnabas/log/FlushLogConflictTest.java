@@ -95,7 +95,7 @@ class FlushLogConflictTest extends FlushLogFixture {
     @Test
     void entriesOfASegmentThatRetentionHasDeletedAreNoDamage() throws IOException {
         useWithoutReplay(log -> {
-            appendNewer(log, (int) SteppedFlushLog.OPTIONS.segmentBytes());
+            appendNewer(log, SteppedFlushLog.OPTIONS.segmentBytes());
             log.advanceStart(JOINED);
         });
         assertThat(segment(0)).doesNotExist();
