@@ -1,6 +1,5 @@
 package barnabas.gateway;
 
-import akka.actor.ActorSystem;
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
@@ -27,17 +26,14 @@ import barnabas.quota.Usage;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import com.typesafe.config.ConfigFactory;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.LoggerFactory;
@@ -55,7 +51,7 @@ public final class TestBroker implements AutoCloseable {
             Duration.ofMinutes(1),
             Duration.ofMinutes(1));
 
-    private final ActorSystem system;
+    private final GatewaySystem actors = new GatewaySystem();
     private final Gateway gateway;
     private final FakeController controller;
     private final MetadataCache metadata = new MetadataCache();
@@ -85,59 +81,31 @@ public final class TestBroker implements AutoCloseable {
 
     /** Uses only the handlers in {@code instead}, unless it is empty. */
     public TestBroker(Limits limits, List<ApiHandler<?, ?>> instead) {
-        system = ActorSystem.create(
-                "gateway-test",
-                ConfigFactory.parseString(
-                                """
-                                akka.loglevel = WARNING
-                                akka.loggers = ["akka.event.slf4j.Slf4jLogger"]
-                                akka.logging-filter = "akka.event.slf4j.Slf4jLoggingFilter"
-                                akka.io.tcp.worker-dispatcher = pool
-                                akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-                                pool { type = Dispatcher, executor = "barnabas.sockets.WorkerPoolConfigurator", throughput = 16
-                                  thread-pool-executor.fixed-pool-size = 2 }
-                                """)
-                        .withFallback(ConfigFactory.load()));
         appender.setContext((ch.qos.logback.classic.LoggerContext) LoggerFactory.getILoggerFactory());
         appender.start();
         ((Logger) LoggerFactory.getLogger(Gateway.class)).addAppender(appender);
         controller = new FakeController(metadata, replicas);
-        try {
-            leaders.leads(PartitionId.METADATA, FakeController.SELF.value(), 1, FakeController.SELF.value());
-            PartitionLookup lookup = new PartitionLookup(metadata, replicas, leaders);
-            MetadataAnswer answer = new MetadataAnswer(leaders);
-            FirstLeaders firstLeaders = new FirstLeaders(leaders, (after, step) -> step.run());
-            List<ApiHandler<?, ?>> handlers = new ArrayList<>(List.of(
-                    new MetadataHandler(metadata, answer, controller, firstLeaders, true, ForkJoinPool.commonPool()),
-                    new ProduceHandler(lookup, new ProduceGate(), meters, happened::add),
-                    new FetchHandler(
-                            lookup,
-                            ReadReplicas.rackAware(FakeController.SELF),
-                            meters,
-                            happened::add,
-                            new FetchSessions(),
-                            system.scheduler(),
-                            system.dispatcher(),
-                            coldReads,
-                            Usage.UNLIMITED),
-                    new ListOffsetsHandler(lookup),
-                    new OffsetForLeaderEpochHandler(lookup)));
-            if (!instead.isEmpty()) {
-                handlers = instead;
-            }
-            gateway = Gateway.start(
-                            system,
-                            new GatewayConfig("127.0.0.1", 0, ListenerSecurity.OPEN, "pool", limits),
-                            meters,
-                            happened::add,
-                            () -> Features.of(featureLevel),
-                            handlers,
-                            List.of())
-                    .toCompletableFuture()
-                    .get(10, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
+        leaders.leads(PartitionId.METADATA, FakeController.SELF.value(), 1, FakeController.SELF.value());
+        PartitionLookup lookup = new PartitionLookup(metadata, replicas, leaders);
+        MetadataAnswer answer = new MetadataAnswer(leaders);
+        FirstLeaders firstLeaders = new FirstLeaders(leaders, (after, step) -> step.run());
+        List<ApiHandler<?, ?>> handlers = List.of(
+                new MetadataHandler(metadata, answer, controller, firstLeaders, true, ForkJoinPool.commonPool()),
+                new ProduceHandler(lookup, new ProduceGate(), meters, happened::add),
+                new FetchHandler(
+                        lookup,
+                        ReadReplicas.rackAware(FakeController.SELF),
+                        meters,
+                        happened::add,
+                        new FetchSessions(),
+                        actors.system().scheduler(),
+                        actors.system().dispatcher(),
+                        coldReads,
+                        Usage.UNLIMITED),
+                new ListOffsetsHandler(lookup),
+                new OffsetForLeaderEpochHandler(lookup));
+        gateway = actors.listen(
+                limits, meters, happened::add, () -> featureLevel, instead.isEmpty() ? handlers : instead);
         metadata.publish(metadata.image()
                 .replay(new MetadataRecord.ClusterFormed("the-cluster"))
                 .replay(new MetadataRecord.BrokerRegistered(
@@ -223,11 +191,6 @@ public final class TestBroker implements AutoCloseable {
     public void close() {
         coldReads.shutdown();
         ((Logger) LoggerFactory.getLogger(Gateway.class)).detachAppender(appender);
-        system.terminate();
-        try {
-            system.getWhenTerminated().toCompletableFuture().get(10, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
+        actors.close();
     }
 }

@@ -25,11 +25,9 @@ import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.Events;
 import barnabas.gateway.ApiHandler;
-import barnabas.gateway.Features;
 import barnabas.gateway.FirstLeaders;
 import barnabas.gateway.Gateway;
-import barnabas.gateway.GatewayConfig;
-import barnabas.gateway.ListenerSecurity;
+import barnabas.gateway.GatewaySystem;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.gateway.data.MetadataAnswer;
@@ -50,7 +48,6 @@ import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.MemoryReplica;
 import barnabas.quota.Usage;
-import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -71,23 +68,12 @@ public final class AdminBroker implements AutoCloseable {
 
     static final BrokerId SELF = new BrokerId(7);
 
-    private final ActorSystem system = ActorSystem.create(
-            "admin-test",
-            ConfigFactory.parseString(
-                            """
-                    akka.loglevel = WARNING
-                    akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-                    akka.io.tcp.worker-dispatcher = pool
-                    pool { type = Dispatcher, executor = "barnabas.sockets.WorkerPoolConfigurator"
-                      thread-pool-executor.fixed-pool-size = 2 }
-                    """)
-                    .withFallback(ConfigFactory.load()));
+    private final GatewaySystem actors = new GatewaySystem();
     private final MetadataCache cache = new MetadataCache();
     private final ReplicaDirectory replicas = new ReplicaDirectory();
     private final AtomicLong applied = new AtomicLong();
     private final FakeLeaders leaders = new FakeLeaders(SELF, replicas);
-    /** The feature levels that the brokers announce. */
-    /** The cluster is created by brokers of the first release, which are then upgraded. */
+    /** The levels that the brokers announce. Brokers of the first release create the cluster, and are then upgraded. */
     private volatile FeatureSupport features = broker -> OptionalInt.of(FeatureLevel.FIRST);
 
     private final Gateway gateway;
@@ -99,6 +85,7 @@ public final class AdminBroker implements AutoCloseable {
 
     /** With a mode other than {@code OFF}, the broker stores ACLs. It never enforces them. */
     public AdminBroker(Path dataDirectory, Authorizer.Mode authorization) throws Exception {
+        ActorSystem system = actors.system();
         MemoryReplica metadataLog = MemoryReplica.ofMetadata();
         replicas.opened(metadataLog);
         ActorRef<Controller.Command> controller = Adapter.spawnAnonymous(
@@ -174,16 +161,12 @@ public final class AdminBroker implements AutoCloseable {
                 new MetadataHandler(cache, new MetadataAnswer(leaders), client, firstLeaders, true, Runnable::run));
         handlers.add(new ProduceHandler(
                 new PartitionLookup(cache, replicas, leaders), new ProduceGate(), new Meters(), Events.NONE));
-        gateway = Gateway.start(
-                        system,
-                        new GatewayConfig("127.0.0.1", 0, ListenerSecurity.OPEN, "pool", TestBroker.LIMITS),
-                        new Meters(),
-                        Events.NONE,
-                        () -> Features.of(cache.image().featureLevel()),
-                        handlers,
-                        List.of())
-                .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
+        gateway = actors.listen(
+                TestBroker.LIMITS,
+                new Meters(),
+                Events.NONE,
+                () -> cache.image().featureLevel(),
+                handlers);
         BrokerImage listening = new BrokerImage(SELF, 2, new Uuid(0, 7), "127.0.0.1", port(), "rack-a");
         client.registerBroker("castle", listening, Duration.ofSeconds(10))
                 .toCompletableFuture()
@@ -240,10 +223,6 @@ public final class AdminBroker implements AutoCloseable {
 
     @Override
     public void close() {
-        system.terminate();
-        system.getWhenTerminated()
-                .toCompletableFuture()
-                .orTimeout(10, TimeUnit.SECONDS)
-                .join();
+        actors.close();
     }
 }
