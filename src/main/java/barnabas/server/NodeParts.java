@@ -462,7 +462,7 @@ final class NodeParts {
                 this::metadataVoters,
                 features,
                 brokerKeys,
-                config.dataDir(),
+                storage.directory().root(),
                 blocking);
     }
 }

@@ -279,8 +279,9 @@ record NodeConfigReader(Config node) {
 
     private Groups groups() {
         GroupConfigs.requireShareDefaults(node);
-        // The broker takes it from the file later, because it can change. A wrong value must stop the start.
-        read(ShareRows.DEAD_LETTER_AUTO_CREATE);
+        // The broker reads these later, when it has opened its data. A wrong value must stop the start before that.
+        List.of(ShareRows.SESSIONS, ShareRows.DEAD_LETTER_PREFIX, ShareRows.DEAD_LETTER_AUTO_CREATE)
+                .forEach(this::read);
         long shareMemory = read(ShareRows.MEMORY_BYTES);
         return new Groups(
                 read(GroupRows.OFFSETS_PARTITIONS),
