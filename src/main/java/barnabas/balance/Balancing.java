@@ -104,6 +104,7 @@ public final class Balancing {
         plannedImage = seen.image();
         plannedStatuses = brokers.statuses();
         boolean isUnfinished = !allowed.isEmpty()
+                || needsUsage(seen, nowMs)
                 || !whole.moving().isEmpty()
                 || whole.stuck().stream().anyMatch(stuck -> stuck.partition() != null);
         boolean isWorking = allowed.stream().anyMatch(move -> pause.apply(move) == null);

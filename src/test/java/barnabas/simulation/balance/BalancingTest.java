@@ -14,6 +14,7 @@ import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -96,6 +97,21 @@ class BalancingTest {
         assertThat(controller.announcements).isOne();
         assertThat(controller.plan().moves()).isEmpty();
         assertThat(controller.plan().stuck()).isEmpty();
+    }
+
+    @Test
+    void aNewBrokerThatHasMissedTheFirstQuestionIsAskedAgainAfterASecond() {
+        brokers(3);
+        topic(TOPIC, 12, 3, 3, GIB);
+        controller.round(false);
+        brokers(1);
+        controller.round(true);
+        assertThat(controller.plan().moves()).isEmpty();
+
+        cluster.pass(Duration.ofSeconds(1), () -> 1);
+        controller.round(false);
+
+        assertThat(controller.plan().moves()).isNotEmpty();
     }
 
     @Test
