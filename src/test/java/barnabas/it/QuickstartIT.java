@@ -86,7 +86,9 @@ class QuickstartIT {
         var produce = builder("target/barnabas/bin/barnabas", "produce", "trial", "--verbose", "--bootstrap", bootstrap)
                 .redirectInput(input.toFile())
                 .start();
-        assertThat(output(produce)).startsWith("trial-0@0\ntrial-0@1\n").endsWith("trial-0@5\n");
+        assertThat(output(produce))
+                .startsWith("barnabas: Lines end with a carriage return")
+                .endsWith("\ntrial-0@0\ntrial-0@1\ntrial-0@2\ntrial-0@3\ntrial-0@4\ntrial-0@5\n");
         assertThat(barnabas(bootstrap, "consume", "trial", "--exit-at-end"))
                 .isEqualTo(new String(AWKWARD, StandardCharsets.ISO_8859_1) + "\n");
         assertThat(barnabas(bootstrap, "consume", "trial", "--from", "3", "--max", "1"))

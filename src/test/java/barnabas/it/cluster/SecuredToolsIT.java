@@ -56,7 +56,10 @@ class SecuredToolsIT {
             "",
             // Both name the missing permission, but of different requests.
             "Request .* needs \\S+ permission|(Topic a|Cluster a|A)uthorization failed",
-            "REFUSED");
+            "REFUSED",
+            // Both name the same cause in their own words.
+            "Attempt to delete a user credential that does not exist|The user has no password for this mechanism\\.",
+            "NO PASSWORD");
 
     @TempDir
     private static Path folder;

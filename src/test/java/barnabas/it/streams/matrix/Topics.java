@@ -24,6 +24,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** Fills the inputs, and reads results and groups, with Kafka's own clients. All cases write to one topic. */
@@ -35,6 +36,7 @@ final class Topics implements AutoCloseable {
     private static final int RESULT_PARTITIONS = 3;
     private static final int RECORDS_OF_A_BATCH = 4;
     private static final int TRIES_MAX = 20;
+    private static final long PAUSE_MS = 250;
 
     private final Clients clients;
     private final Admin admin;
@@ -138,17 +140,25 @@ final class Topics implements AutoCloseable {
                                 Collectors.toList())));
     }
 
-    /** A call of the admin client can stay with a broker that is dead. Only a new call looks for another one. */
+    /**
+     * A call of the admin client can stay with a broker that is dead. Only a new call looks for another one. The client
+     * that Alpakka Kafka brings also gives up when a new leader does not know the latest offset yet (rule C2).
+     */
     private static <T> T answer(Supplier<Future<T>> call) throws Exception {
         for (int tries = 1; ; tries++) {
             try {
                 return call.get().get();
             } catch (ExecutionException e) {
-                if (tries == TRIES_MAX || !(e.getCause() instanceof TimeoutException)) {
+                if (tries == TRIES_MAX || !isTemporary(e.getCause())) {
                     throw e;
                 }
+                Thread.sleep(PAUSE_MS);
             }
         }
+    }
+
+    private static boolean isTemporary(Throwable failure) {
+        return failure instanceof TimeoutException || failure instanceof OffsetNotAvailableException;
     }
 
     @Override
