@@ -68,7 +68,8 @@ final class OverlaidMachine implements AutoCloseable {
         command.addAll(List.of(
                 "--mount", "--net", "--pid", "chroot", folder.resolve("root").toString()));
         command.addAll(List.of("env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8"));
-        command.addAll(List.of("DEBIAN_FRONTEND=noninteractive", "bash", "-c", script));
+        // MaxRAM limits the heap of commands, and leaves that of a broker.
+        command.addAll(List.of("JAVA_OPTS=-XX:MaxRAM=2g", "DEBIAN_FRONTEND=noninteractive", "bash", "-c", script));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }

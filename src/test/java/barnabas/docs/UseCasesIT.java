@@ -42,14 +42,14 @@ class UseCasesIT {
     static void startABroker() throws IOException {
         broker = Node.start(EmbeddedBrokers.config(
                 dir.resolve("data"), "barnabas { groups.offsets-partitions = 2, management.writable = true }"));
-        Path command = dir.resolve("barnabas");
-        Files.writeString(
-                command,
-                """
-                #!/bin/sh
-                exec "%s/bin/java" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "%s" barnabas.cli.Main "$@"
-                """
-                        .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        writeCommand("java", "'" + java + "' -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        writeCommand("barnabas", "java barnabas.cli.Main");
+    }
+
+    /** The scripts of the manual find this command first. */
+    private static void writeCommand(String name, String program) throws IOException {
+        Path command = Files.writeString(dir.resolve(name), "#!/bin/sh\nexec " + program + " \"$@\"\n");
         Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
@@ -123,9 +123,8 @@ class UseCasesIT {
         ProcessBuilder shell = new ProcessBuilder("bash", "-e", "-o", "pipefail", "-c", ENDS_ITS_JOBS + script)
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile());
-        Path java = Path.of(System.getProperty("java.home"), "bin");
         shell.directory(dir.toFile());
-        shell.environment().put("PATH", dir + ":" + java + ":" + System.getenv("PATH"));
+        shell.environment().put("PATH", dir + ":" + System.getenv("PATH"));
         shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         shell.environment().put("LC_ALL", "C.UTF-8");
         shell.environment().put("BARNABAS_BOOTSTRAP", broker.kafka().toString());
