@@ -57,9 +57,9 @@
     <package-files>${project.build.directory}/package</package-files>
     <!-- The jars of the Apache Kafka that tests and benchmarks start. -->
     <kafka-tools>${project.build.directory}/kafka-tools</kafka-tools>
-    <!-- A tag says what a test needs. The default build runs tests without one, and those that are also 'quick'.
+    <!-- A tag says what a test needs. The default build runs tests that need nothing, and those that are 'quick'.
          src/test/run-all runs the others: see docs/CONTRIBUTING.md. -->
-    <groups>none() | quick</groups>
+    <groups>quick | !(cluster | mutation | kafka | system | ecosystem | soak | bench)</groups>
     <unit-tests.reports>${project.build.directory}/surefire-reports</unit-tests.reports>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <unit-tests.skip>false</unit-tests.skip>

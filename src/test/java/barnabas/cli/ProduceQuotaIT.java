@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("cluster")
+@Tag("side-by-side")
 class ProduceQuotaIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What an operator sees and does with share groups (rules Q37, Q38). */
 @Tag("cluster")
+@Tag("side-by-side")
 class ShareGroupCommandsIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create().with(Jobs.BARNABAS);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** How long brokers take to start from a copy of the distribution, with each version of Java on this machine. */
+@Tag("cluster")
 class StartTimeIT {
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");

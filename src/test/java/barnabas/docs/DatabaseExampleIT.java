@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the consumer of docs/client.md that writes to a database, with SQLite. */
 @Tag("cluster")
+@Tag("side-by-side")
 class DatabaseExampleIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final int RECORDS = 300;

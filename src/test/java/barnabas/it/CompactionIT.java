@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Compacted topics of a running broker, with Apache Kafka's own clients. */
 @Tag("cluster")
+@Tag("side-by-side")
 class CompactionIT {
     @RegisterExtension
     private static final BrokerProcess broker =

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rule B6: a partition stays offline until its replay succeeds. The broker's {@code data-dir} is not its real path. */
 @Tag("cluster")
+@Tag("side-by-side")
 class FailedReplayIT {
     private static final String TOPIC = "orders";
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A transaction whose coordinator has lost it, as a forced recovery can leave it (rule X43). */
 @Tag("cluster")
+@Tag("side-by-side")
 class HangingTransactionIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final TopicPartition PAYMENTS = new TopicPartition("payments", 0);

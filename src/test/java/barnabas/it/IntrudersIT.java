@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that admits only owners of certificates, and other brokers that know its addresses. */
 @Tag("cluster")
+@Tag("side-by-side")
 class IntrudersIT {
     private static final String NAME = "barnabas-broker";
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Rule X43, when {@code __transaction_state} is gone and no transactional producer is left to create it. */
 @Tag("cluster")
+@Tag("side-by-side")
 class LostStateTopicIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create().with("transactions.partitions = 1");

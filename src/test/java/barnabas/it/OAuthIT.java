@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker whose Kafka clients need a token of an OAuth provider. */
+@Tag("side-by-side")
 class OAuthIT {
     @TempDir
     private static Path folder;

@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * or any response or output: {@code mvn verify -Pfull -Dit.test=SecretsIT}.
  */
 @Tag("cluster")
+@Tag("side-by-side")
 class SecretsIT {
     private static final String MANAGEMENT = "secret-of-management";
     private static final String KEY = "secret-of-the-key";
@@ -92,7 +93,8 @@ class SecretsIT {
         Path published = Files.writeString(dir.resolve("keys.json"), keys.jwks());
         token = keys.token("carl", Duration.ofHours(1));
         Path logback = Files.writeString(dir.resolve("logback.xml"), LOG_EVERYTHING);
-        broker.through(List.of("env", "JAVA_OPTS=-Dlogback.configurationFile=" + logback))
+        String options = System.getenv().getOrDefault("JAVA_OPTS", "") + " -Dlogback.configurationFile=" + logback;
+        broker.through(List.of("env", "JAVA_OPTS=" + options))
                 .with(administrator)
                 .with("security.oauth { jwks-url = \"file://%s\", issuer = \"%s\", audience = \"%s\" }"
                         .formatted(published, SigningKeys.ISSUER, SigningKeys.AUDIENCE))

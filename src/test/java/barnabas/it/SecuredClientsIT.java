@@ -73,6 +73,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of client writes and reads over each security protocol, with each mechanism, and with few permissions. */
 @Tag("cluster")
+@Tag("side-by-side")
 class SecuredClientsIT {
     private static final List<String> VALUES =
             IntStream.range(0, 20).mapToObj(i -> "m" + i).toList();

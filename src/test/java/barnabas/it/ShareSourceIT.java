@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The share source, and the commands for queues, with Barnabas. */
 @Tag("cluster")
+@Tag("side-by-side")
 class ShareSourceIT extends ShareSourceContract {
     private static final BrokerProcess broker = BrokerProcess.create()
             .with("log.flush = os")

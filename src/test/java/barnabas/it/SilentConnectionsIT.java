@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A broker with TLS and a heap of 256 MB, and thousands of silent connections from the address of its peer. */
 @Tag("cluster")
+@Tag("side-by-side")
 class SilentConnectionsIT {
     private static final int EACH_PORT = 2500;
     private static final long MIB = 1 << 20;

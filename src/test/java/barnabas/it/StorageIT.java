@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The files of a running broker, and what it does when the disk is full or cannot be written. */
+@Tag("side-by-side")
 class StorageIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create()

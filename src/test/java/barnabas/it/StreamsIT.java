@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka Streams counts words with at-least-once processing. */
 @Tag("cluster")
+@Tag("side-by-side")
 class StreamsIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

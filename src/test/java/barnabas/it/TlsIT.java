@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker with two encrypted listeners. One of them requires certificates of its clients. */
+@Tag("side-by-side")
 class TlsIT {
     private static final int TOPIC_BYTES = 20_000_000;
 

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transactions of the client with a Barnabas broker. */
 @Tag("cluster")
+@Tag("side-by-side")
 class TransactionalIT extends TransactionalContract {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apache Kafka's own clients commit the offsets of a consumer group as part of transactions. */
 @Tag("cluster")
+@Tag("side-by-side")
 class TransactionalOffsetsIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();

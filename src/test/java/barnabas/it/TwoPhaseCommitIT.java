@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transactions that an external coordinator commits together with changes in other systems (rule X46). */
 @Tag("cluster")
+@Tag("side-by-side")
 class TwoPhaseCommitIT {
     @RegisterExtension
     private static final BrokerProcess broker =

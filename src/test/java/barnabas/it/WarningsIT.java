@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("cluster")
+@Tag("side-by-side")
 class WarningsIT {
     @Test
     void theLogAndTheDoctorShowADoubtfulTimeAndAnExpiringCertificate(@TempDir Path dir) throws Exception {

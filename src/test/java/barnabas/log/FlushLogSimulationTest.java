@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * No fault takes a safe batch from a log, or brings back one that was cut (rules B1 to B10). A failure prints the
  * command that repeats it.
  */
+@Tag("side-by-side")
 class FlushLogSimulationTest {
     /** {@link FlushLogMutationTest} uses the seeds up to this one, so they must pass without a mutation. */
     static final int SEEDS_OF_MUTATIONS = 30;

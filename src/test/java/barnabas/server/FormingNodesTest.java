@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Several nodes in this process form a cluster. A node that was removed from its cluster starts again. */
 @Tag("cluster")
+@Tag("side-by-side")
 class FormingNodesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

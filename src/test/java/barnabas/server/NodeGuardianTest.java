@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a broker closes by itself. {@link Node} then starts it again. */
+@Tag("side-by-side")
 class NodeGuardianTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final TopicIdPartition ANY = new TopicIdPartition(new Uuid(3, 3), 0);

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * which the rule protects.
  */
 @Tag("mutation")
+@Tag("side-by-side")
 class MutationTest {
     private static final int SEEDS_MAX = 3000;
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The client with three Barnabas brokers. */
 @Tag("cluster")
+@Tag("side-by-side")
 class ClientClusterIT extends ClientGroupContract {
     private static Cluster cluster;
 

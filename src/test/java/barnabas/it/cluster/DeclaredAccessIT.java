@@ -54,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * written, from any broker, and repeat whatever differs.
  */
 @Tag("cluster")
+@Tag("side-by-side")
 class DeclaredAccessIT {
     private static final String PASSWORD = "plums";
 

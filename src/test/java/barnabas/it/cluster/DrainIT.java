@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** An operator moves a cluster from its founder to another broker, and back, with the commands alone (W9 to W11). */
 @Tag("cluster")
+@Tag("side-by-side")
 class DrainIT {
     private static final String TOPIC = "orders";
 

@@ -28,7 +28,6 @@ class FaultsIT {
 
     /** The rolling restart is left out, because it takes as long as all other faults together. */
     @Test
-    @Tag("quick")
     void aMinuteOfFaultsCausesNoAnomalies() throws Exception {
         Set<Fault> kinds = FaultPlan.all(true);
         kinds.remove(Fault.STOP_IN_TURN);

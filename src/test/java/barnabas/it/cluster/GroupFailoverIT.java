@@ -17,7 +17,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,28 +92,21 @@ class GroupFailoverIT {
         });
     }
 
-    @Test
-    @Tag("quick")
-    void committedOffsetsSurviveTheDeathOfTheCoordinator() throws Exception {
-        killCoordinator("classic", 1);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void commitsContinueSoonAfterEachDeathOfTheCoordinator(String protocol) throws Exception {
-        assertThat(killCoordinator(protocol, ROUNDS))
-                .allSatisfy(gap -> assertThat(gap).isLessThanOrEqualTo(GAP_MAX_MS));
+        assertThat(killCoordinator(protocol)).allSatisfy(gap -> assertThat(gap).isLessThanOrEqualTo(GAP_MAX_MS));
     }
 
     /** Returns the longest time without a commit of each round, in milliseconds. */
-    private List<Long> killCoordinator(String protocol, int rounds) throws Exception {
+    private List<Long> killCoordinator(String protocol) throws Exception {
         List<Long> gaps = new ArrayList<>();
         cluster.start();
         cluster.createTopic(TOPIC, 1, Map.of());
         cluster.awaitInSync("__consumer_offsets", Duration.ofSeconds(60));
         Thread member = new Thread(() -> commitContinuously(protocol), "member");
         member.start();
-        for (int round = 0; round < rounds; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             awaitAcks(50);
             longestGapMs.set(0);
             Node died = coordinator();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestInfo;
 
 /** Each kind of membership event moves leaderships, and {@code barnabas why} names it (rules F7 to F9). */
 @Tag("cluster")
+@Tag("side-by-side")
 class MembershipIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SILENT = ", the former leader, does not answer";

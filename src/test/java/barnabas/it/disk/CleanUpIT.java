@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code src/test/bin/clean-up}. */
 @Tag("cluster")
+@Tag("side-by-side")
 class CleanUpIT {
     @Test
     void aTestProcessThatIsKilledLeavesNoBrokerLoopDeviceOrData(@TempDir Path folder) throws Exception {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's share consumer with Barnabas, also with the group settings that only Barnabas has. */
 @Tag("cluster")
+@Tag("side-by-side")
 class ShareConsumerIT extends ShareAdminContract {
     @RegisterExtension
     private static final BrokerProcess broker = ShareBrokers.barnabas();

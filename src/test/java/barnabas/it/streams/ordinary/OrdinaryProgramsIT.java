@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All cases, with short timeouts in place of long waits. */
 @Tag("cluster")
+@Tag("side-by-side")
 class OrdinaryProgramsIT {
     /** Enough to overlap the waits. With more, two processors would be too slow for the short timeouts. */
     private static final int AT_ONCE = 12;
