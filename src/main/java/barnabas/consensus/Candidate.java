@@ -96,7 +96,7 @@ final class Candidate extends Role {
             return preVote ? startElection(state, Message.NOT_HANDED_OVER) : becomeLeader(tally);
         }
         boolean timedOut = state.nowMs() - sinceMs >= state.settings.electionTimeoutMs();
-        if (tally.cannotWin() || timedOut) {
+        if (cannotWin(tally) || timedOut) {
             return new Follower(state)
                     .electAfter(state.settings.retryAfter(state.random(), state.countFailedElection(timedOut)));
         }
@@ -105,6 +105,21 @@ final class Candidate extends Role {
         }
         state.wakeAt(Math.min(resendAtMs, sinceMs + state.settings.electionTimeoutMs()));
         return this;
+    }
+
+    /**
+     * T5: after a refusal in an election, the candidate does not wait for dead brokers. The votes are split, and only
+     * another epoch helps. A refused pre-vote may still be granted (rule T6).
+     */
+    private boolean cannotWin(Tally tally) {
+        return tally.cannotWinWithout(preVote || tally.refused() == 0 ? 0 : deadVotersWithoutReply());
+    }
+
+    private long deadVotersWithoutReply() {
+        return state.membership().voters().stream()
+                .filter(voter -> !voter.equals(state.self) && !replies.containsKey(voter))
+                .filter(voter -> !state.links().isAlive(voter.broker()))
+                .count();
     }
 
     private Role becomeLeader(Tally tally) {

@@ -1,7 +1,9 @@
 package barnabas.consensus;
 
 import barnabas.model.Position;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,9 @@ final class Follower extends Role {
     private long reportAtMs = Long.MIN_VALUE;
     /** The candidate that this replica voted for and waits for. The wait ends if that candidate's broker dies. */
     private @Nullable ReplicaId votedFor;
+
+    /** The candidates that this replica has refused for their logs since it lost its leader. */
+    private final Set<ReplicaId> refusedCandidates = new HashSet<>();
 
     private boolean wasChanging;
 
@@ -203,7 +208,10 @@ final class Follower extends Role {
     }
 
     @Override
-    void scheduleElection() {
+    void scheduleElectionBefore(ReplicaId refused) {
+        if (state.membership().contains(refused)) {
+            refusedCandidates.add(refused);
+        }
         electionAtMs = Math.min(electionAtMs, state.nowMs() + rank() * state.settings.staggerMs());
     }
 
@@ -217,7 +225,7 @@ final class Follower extends Role {
     }
 
     /**
-     * T5: this replica's rank among the live voters, in assignment order. The replica waits this many times
+     * T5: this replica's rank among the live voters that it has not refused, in assignment order. The replica waits this many times
      * {@code staggerMs}.
      */
     private long rank() {
@@ -226,7 +234,7 @@ final class Follower extends Role {
             if (voter.equals(state.self)) {
                 return rank;
             }
-            if (state.links().isAlive(voter.broker())) {
+            if (state.links().isAlive(voter.broker()) && !refusedCandidates.contains(voter)) {
                 rank++;
             }
         }
@@ -262,6 +270,7 @@ final class Follower extends Role {
         wasChanging |= state.log.isChanging();
         if (state.hasLiveLeader()) {
             votedFor = null;
+            refusedCandidates.clear();
             electionAtMs = NOT_SET;
             reportLogEnd();
             return this;

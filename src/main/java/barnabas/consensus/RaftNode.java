@@ -99,6 +99,7 @@ public final class RaftNode {
         state.beginStep(context);
         Role before = role;
         role = dispatch(input);
+        role = voting.reconsiderPreVotes(role);
         state.watchDisk();
         Role settled = role.advance();
         while (settled != role) { // a single voter becomes candidate and leader at once

@@ -59,10 +59,10 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
     }
 
     /**
-     * T5: this voter has refused a candidate whose log is behind, and becomes a candidate itself. It waits for its
-     * turn, because the other candidate asks the rest of the voters, too, and the two would split the votes.
+     * T5: this voter has refused a candidate whose log is behind, and skips that one's turn. It still waits for the
+     * other voters before it, or they would split the votes.
      */
-    void scheduleElection() {}
+    void scheduleElectionBefore(ReplicaId refused) {}
 
     /** T5: delays this replica's next attempt, so that the given candidate can win first. */
     void deferElectionFor(ReplicaId candidate) {}

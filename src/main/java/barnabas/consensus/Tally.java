@@ -50,7 +50,8 @@ record Tally(int voters, int granted, int soundGranted, int refused, int sound, 
         return granted == voters && sound < Quorum.majority(voters);
     }
 
-    boolean cannotWin() {
-        return voters - refused < Quorum.majority(voters);
+    /** @param absent how many of the voters that have not answered will not do so */
+    boolean cannotWinWithout(long absent) {
+        return voters - refused - absent < Quorum.majority(voters);
     }
 }

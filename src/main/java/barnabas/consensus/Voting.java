@@ -1,12 +1,19 @@
 package barnabas.consensus;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers vote requests in every role (sections 5.2 and 5.4.1; dissertation, section 9.6; rules T3, T5, T6, M1, M5).
  */
 final class Voting {
+    /** A pre-vote that was refused only because of rule T3. Its candidate gives up at {@code untilMs}. */
+    private record RefusedPreVote(Message.VoteRequest request, long untilMs) {}
+
     private final ReplicaState state;
+    private final Map<ReplicaId, RefusedPreVote> refusedPreVotes = new HashMap<>();
 
     Voting(ReplicaState state) {
         this.state = state;
@@ -18,7 +25,12 @@ final class Voting {
         if (role instanceof Resigned || !rules.mayVote(state.integrity())) {
             return role;
         }
-        if (refusesForNow(role, request) || isStale(request)) {
+        boolean refusesForNow = refusesForNow(role, request);
+        if (refusesForNow && request.preVote()) {
+            long untilMs = state.nowMs() + state.settings.electionTimeoutMs();
+            refusedPreVotes.put(request.from(), new RefusedPreVote(request, untilMs));
+        }
+        if (refusesForNow || isStale(request)) {
             reply(request, false);
             return role;
         }
@@ -37,7 +49,27 @@ final class Voting {
         }
         reply(request, granted);
         if (!upToDate) {
-            next.scheduleElection(); // T5: a candidate that cannot win must not hold up the election
+            next.scheduleElectionBefore(
+                    request.from()); // T5: a candidate that cannot win must not hold up the election
+        }
+        return next;
+    }
+
+    /**
+     * T6: answers the refused pre-votes again if this voter has lost its leader meanwhile. Voters notice a death some
+     * milliseconds apart, and a candidate does not repeat a request that was answered.
+     */
+    Role reconsiderPreVotes(Role role) {
+        if (refusedPreVotes.isEmpty()) {
+            return role;
+        }
+        refusedPreVotes.values().removeIf(refused -> state.nowMs() >= refused.untilMs());
+        Role next = role;
+        for (RefusedPreVote refused : List.copyOf(refusedPreVotes.values())) {
+            if (!refusesForNow(next, refused.request())) {
+                refusedPreVotes.remove(refused.request().from());
+                next = onVoteRequest(next, refused.request());
+            }
         }
         return next;
     }

@@ -187,6 +187,70 @@ class FollowerTest {
                 .hasSize(2);
     }
 
+    /** Replica 2 leads in epoch 1, and replica 3 asks for a pre-vote. */
+    private static Bench afterRefusedPreVote() {
+        Bench bench = Bench.follower(0, 1);
+        bench.links.leads.put(TWO.broker(), 1);
+        bench.receive(new Message.VoteRequest(THREE, ONE, 2, true, new Position(1, 20), Message.NOT_HANDED_OVER));
+        assertThat(bench.sent(Message.VoteReply.class).get(0).granted()).isFalse();
+        return bench;
+    }
+
+    @Test
+    void answersARefusedPreVoteAgainWhenItLosesItsLeaderToo() {
+        Bench bench = afterRefusedPreVote();
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteReply.class))
+                .as("while it is in touch")
+                .isEmpty();
+
+        bench.links.alive.remove(TWO.broker());
+        bench.on(new Input.Tick());
+
+        assertThat(bench.sent(Message.VoteReply.class))
+                .containsExactly(new Message.VoteReply(ONE, THREE, 1, 2, true, true, true, 0));
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteReply.class)).as("only once").isEmpty();
+    }
+
+    @Test
+    void forgetsARefusedPreVoteWhenItsCandidateHasGivenUp() {
+        Bench bench = afterRefusedPreVote();
+        bench.nowMs += 1000;
+        bench.links.alive.remove(TWO.broker());
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteReply.class)).isEmpty();
+    }
+
+    @Test
+    void skipsTheTurnOfACandidateThatItHasRefused() {
+        Bench bench = Bench.open(new Membership(List.of(TWO, ONE, THREE)), LogIntegrity.SOUND, 0, 1, 2);
+        bench.nowMs += 1000;
+        bench.links.alive.add(TWO.broker());
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteRequest.class)).as("it is the second").isEmpty();
+
+        bench.receive(new Message.VoteRequest(TWO, ONE, 3, true, new Position(1, 90), Message.NOT_HANDED_OVER));
+
+        assertThat(bench.sent(Message.VoteRequest.class)).hasSize(2);
+    }
+
+    @Test
+    void givesUpASplitElectionThatOnlyADeadBrokerCouldDecide() {
+        Bench bench = Bench.follower(0, 1);
+        bench.on(new Input.Tick());
+        bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, true, true, 0));
+        bench.stored();
+        bench.receive(new Message.VoteReply(TWO, ONE, 2, 2, false, false, true, 0));
+        assertThat(bench.replica.kind()).as("the third voter may still answer").isEqualTo(RaftNode.Kind.CANDIDATE);
+
+        bench.links.alive.remove(THREE.broker());
+        bench.on(new Input.Tick());
+
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.FOLLOWER);
+        assertThat(bench.last.wakeAtMs() - bench.nowMs).isEqualTo(50);
+    }
+
     /** If a thousand partitions elect leaders at once, too many vote requests would delay all elections. */
     @Test
     void repeatsUnansweredVoteRequestsMoreAndMoreSlowly() {
