@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ public final class Balancing {
 
     /** Evening out is not urgent. A broker begins to receive one replica for it in this time (rule W14). */
     public static final Duration PACE = Duration.ofMillis(400);
+
+    /** Longer than the default session of a group's member. */
+    private static final Duration COORDINATOR_STAYS = Duration.ofSeconds(60);
 
     /** Leaders and in-sync replicas change without the metadata. So unfinished work is looked at this often. */
     private static final long RECHECK_MS = 1_000;
@@ -56,6 +60,14 @@ public final class Balancing {
         this.history = new History(settings.settle());
         this.planDueMs = electedMs;
         this.usageDueMs = electedMs;
+    }
+
+    /**
+     * How long a new leader stays if nothing urgent speaks against it (rule W7). Each coordinator begins all sessions of
+     * its groups anew, so with a second change they would wait twice for a lost member.
+     */
+    public static Duration leaderStays(PartitionId partition) {
+        return partition.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME) ? COORDINATOR_STAYS : Duration.ZERO;
     }
 
     /** Looks at the brokers, and says whether a new plan is due. Call this at least once a second. */

@@ -10,9 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
-/** What this controller has moved, and when it saw pinned replicas out of sync (rules W7, W12). */
+/** What this controller has moved, and when it saw new coordinators and pinned replicas out of sync (rules W7, W12). */
 final class History {
     static final Duration REPLICA_STAYS_AWAY = Duration.ofHours(6);
     static final Duration LEADER_STAYS_AWAY = Duration.ofMinutes(30);
@@ -24,7 +25,10 @@ final class History {
 
     private record Failure(String cause, long untilMs) {}
 
+    private record Coordinator(BrokerId broker, long staysUntilMs) {}
+
     private final long settleMs;
+    private final Map<PartitionId, Coordinator> coordinators = new HashMap<>();
 
     // Each of these has the time until which it counts.
     private final Map<Replica, Long> replicasLeft = new HashMap<>();
@@ -39,17 +43,33 @@ final class History {
         this.settleMs = settle.toMillis();
     }
 
-    /** Forgets what counts no longer, and looks at the replicas of pinned topics. */
+    /** Forgets what counts no longer, and looks at the coordinators of groups and the replicas of pinned topics. */
     void observe(Observation seen, long atMs) {
         nowMs = atMs;
         for (Map<?, Long> times : List.of(replicasLeft, leadersLeft, outOfSync, paced)) {
             times.values().removeIf(untilMs -> untilMs <= nowMs);
         }
         failures.values().removeIf(failure -> failure.untilMs() <= nowMs);
+        TopicImage offsets = seen.image().topic(Topic.GROUP_METADATA_TOPIC_NAME);
+        if (offsets != null) {
+            offsets.partitions()
+                    .forEach(partition -> observeCoordinator(
+                            seen, new PartitionId(offsets.name(), partition.partition(), offsets.id())));
+        }
         for (TopicImage topic : seen.image().topics().values()) {
             if (!BalancePolicy.leaderRacks(topic).isEmpty()) {
                 topic.partitions().forEach(partition -> observe(seen, topic, partition));
             }
+        }
+    }
+
+    /** The first one that a controller sees does not count as new: evening out waits for {@code settle} anyway. */
+    private void observeCoordinator(Observation seen, PartitionId partition) {
+        BrokerId leader = seen.leader(partition);
+        Coordinator before = coordinators.get(partition);
+        if (leader != null && (before == null || !before.broker().equals(leader))) {
+            long staysMs = before == null ? 0 : Balancing.leaderStays(partition).toMillis();
+            coordinators.put(partition, new Coordinator(leader, nowMs + staysMs));
         }
     }
 
@@ -91,6 +111,11 @@ final class History {
     /** The brokers that have just begun to receive a replica. */
     Set<BrokerId> justReceiving() {
         return Set.copyOf(paced.keySet());
+    }
+
+    boolean hasNewCoordinator(PartitionId partition) {
+        Coordinator coordinator = coordinators.get(partition);
+        return coordinator != null && nowMs < coordinator.staysUntilMs();
     }
 
     boolean hasReplicaLeft(PartitionId partition, BrokerId broker) {

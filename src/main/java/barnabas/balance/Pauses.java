@@ -40,6 +40,9 @@ final class Pauses {
      */
     @Nullable String of(Move move, long announcedMs) {
         long unchangedMs = facts.brokers().unchangedMs();
+        if (move.reason().evensOut() && disturbance == null && facts.history().hasNewCoordinator(move.partition())) {
+            return "evening out waits, because " + move.partition().topicPartition() + " has a new coordinator";
+        }
         if (move.reason().evensOut()) {
             return disturbance != null
                     ? "evening out waits, because " + disturbance

@@ -6,10 +6,12 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
+import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import barnabas.model.BrokerId;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.StreamSupport;
@@ -21,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerActors {
     private static final Set<MemberStatus> GONE = Set.of(MemberStatus.down(), MemberStatus.removed());
+    private static final Set<MemberStatus> LEAVING = Set.of(MemberStatus.leaving(), MemberStatus.exiting());
+
+    /** The oldest first. */
+    private static final Comparator<Member> BY_AGE =
+            (one, other) -> one.isOlderThan(other) ? -1 : other.isOlderThan(one) ? 1 : 0;
 
     private final ActorSystem<?> system;
     private final BrokerId self;
@@ -44,20 +51,27 @@ public final class BrokerActors {
                 .orElse(null);
     }
 
-    /**
-     * If several members have the broker's role, the youngest is the current process. The others are earlier processes
-     * of the same broker.
-     */
     private Optional<Address> address(BrokerId broker) {
         Cluster cluster = Cluster.get(system.classicSystem());
         if (broker.equals(self)) {
             return Optional.of(cluster.selfAddress());
         }
+        CurrentClusterState state = cluster.state();
+        return memberOf(broker, state.getMembers(), state.getUnreachable()).map(Member::address);
+    }
+
+    /**
+     * The member that stands for a broker. Of several with its id, that is the oldest one that is alive, because the
+     * younger ones will be refused (rule F6). If none is alive, it is the youngest.
+     */
+    public static Optional<Member> memberOf(BrokerId broker, Iterable<Member> members, Set<Member> unreachable) {
         String role = Shards.role(broker);
-        Comparator<Member> byAge = (one, other) -> one.isOlderThan(other) ? -1 : other.isOlderThan(one) ? 1 : 0;
-        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        List<Member> claimants = StreamSupport.stream(members.spliterator(), false)
                 .filter(member -> member.hasRole(role) && !GONE.contains(member.status()))
-                .max(byAge)
-                .map(Member::address);
+                .toList();
+        return claimants.stream()
+                .filter(member -> !unreachable.contains(member) && !LEAVING.contains(member.status()))
+                .min(BY_AGE)
+                .or(() -> claimants.stream().max(BY_AGE));
     }
 }

@@ -3,6 +3,7 @@ package barnabas.broker;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
+import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterLeaders implements Leaders {
     /** Apache Kafka takes this long to notice that a broker is offline ({@code broker.session.timeout.ms}). */
     static final long OFFLINE_GRACE_MS = 9_000;
+
+    private static final long JUST_LOST_MS = 1_000;
 
     private final ReplicationLinks links;
 
@@ -37,6 +40,22 @@ public final class ClusterLeaders implements Leaders {
     @Override
     public boolean isAlive(BrokerId broker) {
         return links.isReachable(broker);
+    }
+
+    @Override
+    public Set<BrokerId> relaysFor(BrokerId broker) {
+        return links.relaysFor(broker);
+    }
+
+    @Override
+    public Set<BrokerId> justLost() {
+        Set<BrokerId> lost = new HashSet<>();
+        links.contacts().forEach((broker, contact) -> {
+            if (!contact.connected() && links.nowMs() - contact.sinceMs() < JUST_LOST_MS) {
+                lost.add(broker);
+            }
+        });
+        return lost;
     }
 
     @Override

@@ -40,6 +40,16 @@ public interface Leaders {
      */
     boolean isAlive(BrokerId broker);
 
+    /** The brokers through which this one reaches a broker to which it has no link. Empty while it has one. */
+    default Set<BrokerId> relaysFor(BrokerId broker) {
+        return Set.of();
+    }
+
+    /** The brokers whose links have ended within the last second. Their partitions may be electing leaders. */
+    default Set<BrokerId> justLost() {
+        return Set.of();
+    }
+
     /** Whether a broker is online, or has been until a few seconds ago. */
     default boolean wasAliveLately(BrokerId broker) {
         return isAlive(broker);

@@ -30,12 +30,16 @@ public final class PartitionStatuses {
     }
 
     /**
-     * The brokers whose addresses clients get. If most brokers and most replicas of the metadata log seem to be offline,
-     * this broker may be the one that is cut off. Then clients get all addresses, because they could not leave it
-     * otherwise.
+     * Whether most brokers and most replicas of the metadata log seem to be offline. Then this broker may be the one
+     * that is cut off (rule C7).
      */
+    public boolean mayBeCutOff() {
+        return 2 * online.size() <= registered.size() && !seesMetadataMajority();
+    }
+
+    /** The brokers whose addresses clients get. They need all of them to leave a broker that is cut off. */
     public Set<BrokerId> advertisedBrokers() {
-        return 2 * online.size() > registered.size() || seesMetadataMajority() ? online : registered;
+        return mayBeCutOff() ? registered : online;
     }
 
     private boolean seesMetadataMajority() {

@@ -304,10 +304,22 @@ public final class ClusterFormationActor {
         if (step instanceof ClusterFormation.Found found) {
             storeClusterId(Uuid.randomUuid().toString(), found.founders());
         } else if (step instanceof ClusterFormation.Adopt adopt) {
-            storeClusterId(adopt.clusterId(), adopt.founders());
+            if (adopt.founders().contains(directory.meta().self()) || isIdFree()) {
+                storeClusterId(adopt.clusterId(), adopt.founders());
+            }
         } else if (step instanceof ClusterFormation.Wait wait) {
             reportWaiting(wait.reason());
         }
+    }
+
+    /**
+     * Rule F6: only members know each other's ids. Until this broker has a cluster, it opens no link, and its directory
+     * can get another id. Akka reports the members one by one, so this waits a moment after the admission.
+     */
+    private boolean isIdFree() {
+        CurrentClusterState state = cluster.state();
+        return elapsed(trackAdmission(), TICK)
+                && duplicate(state, otherBrokers(state)).isEmpty();
     }
 
     /** A broker that is not a member yet waits for its seeds, and {@link QuorumJoinDecider} reports that. */
@@ -378,13 +390,17 @@ public final class ClusterFormationActor {
     }
 
     /** Another live broker with the same number that was here before this one. */
-    private Optional<String> duplicateIdReason(CurrentClusterState state, Set<Member> others) {
-        Optional<Member> duplicate = others.stream()
+    private Optional<Member> duplicate(CurrentClusterState state, Set<Member> others) {
+        return others.stream()
                 .filter(member -> member.hasRole(roleOfSelf()))
                 .filter(member -> !member.status().equals(MemberStatus.down()))
                 .filter(member -> !state.getUnreachable().contains(member))
                 .filter(member -> member.isOlderThan(cluster.selfMember()))
                 .findFirst();
+    }
+
+    private Optional<String> duplicateIdReason(CurrentClusterState state, Set<Member> others) {
+        Optional<Member> duplicate = duplicate(state, others);
         if (duplicate.isEmpty()) {
             duplicateSince = null;
             return Optional.empty();

@@ -4,13 +4,15 @@ import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks.Contact;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Decides which members are removed from the Akka cluster (rule F2). A broker decides only while its links connect it
- * to a majority of the metadata's voters, and it never removes a broker to which it is connected. So the two sides of a
+ * to a majority of the metadata's voters, and it never removes a broker that it reaches, also through another member. So the two sides of a
  * network partition do not remove each other, and if two of three brokers die, the third one stays a member.
  *
  * <p>For a single thread, with a monotonic clock.
@@ -23,37 +25,65 @@ final class Downing {
      * @param unreachable according to Akka
      * @param up whether Akka has admitted it, which it does only while all members are reachable
      */
-    record Peer(String node, BrokerId broker, boolean unreachable, boolean up) {}
+    record Peer(String node, BrokerId broker, boolean unreachable, boolean up, Relay relay) {}
 
     /** What is known about the other brokers at one moment. */
     record ClusterView(Set<BrokerId> voters, Map<BrokerId, Contact> contacts, Collection<Peer> peers, long nowMs) {}
+
+    /** @param nodes the other members to remove now */
+    record Decision(Set<String> nodes, boolean downsItself) {}
 
     private static final long DEAD_MS = 3_000;
     private static final long SILENT_MS = 60_000;
     private static final long SILENT_WHILE_OTHERS_WAIT_MS = 10_000;
 
+    /** A longer time between two decisions is a pause of this broker. */
+    private static final long PAUSE_MS = 2_000;
+
     private final BrokerId self;
     private final Map<String, Long> unreachableSince = new HashMap<>();
+
+    /** Since when this broker has run and had a majority. What it has missed before is no silence of the others. */
+    private long observingSinceMs;
+
+    /** When it last had one. */
+    private OptionalLong observedMs = OptionalLong.empty();
 
     Downing(BrokerId self) {
         this.self = self;
     }
 
-    /** The nodes to remove now. {@code view.peers} must contain all other brokers, but not this one. */
-    Set<String> toDown(ClusterView view) {
+    /** Call this about once a second. {@code view.peers} must contain all other brokers, but not this one. */
+    Decision decide(ClusterView view) {
         Set<String> unreachable =
                 view.peers().stream().filter(Peer::unreachable).map(Peer::node).collect(Collectors.toSet());
         unreachableSince.keySet().retainAll(unreachable);
         unreachable.forEach(node -> unreachableSince.putIfAbsent(node, view.nowMs()));
         if (!isConnectedToMajority(view)) {
-            return Set.of();
+            observedMs = OptionalLong.empty();
+            return new Decision(Set.of(), false);
         }
+        if (observedMs.isEmpty() || view.nowMs() - observedMs.getAsLong() > PAUSE_MS) {
+            observingSinceMs = view.nowMs();
+        }
+        observedMs = OptionalLong.of(view.nowMs());
         long silentMs = isAnotherJoining(view) ? SILENT_WHILE_OTHERS_WAIT_MS : SILENT_MS;
-        return view.peers().stream()
-                .filter(Peer::unreachable)
-                .filter(peer -> isGone(peer, view, silentMs))
-                .map(Peer::node)
-                .collect(Collectors.toSet());
+        List<Peer> gone = view.peers().stream()
+                .filter(peer -> peer.unreachable() && isGone(peer, view, silentMs))
+                .toList();
+        return gone.stream().anyMatch(peer -> peer.relay() == Relay.BY_NEWCOMER && precedesThisSide(peer, view))
+                ? new Decision(Set.of(), true)
+                : new Decision(gone.stream().map(Peer::node).collect(Collectors.toSet()), false);
+    }
+
+    /**
+     * If the only broker between two sides restarts, no gossip passes, and Akka admits it only when one side is gone. Both
+     * sides have a majority with it. The side with the lowest id stays.
+     */
+    private boolean precedesThisSide(Peer other, ClusterView view) {
+        return other.broker().compareTo(self) < 0
+                && view.peers().stream()
+                        .noneMatch(peer -> !peer.unreachable() && peer.broker().compareTo(other.broker()) < 0);
     }
 
     private boolean isConnectedToMajority(ClusterView view) {
@@ -82,12 +112,16 @@ final class Downing {
         if (isReplaced(peer, view)) {
             return unreachableMs >= DEAD_MS;
         }
+        if (peer.relay() == Relay.BY_MEMBER) {
+            return false;
+        }
+        boolean isMissed = Math.min(unreachableMs, view.nowMs() - observingSinceMs) >= silentMs;
         if (contact == null) {
-            return unreachableMs >= silentMs;
+            return isMissed;
         }
         long sinceMs = view.nowMs() - contact.sinceMs();
         return !contact.connected()
-                && ((contact.knownDead() && sinceMs >= DEAD_MS) || (sinceMs >= silentMs && unreachableMs >= silentMs));
+                && ((contact.knownDead() && sinceMs >= DEAD_MS) || (sinceMs >= silentMs && isMissed));
     }
 
     /** Whether the broker has started again at another address. If so, the connection belongs to the new process. */

@@ -6,11 +6,12 @@ import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
 import akka.http.javadsl.HttpsConnectionContext;
 import barnabas.log.directory.KnownPeers;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,25 +38,27 @@ public final class Joining {
             KnownPeers known,
             Supplier<@Nullable HttpsConnectionContext> tls,
             Supplier<CompletionStage<Done>> management) {
+        Cluster cluster = Cluster.get(system.classicSystem());
+        List<Address> peers = peers(known, cluster.selfAddress());
         if (!alone) {
+            FormerMembers.of(system.classicSystem())
+                    .set(peers.stream().map(Address::toString).collect(Collectors.toSet()));
             return management.get().thenAccept(answers -> Bootstrap.begin(system, tls.get()));
         }
-        Cluster cluster = Cluster.get(system.classicSystem());
-        List<Address> seeds = selfAndPeers(known, cluster.selfAddress());
-        if (seeds.size() > 1) {
+        if (!peers.isEmpty()) {
+            // This broker comes first, because Akka lets only the first one join itself.
+            List<Address> seeds = Stream.concat(Stream.of(cluster.selfAddress()), peers.stream())
+                    .toList();
             return management.get().thenAccept(answers -> cluster.joinSeedNodes(seeds));
         }
         cluster.join(cluster.selfAddress());
         return CompletableFuture.completedFuture(Done.getInstance());
     }
 
-    /** This broker is the first of them, because Akka lets only the first one join itself. */
-    private static List<Address> selfAndPeers(KnownPeers known, Address self) {
-        List<Address> seeds = new ArrayList<>(List.of(self));
-        known.read().values().stream()
+    private static List<Address> peers(KnownPeers known, Address self) {
+        return known.read().values().stream()
                 .map(place -> new Address(self.protocol(), self.system(), place.host(), place.clusterPort()))
                 .filter(place -> !place.equals(self))
-                .forEach(seeds::add);
-        return seeds;
+                .toList();
     }
 }

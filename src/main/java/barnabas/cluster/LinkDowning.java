@@ -15,9 +15,11 @@ import akka.cluster.MemberStatus;
 import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -102,28 +104,53 @@ public class LinkDowning extends DowningProvider {
             }
             Downing policy = downing == null ? new Downing(sources.self()) : downing;
             downing = policy;
-            Map<String, Downing.Peer> peers = new HashMap<>();
+            ReplicationLinks links = sources.links();
+            List<Downing.Peer> peers = new ArrayList<>();
             Map<String, Address> addresses = new HashMap<>();
             CurrentClusterState state = cluster.state();
+            Set<BrokerId> linkedMembers = linkedMembers(state, links);
             for (Member member : state.getMembers()) {
-                Optional<BrokerId> broker = BrokerRoles.broker(member);
-                broker.ifPresent(id -> LinkFailureDetector.attach(cluster, member, id, sources.links()));
-                if (broker.isPresent()
-                        && !member.uniqueAddress().equals(cluster.selfUniqueAddress())
-                        && !member.status().equals(MemberStatus.down())) {
+                BrokerId broker = BrokerRoles.broker(member).orElse(null);
+                if (broker == null || member.uniqueAddress().equals(cluster.selfUniqueAddress())) {
+                    continue;
+                }
+                LinkFailureDetector.attach(
+                        cluster, member, new LinkFailureDetector.Target(broker, links, linkedMembers));
+                if (!member.status().equals(MemberStatus.down())) {
                     String node = member.uniqueAddress().toString();
                     boolean unreachable = state.getUnreachable().contains(member);
                     boolean up = !JOINING_STATUSES.contains(member.status());
-                    peers.put(node, new Downing.Peer(node, broker.get(), unreachable, up));
+                    Relay relay = Relay.of(links.relaysFor(broker), linkedMembers);
+                    peers.add(new Downing.Peer(node, broker, unreachable, up, relay));
                     addresses.put(node, member.address());
                 }
             }
-            policy.toDown(new Downing.ClusterView(
-                            sources.voters().get(),
-                            sources.links().contacts(),
-                            peers.values(),
-                            sources.links().nowMs()))
-                    .forEach(node -> down(node, addresses.get(node)));
+            Downing.Decision decision = policy.decide(
+                    new Downing.ClusterView(sources.voters().get(), links.contacts(), peers, links.nowMs()));
+            decision.nodes().forEach(node -> down(node, addresses.get(node)));
+            if (decision.downsItself()) {
+                LOG.warn("this broker downs itself, so that the only broker between it and the others can join");
+                cluster.down(cluster.selfAddress());
+            }
+        }
+
+        private static Set<BrokerId> linkedMembers(CurrentClusterState state, ReplicationLinks links) {
+            Set<BrokerId> linked = new HashSet<>();
+            for (Member member : state.getMembers()) {
+                if (ClusterFormationActor.ADMITTED_STATUSES.contains(member.status())) {
+                    BrokerRoles.broker(member)
+                            .filter(broker -> links.liveness(broker)
+                                    .filter(link -> isProcessOf(member, link))
+                                    .isPresent())
+                            .ifPresent(linked::add);
+                }
+            }
+            return linked;
+        }
+
+        /** A member of 0.1.0 does not announce its incarnation. */
+        private static boolean isProcessOf(Member member, ReplicationLinks.Liveness link) {
+            return BrokerRoles.incarnation(member).orElse(link.incarnation()) == link.incarnation();
         }
 
         private void down(String node, @Nullable Address address) {

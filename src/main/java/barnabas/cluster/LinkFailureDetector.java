@@ -11,6 +11,7 @@ import barnabas.replication.ReplicationLinks;
 import barnabas.replication.ReplicationLinks.Liveness;
 import com.typesafe.config.Config;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
@@ -21,7 +22,8 @@ import scala.Option;
  * not tell it which member that is. So it knows only the heartbeats until {@link #attach} finds it. Thread-safe.
  */
 public final class LinkFailureDetector implements FailureDetector {
-    private record Target(BrokerId broker, ReplicationLinks links) {}
+    /** @param linkedMembers see {@link Relay#of} */
+    record Target(BrokerId broker, ReplicationLinks links, Set<BrokerId> linkedMembers) {}
 
     private final Reachability reachability = new Reachability(nowMs());
     private @Nullable Target target;
@@ -33,16 +35,16 @@ public final class LinkFailureDetector implements FailureDetector {
     public LinkFailureDetector(Config config, EventStream events) {}
 
     /** Lets the link decide about a member, if this broker is among those that monitor it. Can be repeated. */
-    static void attach(Cluster cluster, Member member, BrokerId broker, ReplicationLinks links) {
+    static void attach(Cluster cluster, Member member, Target target) {
         Option<FailureDetector> found =
                 ((DefaultFailureDetectorRegistry<Address>) cluster.failureDetector()).failureDetector(member.address());
         if (found.isDefined() && found.get() instanceof LinkFailureDetector detector) {
-            detector.watch(broker, BrokerRoles.incarnation(member), links);
+            detector.watch(target, BrokerRoles.incarnation(member));
         }
     }
 
-    synchronized void watch(BrokerId broker, OptionalLong announced, ReplicationLinks links) {
-        target = new Target(broker, links);
+    synchronized void watch(Target watched, OptionalLong announced) {
+        target = watched;
         incarnation = announced.isPresent() ? announced : incarnation;
     }
 
@@ -56,14 +58,15 @@ public final class LinkFailureDetector implements FailureDetector {
         if (known != null && known.alive() && incarnation.isEmpty()) {
             incarnation = OptionalLong.of(known.incarnation());
         }
-        if (known == null || !incarnation.equals(OptionalLong.of(known.incarnation()))) {
-            return Reachability.Link.UNKNOWN;
-        } else if (known.alive()) {
-            return Reachability.Link.ALIVE;
-        } else if (known.refused()) {
-            return Reachability.Link.REFUSED;
+        boolean isItsLink = known != null && incarnation.equals(OptionalLong.of(known.incarnation()));
+        if (known != null && isItsLink && (known.alive() || known.refused())) {
+            return known.alive() ? Reachability.Link.ALIVE : Reachability.Link.REFUSED;
         }
-        return to.links().isReachable(to.broker()) ? Reachability.Link.UNKNOWN : Reachability.Link.SILENT;
+        // A relay does not say which process it reaches. If that is a newer one, the relay itself reports the member.
+        if (Relay.of(to.links().relaysFor(to.broker()), to.linkedMembers()) == Relay.BY_MEMBER) {
+            return Reachability.Link.RELAYED;
+        }
+        return isItsLink ? Reachability.Link.SILENT : Reachability.Link.UNKNOWN;
     }
 
     /** Always true, because Akka creates a detector only for a heartbeat. */

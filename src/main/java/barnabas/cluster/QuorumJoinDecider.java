@@ -30,10 +30,12 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,6 +71,7 @@ public final class QuorumJoinDecider implements JoinDecider {
     private static final Duration OTHER_CLUSTER_CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final int QUERY_TIMEOUT_MS = 2000;
     private static final int CONNECT_MAX_MS = 500;
+    private static final int FORMER_MEMBERS_INTERVAL_MS = 2000;
     /** Brokers start faster than this. After this time, the log says what the broker waits for. */
     private static final long REPORT_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -89,6 +92,9 @@ public final class QuorumJoinDecider implements JoinDecider {
     private String loggedReason = "";
     private Set<Address> present = Set.of();
     private volatile boolean hasSeeds;
+
+    /** Seeds that run have answered by then. */
+    private long askFormerMembersAtMs = SeedStates.SILENT_MS;
 
     /** Called by Cluster Bootstrap. */
     public QuorumJoinDecider(ActorSystem system, ClusterBootstrapSettings settings) {
@@ -129,10 +135,25 @@ public final class QuorumJoinDecider implements JoinDecider {
                 tryPort(name, seed);
             }
         });
+        if (step instanceof BootstrapPromise.Wait && nowMs() >= askFormerMembersAtMs) {
+            askFormerMembersAtMs = nowMs() + FORMER_MEMBERS_INTERVAL_MS;
+            return FutureConverters.asScala(askFormerMembers().thenApply(join -> applyStep(join.orElse(step))));
+        }
         return step instanceof Ask ask
                 ? FutureConverters.asScala(ask(ask.request(), ask.nodes(), ask.waitMs())
                         .thenApply(replies -> applyStep(promise.onReplies(ask, replies, nowMs()))))
                 : Future.successful(applyStep(step));
+    }
+
+    /** Rule F1: the seeds may have been removed from the cluster since this broker's configuration was written. */
+    private CompletionStage<Optional<Step>> askFormerMembers() {
+        Set<String> nodes = FormerMembers.of(system).nodes();
+        return ask(BootstrapPromise.membershipQuery(self.toString()), nodes, CONNECT_MAX_MS)
+                .thenApply(replies -> replies.values().stream()
+                        .map(Reply::members)
+                        .filter(members -> !members.isEmpty())
+                        .max(Comparator.comparingInt(Set::size))
+                        .map(BootstrapPromise.Join::new));
     }
 
     private JoinDecision applyStep(Step step) {

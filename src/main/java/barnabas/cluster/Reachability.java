@@ -14,9 +14,11 @@ final class Reachability {
         ALIVE,
         /** Its machine refuses connections. */
         REFUSED,
-        /** It counts as dead by its silence (rule T4), and no third broker relays for it. */
+        /** There is no link, but another member has one. Heartbeats may be cut off too, and gossip takes the detour. */
+        RELAYED,
+        /** It counts as dead by its silence (rule T4), and no other member relays for it. */
         SILENT,
-        /** There has been no link to this process yet, it is relayed, or a newer process has taken its link. */
+        /** There has been no link to this process yet, or a newer process has taken its link. */
         UNKNOWN
     }
 
@@ -54,6 +56,9 @@ final class Reachability {
 
     boolean isReachable(Link link, long nowMs) {
         advance(nowMs);
+        if (link == Link.RELAYED) {
+            onHeartbeat(nowMs);
+        }
         if (link != Link.SILENT) {
             withoutLinkMs = 0;
         }
@@ -67,6 +72,7 @@ final class Reachability {
     private boolean isLost(Link link, long factor) {
         return switch (link) {
             case REFUSED -> true;
+            case RELAYED -> false;
             case SILENT -> withoutHeartbeatMs >= SILENT_MS || withoutLinkMs >= factor * WITHOUT_LINK_MS;
             case UNKNOWN -> withoutHeartbeatMs >= factor * WITHOUT_LINK_MS;
             case ALIVE -> withoutHeartbeatMs >= factor * WITHOUT_HEARTBEAT_MS;

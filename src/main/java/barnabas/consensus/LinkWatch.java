@@ -29,6 +29,14 @@ public final class LinkWatch<P> {
         this.dead = true;
     }
 
+    /**
+     * F6: whether a session may begin with another process than that of the last session. Its list of leaderships would
+     * replace that of a process which may be alive, and may have a lease that relies on this broker.
+     */
+    public boolean admitsAnotherProcess(long nowMs) {
+        return !isAlive(nowMs);
+    }
+
     /** A session has begun. Pings that were echoed in the session before no longer count. */
     public void onSessionOpened(long nowMs) {
         session++;

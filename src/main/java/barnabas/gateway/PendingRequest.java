@@ -104,6 +104,10 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
 
     @Override
     public void send(ApiMessage response) {
+        completeAmended(response, new Answer.Response(response));
+    }
+
+    private void completeAmended(ApiMessage response, Answer result) {
         Consumer<ApiMessage> change = amendment;
         if (change != null) {
             try {
@@ -113,7 +117,7 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
                 return;
             }
         }
-        complete(new Answer.Response(response));
+        complete(result);
     }
 
     @Override
@@ -160,7 +164,7 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
 
     @Override
     public void refuse(ApiMessage response, String reason) {
-        complete(new Answer.Refusal(response, reason));
+        completeAmended(response, new Answer.Refusal(response, reason));
     }
 
     @Override

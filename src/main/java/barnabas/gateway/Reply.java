@@ -29,7 +29,7 @@ public interface Reply<A extends ApiMessage> {
      */
     void disconnect(String reason);
 
-    /** Sends a response and closes the connection, because the client may not go on. Logs one line. */
+    /** Sends a response and closes the connection, because the client cannot go on here. Logs one line. */
     void refuse(A response, String reason);
 
     /**

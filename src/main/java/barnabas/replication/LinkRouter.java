@@ -349,6 +349,12 @@ final class LinkRouter {
         return !hasNoDirectLink(broker, nowMs) || relayFor(broker, nowMs) != null;
     }
 
+    Set<BrokerId> relaysFor(BrokerId broker, long nowMs) {
+        return hasNoDirectLink(broker, nowMs)
+                ? ids(peer -> peer.relayedBrokers(nowMs).contains(broker))
+                : Set.of();
+    }
+
     /** A broker with a link to this one, and to another one that has none. Null if there is no such broker. */
     private @Nullable Peer relayFor(BrokerId broker, long nowMs) {
         return peers.values().stream()

@@ -300,14 +300,13 @@ final class Peer {
         if (isFenced(hello.incarnation())) {
             return new Refusal("the process is no member of the cluster any more", false);
         }
-        Frame.Hello known = current == null ? null : current.hello().orElse(null);
-        if (known != null && watch.isAlive(nowMs) && isOlderIncarnation(hello, known)) {
+        if (isRival(hello, nowMs)) {
+            // Without a session, the broker has probably restarted, and its former process counts as dead soon.
             return new Refusal(
                     "incarnation=" + hello.incarnation() + " directory=" + hello.directory()
-                            + " is not from the newest process of broker-id=" + id + ": incarnation="
-                            + known.incarnation()
-                            + " directory=" + known.directory() + " is connected",
-                    true);
+                            + " is a second process with broker-id=" + id + ": incarnation=" + incarnation
+                            + " directory=" + directory + " is alive",
+                    current != null);
         }
         if (session.dialed()) {
             return session.equals(attempt) ? null : new Refusal("another connection is in use", false);
@@ -322,10 +321,11 @@ final class Peer {
         return null;
     }
 
-    private static boolean isOlderIncarnation(Frame.Hello hello, Frame.Hello known) {
-        return hello.incarnation() < known.incarnation()
-                || (hello.incarnation() == known.incarnation()
-                        && !hello.directory().equals(known.directory()));
+    /** Whether another process claims the broker's id while that of the last session is alive (rule F6). */
+    private boolean isRival(Frame.Hello hello, long nowMs) {
+        boolean isSameProcess =
+                hello.incarnation() == incarnation && hello.directory().equals(directory);
+        return !isSameProcess && !watch.admitsAnotherProcess(nowMs);
     }
 
     /**

@@ -106,6 +106,9 @@ public interface ReplicationLinks {
     /** Whether a broker is this one, or is connected to it directly or through one other broker. */
     boolean isReachable(BrokerId broker);
 
+    /** The brokers through which this one reaches a broker to which it has no link. Empty while it has one. */
+    Set<BrokerId> relaysFor(BrokerId broker);
+
     /** All brokers with which there has ever been a session, and the state of their links. */
     Map<BrokerId, Contact> contacts();
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -140,6 +141,11 @@ public final class TcpReplicationLinks implements ReplicationLinks {
     @Override
     public boolean isReachable(BrokerId broker) {
         return router.isReachable(broker, router.nowAfterPauseCheckMs());
+    }
+
+    @Override
+    public Set<BrokerId> relaysFor(BrokerId broker) {
+        return router.relaysFor(broker, router.nowAfterPauseCheckMs());
     }
 
     @Override

@@ -177,7 +177,7 @@ final class KafkaListeners {
                 context.metadata(),
                 new MetadataAnswer(context.leaders()),
                 context.controller(),
-                context.firstLeaders(),
+                context.leaderWaits(),
                 config.topics().autoCreate(),
                 Pools.largeResponses()));
         handlers.add(new ProduceHandler(partitions, produceGate, meters, events));

@@ -7,8 +7,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.ClusterDomainEvent;
 import akka.cluster.Member;
+import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
+import barnabas.broker.BrokerActors;
 import barnabas.cluster.BrokerRoles;
 import barnabas.cluster.MemberEvents;
 import barnabas.events.Events;
@@ -19,8 +21,10 @@ import barnabas.model.FeatureLevel;
 import barnabas.replication.ReplicationLinks;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +61,11 @@ final class MembershipBridge {
     private final Events events;
     private final MemberEvents memberEvents;
     private final Map<BrokerId, Address> peers = new TreeMap<>();
+
+    // By the events so far. Akka's own state can be ahead of them, or behind.
+    private final Map<UniqueAddress, Member> members = new HashMap<>();
+    private final Set<Member> unreachable = new HashSet<>();
+
     private boolean writing;
     private boolean changed;
 
@@ -113,8 +122,9 @@ final class MembershipBridge {
         }
         ClusterDomainEvent event = membership.event();
         memberEvents.of(event, System.currentTimeMillis()).ifPresent(events::emit);
-        if (event instanceof ClusterEvent.UnreachableMember unreachable) {
-            suspect(unreachable.member(), "unreachable");
+        track(event).flatMap(BrokerRoles::broker).ifPresent(this::connectAndStore);
+        if (event instanceof ClusterEvent.UnreachableMember doubted) {
+            suspect(doubted.member(), "unreachable");
         } else if (event instanceof ClusterEvent.ReachableMember reachable) {
             BrokerRoles.broker(reachable.member())
                     .ifPresent(broker -> context.getLog().info("broker={} is reachable again", broker));
@@ -129,12 +139,27 @@ final class MembershipBridge {
             if (!(event instanceof ClusterEvent.MemberExited)) {
                 fenceLater(member);
             }
-        } else if (event instanceof ClusterEvent.MemberJoined
-                || event instanceof ClusterEvent.MemberWeaklyUp
-                || event instanceof ClusterEvent.MemberUp) {
-            connectAndStore(((ClusterEvent.MemberEvent) event).member());
         }
         return Behaviors.same();
+    }
+
+    /** Returns the member that has changed. */
+    private Optional<Member> track(ClusterDomainEvent event) {
+        if (event instanceof ClusterEvent.UnreachableMember doubted) {
+            unreachable.add(doubted.member());
+            return Optional.of(doubted.member());
+        } else if (event instanceof ClusterEvent.ReachableMember back) {
+            unreachable.remove(back.member());
+            return Optional.of(back.member());
+        } else if (event instanceof ClusterEvent.MemberRemoved removed) {
+            members.remove(removed.member().uniqueAddress());
+            unreachable.remove(removed.member());
+            return Optional.of(removed.member());
+        } else if (event instanceof ClusterEvent.MemberEvent changed) {
+            members.put(changed.member().uniqueAddress(), changed.member());
+            return Optional.of(changed.member());
+        }
+        return Optional.empty();
     }
 
     private void suspect(Member member, String reason) {
@@ -158,14 +183,14 @@ final class MembershipBridge {
         return Behaviors.same();
     }
 
-    private void connectAndStore(Member member) {
-        BrokerRoles.broker(member)
-                .filter(broker -> !broker.equals(self))
-                .ifPresent(broker -> BrokerRoles.replicationAddress(member).ifPresent(place -> {
+    private void connectAndStore(BrokerId broker) {
+        BrokerActors.memberOf(broker, members.values(), unreachable)
+                .flatMap(BrokerRoles::replicationAddress)
+                .ifPresent(place -> {
                     if (connect(broker, place)) {
                         storePeers();
                     }
-                }));
+                });
     }
 
     private boolean connect(BrokerId broker, Address place) {

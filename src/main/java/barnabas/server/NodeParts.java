@@ -44,7 +44,7 @@ import barnabas.controller.ControllerApi;
 import barnabas.controller.ProducerIds;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
-import barnabas.gateway.FirstLeaders;
+import barnabas.gateway.LeaderWaits;
 import barnabas.gateway.admin.AdminContext;
 import barnabas.gateway.transactions.TransactionContext;
 import barnabas.log.producer.ProducerLimits;
@@ -447,14 +447,16 @@ final class NodeParts {
 
     private AdminContext adminContext(ControllerApi controller) {
         Scheduler scheduler = system.classicSystem().scheduler();
-        FirstLeaders firstLeaders = new FirstLeaders(
-                leaders, (after, step) -> scheduler.scheduleOnce(after, step, system.executionContext()));
+        LeaderWaits leaderWaits = new LeaderWaits(
+                leaders,
+                (after, step) -> scheduler.scheduleOnce(after, step, system.executionContext()),
+                System::nanoTime);
         return new AdminContext(
                 config.brokerId(),
                 cache,
                 directory,
                 leaders,
-                firstLeaders,
+                leaderWaits,
                 transfers,
                 controller,
                 config.security().authorization(),

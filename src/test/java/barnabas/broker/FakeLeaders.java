@@ -21,6 +21,7 @@ public final class FakeLeaders implements Leaders {
     private final Map<PartitionId, Set<BrokerId>> inSyncLast = new ConcurrentHashMap<>();
     private final Set<BrokerId> offline = ConcurrentHashMap.newKeySet();
     private final Set<BrokerId> lost = ConcurrentHashMap.newKeySet();
+    private final Map<BrokerId, Set<BrokerId>> relays = new ConcurrentHashMap<>();
 
     private final AtomicInteger lookups = new AtomicInteger();
 
@@ -48,10 +49,15 @@ public final class FakeLeaders implements Leaders {
         offline.add(new BrokerId(broker));
     }
 
-    /** The broker has been offline for a few seconds at most. */
+    /** The broker has been offline for less than a second. */
     public void lost(int broker) {
         offline(broker);
         lost.add(new BrokerId(broker));
+    }
+
+    /** There is no link to the broker, but these have one. None if the link is back. */
+    public void relayed(int broker, Integer... by) {
+        relays.put(new BrokerId(broker), Arrays.stream(by).map(BrokerId::new).collect(Collectors.toSet()));
     }
 
     public void online(int broker) {
@@ -64,6 +70,7 @@ public final class FakeLeaders implements Leaders {
         inSyncLast.clear();
         offline.clear();
         lost.clear();
+        relays.clear();
     }
 
     @Override
@@ -87,6 +94,16 @@ public final class FakeLeaders implements Leaders {
     @Override
     public boolean wasAliveLately(BrokerId broker) {
         return isAlive(broker) || lost.contains(broker);
+    }
+
+    @Override
+    public Set<BrokerId> justLost() {
+        return Set.copyOf(lost);
+    }
+
+    @Override
+    public Set<BrokerId> relaysFor(BrokerId broker) {
+        return relays.getOrDefault(broker, Set.of());
     }
 
     /** How often a leader was asked for. */

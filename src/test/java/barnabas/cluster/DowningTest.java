@@ -19,14 +19,25 @@ class DowningTest {
     private static final Contact CONNECTED = new Contact(true, false, 0);
     private static final Contact DEAD = new Contact(false, true, 0);
     private static final Contact SILENT = new Contact(false, false, 0);
-    private static final Peer TWO_HERE = new Peer("two", TWO, false, true);
-    private static final Peer TWO_AWAY = new Peer("two", TWO, true, true);
-    private static final Peer THREE_AWAY = new Peer("three", THREE, true, true);
+    private static final Peer TWO_HERE = new Peer("two", TWO, false, true, Relay.NONE);
+    private static final Peer TWO_AWAY = new Peer("two", TWO, true, true, Relay.NONE);
+    private static final Peer THREE_AWAY = new Peer("three", THREE, true, true, Relay.NONE);
 
-    private final Downing downing = new Downing(ONE);
+    private Downing downing = new Downing(ONE);
+    private ClusterView last;
 
     private Set<String> after(long nowMs, Contact two, Contact three, Peer... peers) {
-        return downing.toDown(new ClusterView(VOTERS, Map.of(TWO, two, THREE, three), List.of(peers), nowMs));
+        return decide(new ClusterView(VOTERS, Map.of(TWO, two, THREE, three), List.of(peers), nowMs))
+                .nodes();
+    }
+
+    /** Until the time of this view, the one before holds. */
+    private Downing.Decision decide(ClusterView view) {
+        for (long ms = last == null ? view.nowMs() : last.nowMs(); ms < view.nowMs(); ms += 500) {
+            downing.decide(new ClusterView(last.voters(), last.contacts(), last.peers(), ms));
+        }
+        last = view;
+        return downing.decide(view);
     }
 
     @Test
@@ -37,7 +48,7 @@ class DowningTest {
 
     @Test
     void aMemberThatAkkaReachesIsNotRemoved() {
-        assertThat(after(100_000, CONNECTED, DEAD, TWO_HERE, new Peer("three", THREE, false, true)))
+        assertThat(after(100_000, CONNECTED, DEAD, TWO_HERE, new Peer("three", THREE, false, true, Relay.NONE)))
                 .isEmpty();
     }
 
@@ -57,7 +68,7 @@ class DowningTest {
 
     @Test
     void aJoiningBrokerCountsAsWaiting() {
-        Peer joining = new Peer("two again", TWO, false, false);
+        Peer joining = new Peer("two again", TWO, false, false, Relay.NONE);
         after(0, CONNECTED, SILENT, joining, THREE_AWAY);
         assertThat(after(10_000, CONNECTED, SILENT, joining, THREE_AWAY)).containsExactly("three");
     }
@@ -65,7 +76,7 @@ class DowningTest {
     @Test
     void theTimeBeginsAgainIfAMemberWasReachableInBetween() {
         after(0, CONNECTED, SILENT, TWO_HERE, THREE_AWAY);
-        after(30_000, CONNECTED, SILENT, TWO_HERE, new Peer("three", THREE, false, true));
+        after(30_000, CONNECTED, SILENT, TWO_HERE, new Peer("three", THREE, false, true, Relay.NONE));
         after(40_000, CONNECTED, SILENT, TWO_HERE, THREE_AWAY);
         assertThat(after(99_999, CONNECTED, SILENT, TWO_HERE, THREE_AWAY)).isEmpty();
         assertThat(after(100_000, CONNECTED, SILENT, TWO_HERE, THREE_AWAY)).containsExactly("three");
@@ -85,7 +96,7 @@ class DowningTest {
 
     @Test
     void theOldProcessOfABrokerThatMovedIsRemoved() {
-        Peer again = new Peer("three again", THREE, false, true);
+        Peer again = new Peer("three again", THREE, false, true, Relay.NONE);
         after(0, CONNECTED, CONNECTED, TWO_HERE, THREE_AWAY, again);
         assertThat(after(3000, CONNECTED, CONNECTED, TWO_HERE, THREE_AWAY, again))
                 .containsExactly("three");
@@ -93,8 +104,8 @@ class DowningTest {
 
     @Test
     void aMemberWithoutALinkIsRemovedAfterAMinute() {
-        Peer three = new Peer("three", THREE, false, true);
-        Peer four = new Peer("four", new BrokerId(4), true, true);
+        Peer three = new Peer("three", THREE, false, true, Relay.NONE);
+        Peer four = new Peer("four", new BrokerId(4), true, true, Relay.NONE);
         after(0, CONNECTED, CONNECTED, TWO_HERE, three, four);
         assertThat(after(59_999, CONNECTED, CONNECTED, TWO_HERE, three, four)).isEmpty();
         assertThat(after(60_000, CONNECTED, CONNECTED, TWO_HERE, three, four)).containsExactly("four");
@@ -103,7 +114,47 @@ class DowningTest {
     @Test
     void aSingleVoterDecidesAlone() {
         Downing alone = new Downing(ONE);
-        assertThat(alone.toDown(new ClusterView(Set.of(ONE), Map.of(TWO, DEAD), List.of(TWO_AWAY), 3000)))
+        assertThat(alone.decide(new ClusterView(Set.of(ONE), Map.of(TWO, DEAD), List.of(TWO_AWAY), 3000))
+                        .nodes())
                 .containsExactly("two");
+    }
+
+    @Test
+    void aMemberThatAnotherOneReachesStays() {
+        Peer relayed = new Peer("three", THREE, true, true, Relay.BY_MEMBER);
+        after(0, CONNECTED, SILENT, TWO_AWAY, relayed);
+        assertThat(after(1_000_000, CONNECTED, SILENT, TWO_AWAY, relayed)).isEmpty();
+    }
+
+    @Test
+    void theTimeWithoutAMajorityIsNoSilenceOfTheOthers() {
+        after(0, SILENT, SILENT, TWO_AWAY, THREE_AWAY);
+        assertThat(after(100_000, CONNECTED, SILENT, TWO_AWAY, THREE_AWAY)).isEmpty();
+        assertThat(after(109_999, CONNECTED, SILENT, TWO_AWAY, THREE_AWAY)).isEmpty();
+        assertThat(after(110_000, CONNECTED, SILENT, TWO_AWAY, THREE_AWAY)).containsExactly("three");
+    }
+
+    @Test
+    void aPauseOfThisBrokerIsNoSilenceOfTheOthers() {
+        after(0, CONNECTED, SILENT, TWO_HERE, THREE_AWAY);
+        ClusterView resumed = new ClusterView(VOTERS, last.contacts(), last.peers(), 100_000);
+        assertThat(downing.decide(resumed).nodes()).isEmpty();
+    }
+
+    /** Brokers 1 and 3 reach each other only through broker 2, which has restarted. */
+    @Test
+    void ofTwoSidesThatOnlyANewcomerConnectsTheOneWithTheLowestIdStays() {
+        assertThat(decideAfterTenSeconds(ONE, THREE)).isEqualTo(new Downing.Decision(Set.of("other"), false));
+        assertThat(decideAfterTenSeconds(THREE, ONE)).isEqualTo(new Downing.Decision(Set.of(), true));
+    }
+
+    private Downing.Decision decideAfterTenSeconds(BrokerId self, BrokerId other) {
+        downing = new Downing(self);
+        last = null;
+        Map<BrokerId, Contact> contacts = Map.of(TWO, CONNECTED, other, SILENT);
+        List<Peer> peers = List.of(TWO_AWAY, new Peer("other", other, true, true, Relay.BY_NEWCOMER));
+        assertThat(decide(new ClusterView(VOTERS, contacts, peers, 0)))
+                .isEqualTo(new Downing.Decision(Set.of(), false));
+        return decide(new ClusterView(VOTERS, contacts, peers, 10_000));
     }
 }

@@ -8,6 +8,7 @@ import barnabas.replication.ReplicationLinks.Liveness;
 import com.typesafe.config.ConfigFactory;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LinkFailureDetectorTest {
@@ -16,12 +17,13 @@ class LinkFailureDetectorTest {
 
     private boolean isAvailable(OptionalLong member, Liveness known) {
         link = known;
-        detector.watch(new BrokerId(2), member, new NoReplicationLinks() {
+        NoReplicationLinks links = new NoReplicationLinks() {
             @Override
             public Optional<Liveness> liveness(BrokerId broker) {
                 return Optional.of(link);
             }
-        });
+        };
+        detector.watch(new LinkFailureDetector.Target(new BrokerId(2), links, Set.of()), member);
         return detector.isAvailable();
     }
 

@@ -2,6 +2,7 @@ package barnabas.cluster;
 
 import static barnabas.cluster.Reachability.Link.ALIVE;
 import static barnabas.cluster.Reachability.Link.REFUSED;
+import static barnabas.cluster.Reachability.Link.RELAYED;
 import static barnabas.cluster.Reachability.Link.SILENT;
 import static barnabas.cluster.Reachability.Link.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,7 +59,13 @@ class ReachabilityTest {
     @Test
     void aMemberWhoseLinkIsCutStaysReachableIfARelayBegins() {
         assertThat(staysReachable(SILENT, 2000, true)).isTrue();
-        assertThat(staysReachable(UNKNOWN, 100_000, true)).isTrue();
+        assertThat(staysReachable(RELAYED, 100_000, true)).isTrue();
+    }
+
+    @Test
+    void aMemberThatAnotherOneReachesNeedsNoHeartbeats() {
+        assertThat(staysReachable(SILENT, 2000, false)).isFalse();
+        assertThat(staysReachable(RELAYED, 100_000, false)).isTrue();
     }
 
     @Test

@@ -34,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.LoggerFactory;
@@ -88,9 +89,16 @@ public final class TestBroker implements AutoCloseable {
         leaders.leads(PartitionId.METADATA, FakeController.SELF.value(), 1, FakeController.SELF.value());
         PartitionLookup lookup = new PartitionLookup(metadata, replicas, leaders);
         MetadataAnswer answer = new MetadataAnswer(leaders);
-        FirstLeaders firstLeaders = new FirstLeaders(leaders, (after, step) -> step.run());
+        AtomicLong waitedNanos = new AtomicLong();
+        LeaderWaits leaderWaits = new LeaderWaits(
+                leaders,
+                (after, step) -> {
+                    waitedNanos.addAndGet(after.toNanos());
+                    step.run();
+                },
+                waitedNanos::get);
         List<ApiHandler<?, ?>> handlers = List.of(
-                new MetadataHandler(metadata, answer, controller, firstLeaders, true, ForkJoinPool.commonPool()),
+                new MetadataHandler(metadata, answer, controller, leaderWaits, true, ForkJoinPool.commonPool()),
                 new ProduceHandler(lookup, new ProduceGate(), meters, happened::add),
                 new FetchHandler(
                         lookup,

@@ -180,14 +180,17 @@ class BrokerRequestsTest {
     }
 
     @Test
-    void aRequestFailsWhenANewProcessOfTheOtherBrokerReplacesItsSession() throws Exception {
+    void aSecondProcessOfTheOtherBrokerGetsRequestsWhenTheFirstHasEnded() throws Exception {
         connect();
-        CompletableFuture<ByteBuffer> response = ask(SLOW, "a", LONG);
-        await().until(() -> slow.size() == 1);
-        try (LinkedBroker next = answering(new LinkedBroker(TWO))) {
-            next.links.setPeerAddress(ONE, one.address());
-            requireFailure(response, "the link's session has ended");
+        try (LinkedBroker next = new LinkedBroker(TWO)) {
             next.links.registerHandler(ECHO, body -> CompletableFuture.completedFuture(bytes("the new process")));
+            next.links.setPeerAddress(ONE, one.address());
+            await().during(Duration.ofMillis(500)).until(() -> !next.connectedTo(one));
+            assertThat(response(ask(ECHO, "a", LONG))).isEqualTo("2 got a");
+
+            two.close();
+
+            await().until(() -> next.connectedTo(one) && one.connectedTo(next));
             assertThat(response(ask(ECHO, "a", LONG))).isEqualTo("the new process");
         }
     }

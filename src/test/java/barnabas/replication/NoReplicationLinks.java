@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +34,11 @@ public class NoReplicationLinks implements ReplicationLinks {
 
     @Override
     public void forget(BrokerId broker) {}
+
+    @Override
+    public Set<BrokerId> relaysFor(BrokerId broker) {
+        return Set.of();
+    }
 
     @Override
     public void fence(BrokerId broker, long incarnation) {

@@ -61,14 +61,21 @@ class PeerTest {
         assertThat(lower.current()).isEqualTo(second);
     }
 
+    /** Its empty list would end a leadership whose lease relies on this broker. */
     @Test
-    void anOlderProcessIsRefusedOnlyWhileTheNewerOneIsAlive() {
-        session(lower, ONE, 5);
-        assertThat(greeted(lower, ONE, session(false), 4))
+    void aSecondProcessIsRefusedOnlyWhileTheFirstOneIsAlive() {
+        LinkSession first = session(lower, ONE, 1);
+        assertThat(greeted(lower, ONE, session(false), 2))
                 .extracting(Refusal::warn)
                 .isEqualTo(true);
-        nowMs += 1000;
-        assertThat(greeted(lower, ONE, session(false), 4)).isNull();
+        lower.onConnectionEnded(first, false, nowMs);
+        nowMs += 999;
+        assertThat(greeted(lower, ONE, session(false), 2))
+                .as("a broken connection proves nothing")
+                .extracting(Refusal::warn)
+                .isEqualTo(false);
+        nowMs += 1;
+        assertThat(greeted(lower, ONE, session(false), 2)).isNull();
     }
 
     @Test
@@ -318,7 +325,7 @@ class PeerTest {
         higher.onWithdrawn(second, partition(0), 5);
         assertThat(leader()).contains(ONE);
 
-        session(lower, ONE, 2);
+        session(lower, ONE, 1);
         assertThat(leader()).as("the new list is empty").isEmpty();
         assertThat(router.lastLeader(partition(0)))
                 .map(ReplicationLinks.AnnouncedLeader::broker)

@@ -134,13 +134,13 @@ class UnknownPeerTest {
     }
 
     @Test
-    void ofTwoBrokersWithTheSameIdTheNewerOneStaysConnected() throws IOException {
-        try (Socket newer = connected();
-                Socket older = connected()) {
-            open(newer, hello(TWO, 6));
+    void ofTwoBrokersWithTheSameIdTheFirstOneStaysConnected() throws IOException {
+        try (Socket first = connected();
+                Socket second = connected()) {
+            open(first, hello(TWO, 5));
             await().until(() -> one.links.contacts().containsKey(TWO));
-            open(older, hello(TWO, 5));
-            assertThat(readUntilClosed(older)).isEmpty();
+            open(second, hello(TWO, 6));
+            assertThat(readUntilClosed(second)).isEmpty();
             assertThat(log.lines()).singleElement().asString().contains("incarnation=5", "incarnation=6");
             assertThat(one.links.contacts().get(TWO).connected()).isTrue();
         }

@@ -21,7 +21,7 @@ final class Faults {
         STORE
     }
 
-    private static final int KINDS = 26;
+    private static final int KINDS = 27;
     private static final int NOBODY = -1;
 
     private final World world;
@@ -80,7 +80,8 @@ final class Faults {
             case 22 -> resetAll(node.id);
             case 23 -> transferAndCut();
             case 24 -> cutAndKill();
-            default -> restartTheWitness();
+            case 25 -> restartTheWitness();
+            default -> impersonate(node.id);
         }
     }
 
@@ -221,6 +222,15 @@ final class Faults {
                 world.after(world.between(5, 100), () -> restart(witness, life));
             }
         });
+    }
+
+    private void impersonate(int id) {
+        tell("impostor of node=" + id);
+        for (Node other : replicaSet.nodes()) {
+            if (other.id != id) {
+                other.meetImpostorOf(id);
+            }
+        }
     }
 
     private void badNetwork() {

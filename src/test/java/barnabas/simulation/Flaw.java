@@ -16,6 +16,8 @@ enum Flaw {
      * time.
      */
     DOUBT_MEANS_DEAD,
+    /** F6: a second process with a broker's id gets a session while the first one is alive. */
+    ADMITS_A_SECOND_PROCESS,
     /** M1: a replaced disk votes with the id of the lost one. */
     WIPED_DISK_KEEPS_ITS_ID,
     /** M5: a replica counts as sound after a power failure. */

@@ -86,7 +86,7 @@ final class Network {
         world.after(world.between(1, 60), () -> connect(a, b));
     }
 
-    /** Begins a session if both directions work and both processes run. */
+    /** Begins a session if both directions work, and both processes run and admit each other. */
     private void connect(int a, int b) {
         if (session[a][b] != 0 && session[a][b] == session[b][a]) {
             return;
@@ -94,7 +94,8 @@ final class Network {
         if (!nodes[a].up() || !nodes[b].up()) {
             return; // a node connects when it starts
         }
-        if (cut[a][b] || cut[b][a] || nodes[a].paused() || nodes[b].paused()) {
+        boolean isAdmitted = nodes[a].admits(b, nodes[b].incarnation()) && nodes[b].admits(a, nodes[a].incarnation());
+        if (cut[a][b] || cut[b][a] || nodes[a].paused() || nodes[b].paused() || !isAdmitted) {
             connectLater(a, b);
             return;
         }

@@ -24,12 +24,16 @@ final class Node implements Links {
     private static final long BEAT_MS = 100;
     private static final long LATE_MS = 200;
     private static final long PROBE_MS = 300;
+    private static final long IMPOSTOR = -1;
 
     final int id;
     final World world;
     final Flaw flaw;
     private final ReplicaSet replicaSet;
     private final LinkWatch<String>[] watches;
+    /** By peer, the incarnation of the last session. */
+    private final long[] peerIncarnations;
+
     private final Deque<Runnable> whilePaused = new ArrayDeque<>();
     private final Deque<Runnable> whileStuck = new ArrayDeque<>();
     private Disk disk;
@@ -56,6 +60,7 @@ final class Node implements Links {
         this.flaw = flaw;
         this.clockAheadMs = world.between(0, 100_000);
         this.watches = new LinkWatch[replicaSet.size()];
+        this.peerIncarnations = new long[replicaSet.size()];
         this.uptime = new ObservedSince(Settings.DEFAULT.electionTimeoutMs(), clockMs());
     }
 
@@ -227,7 +232,28 @@ final class Node implements Links {
         }));
     }
 
+    /** Rule F6. */
+    boolean admits(int peer, long ofIncarnation) {
+        return peerIncarnations[peer] == ofIncarnation
+                || watches[peer].admitsAnotherProcess(clockMs())
+                || flaw == Flaw.ADMITS_A_SECOND_PROCESS;
+    }
+
+    /** A new process claims the id of a broker. It leads nothing, and says nothing more. */
+    void meetImpostorOf(int peer) {
+        process(() -> {
+            if (admits(peer, IMPOSTOR)) {
+                replicaSet.network().reset(id, peer);
+                peerIncarnations[peer] = IMPOSTOR;
+                watches[peer].onSessionOpened(clockMs());
+                watches[peer].onLeaderList(Map.of());
+                toReplica(() -> driver.input(new Input.Tick()));
+            }
+        });
+    }
+
     void opened(int peer, long session) {
+        peerIncarnations[peer] = replicaSet.node(peer).incarnation();
         watches[peer].onSessionOpened(clockMs());
         Map<String, Integer> led = new HashMap<>();
         if (announced != NO_EPOCH) {

@@ -47,7 +47,7 @@ final class Simulation {
         replicaSet = new ReplicaSet(world, scenario, rules, flaw);
     }
 
-    Result run() {
+    private void start() {
         for (Node node : replicaSet.nodes()) {
             node.start();
         }
@@ -55,6 +55,27 @@ final class Simulation {
             producers.add(new Producer(id, world, replicaSet));
             world.after(world.between(0, 500), producers.get(id)::send);
         }
+    }
+
+    /** Kills the leader of a healthy partition, and returns how long it takes until another one serves. */
+    long failoverMs() {
+        start();
+        runUntil(world.between(2000, 3000));
+        replicaSet.leader().kill(false, false);
+        long killedMs = world.nowMs();
+        while (!isServed() && world.nowMs() - killedMs < SERVES_AGAIN_MS) {
+            runUntil(world.nowMs() + 1);
+        }
+        return world.nowMs() - killedMs;
+    }
+
+    private boolean isServed() {
+        Node leader = replicaSet.leader();
+        return leader != null && leader.driver().status().serves();
+    }
+
+    Result run() {
+        start();
         replicaSet.faults().begin();
         runUntil(scenario.faultsUntilMs());
         long lastFaultMs = world.nowMs();

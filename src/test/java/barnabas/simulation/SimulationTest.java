@@ -3,7 +3,9 @@ package barnabas.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.consensus.RuleBook;
+import barnabas.consensus.Settings;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -56,6 +58,17 @@ class SimulationTest {
         Simulation simulation = new Simulation(new World(1), healthy, RuleBook.real(), Flaw.NONE);
         assertThat(simulation.run().acked()).isGreaterThan(1000);
         assertThat(simulation.elections()).isEqualTo(1);
+    }
+
+    /** The voters notice the death up to 5 ms apart, and either of them may lack the last batch. */
+    @Test
+    void noElectionAfterTheDeathOfALeaderWaitsForATimer() {
+        Scenario healthy = new Scenario(Scenario.Profile.MIXED, 3, 3, true, false, false, 60_000, 1_000_000_000);
+        long longestMs = LongStream.rangeClosed(1, 500)
+                .map(seed -> new Simulation(new World(seed), healthy, RuleBook.real(), Flaw.NONE).failoverMs())
+                .max()
+                .orElseThrow();
+        assertThat(longestMs).isLessThan(Settings.DEFAULT.staggerMs());
     }
 
     private static boolean goesOn(int played, long began) {

@@ -12,13 +12,15 @@ import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Gives leaderships back to preferred leaders that have been away or too slow, as {@link PreferredLeaders} decides.
+ * Gives leaderships back to preferred leaders that have been away or too slow, as {@link PreferredLeaders} decides. It
+ * also hands over the controller's role, as {@link ControllerReach} decides.
  *
  * <pre>
  * watching --some are due---------> moving
@@ -39,6 +41,7 @@ public final class LeaderBalance {
 
     private final ActorContext<Command> context;
     private final PreferredLeaders preferred;
+    private final ControllerReach controllerReach;
     private final MetadataCache metadata;
     private final ReplicaDirectory replicas;
     private final Leaders leaders;
@@ -47,12 +50,14 @@ public final class LeaderBalance {
     private LeaderBalance(
             ActorContext<Command> context,
             PreferredLeaders preferred,
+            ControllerReach controllerReach,
             MetadataCache metadata,
             ReplicaDirectory replicas,
             Leaders leaders,
             Transfers transfers) {
         this.context = context;
         this.preferred = preferred;
+        this.controllerReach = controllerReach;
         this.metadata = metadata;
         this.replicas = replicas;
         this.leaders = leaders;
@@ -67,7 +72,9 @@ public final class LeaderBalance {
                 Replica replica = replicas.find(id);
                 return replica == null ? -1 : replica.firstLeaderEpoch();
             });
-            return new LeaderBalance(context, preferred, metadata, replicas, leaders, transfers).watching(timers);
+            return new LeaderBalance(
+                            context, preferred, new ControllerReach(self), metadata, replicas, leaders, transfers)
+                    .watching(timers);
         }));
     }
 
@@ -81,7 +88,11 @@ public final class LeaderBalance {
 
     private Behavior<Command> check(TimerScheduler<Command> timers) {
         long nowMs = Duration.ofNanos(System.nanoTime()).toMillis();
-        List<Move> due = preferred.decide(metadata.image(), leaders, led(), nowMs);
+        List<Move> due = new ArrayList<>(preferred.decide(metadata.image(), leaders, led(), nowMs));
+        controllerReach.decide(metadata.image(), leaders, nowMs).ifPresent(move -> {
+            context.getLog().info("the controller lacks a link to a broker, and hands over to broker={}", move.to());
+            due.add(move);
+        });
         if (due.isEmpty()) {
             return watching(timers);
         }
@@ -104,7 +115,7 @@ public final class LeaderBalance {
     private Behavior<Command> onMoved(Moved moved, TimerScheduler<Command> timers) {
         Map<Errors, Long> counts =
                 moved.outcomes().stream().collect(Collectors.groupingBy(outcome -> outcome, Collectors.counting()));
-        context.getLog().info("tried to return leaderships to preferred leaders outcomes={}", counts);
+        context.getLog().info("tried to move leaderships outcomes={}", counts);
         return watching(timers);
     }
 }

@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.balance.Balancing;
 import barnabas.broker.Leaders;
 import barnabas.broker.balance.Transfers.Move;
 import barnabas.metadata.BalancePolicy;
@@ -19,7 +20,8 @@ import java.util.function.ToIntFunction;
  * Decides which leaderships this broker gives back to the partitions' preferred leaders. It gives one back if the
  * preferred replica lost the partition's first election, or restarted or was out of sync while this broker led, and has
  * been in sync for some time. Otherwise the leadership was moved on purpose, by a transfer, and it stays where it
- * is. A broker that may not lead (rule W9) counts as out of sync.
+ * is. A broker that may not lead (rule W9) counts as out of sync. A new coordinator of groups keeps its partition
+ * for a minute (rule W7).
  *
  * <p>No actor or clock: one thread calls it about once a second.
  */
@@ -36,21 +38,24 @@ final class PreferredLeaders {
     /**
      * The state of a partition's preferred replica since this broker became the leader.
      *
+     * @param keptUntilMs this broker does not give the leadership back before
      * @param incarnation of its broker. A broker that was downed can be back too soon to be seen out of sync (rule F9)
      * @param missed whether the replica lost the first election, restarted, or was out of sync for {@link #AWAY_MIN_MS}
      * @param sinceMs when the replica got in sync, or out of sync
      */
-    private record SyncState(int epoch, long incarnation, boolean missed, boolean inSync, long sinceMs) {
+    private record SyncState(
+            int epoch, long keptUntilMs, long incarnation, boolean missed, boolean inSync, long sinceMs) {
         SyncState next(long incarnationNow, boolean inSyncNow, long nowMs) {
             if (incarnationNow != incarnation) {
-                return new SyncState(epoch, incarnationNow, true, inSyncNow, nowMs);
+                return new SyncState(epoch, keptUntilMs, incarnationNow, true, inSyncNow, nowMs);
             }
             boolean missedNow = missed || (!inSyncNow && !inSync && nowMs - sinceMs >= AWAY_MIN_MS);
-            return new SyncState(epoch, incarnation, missedNow, inSyncNow, inSyncNow == inSync ? sinceMs : nowMs);
+            return new SyncState(
+                    epoch, keptUntilMs, incarnation, missedNow, inSyncNow, inSyncNow == inSync ? sinceMs : nowMs);
         }
 
         boolean due(long nowMs) {
-            return missed && inSync && nowMs - sinceMs >= STEADY_MS;
+            return missed && inSync && nowMs - sinceMs >= STEADY_MS && nowMs >= keptUntilMs;
         }
     }
 
@@ -90,7 +95,7 @@ final class PreferredLeaders {
             SyncState next = next(id, leader.epoch(), registered == null ? 0 : registered.incarnation(), ready, nowMs);
             if (next.due(nowMs) && moves.size() < MOVES_MAX) {
                 moves.add(new Move(id, preferred));
-                next = new SyncState(next.epoch(), next.incarnation(), true, true, nowMs);
+                next = new SyncState(next.epoch(), next.keptUntilMs(), next.incarnation(), true, true, nowMs);
             }
             now.put(id, next);
         }
@@ -100,8 +105,10 @@ final class PreferredLeaders {
 
     private SyncState next(PartitionId id, int epoch, long incarnation, boolean inSync, long nowMs) {
         SyncState before = syncStates.get(id);
-        return before == null || before.epoch() != epoch
-                ? new SyncState(epoch, incarnation, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs)
-                : before.next(incarnation, inSync, nowMs);
+        if (before != null && before.epoch() == epoch) {
+            return before.next(incarnation, inSync, nowMs);
+        }
+        long keptUntilMs = nowMs + Balancing.leaderStays(id).toMillis();
+        return new SyncState(epoch, keptUntilMs, incarnation, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs);
     }
 }

@@ -83,6 +83,7 @@ public final class DoctorCommand extends KafkaCommand {
         if (reached) {
             checkClocks(findings);
             checkSecurity(findings);
+            new MemberChecks(findings).run(management);
             new BalanceChecks(findings).run(management);
         } else {
             checkStartup(findings);

@@ -7,7 +7,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Transfers;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.controller.ControllerApi;
-import barnabas.gateway.FirstLeaders;
+import barnabas.gateway.LeaderWaits;
 import barnabas.metadata.AccessUpdates;
 import barnabas.metadata.FeatureSupport;
 import barnabas.metadata.MetadataImage;
@@ -39,7 +39,7 @@ public record AdminContext(
         MetadataCache metadata,
         ReplicaDirectory replicas,
         Leaders leaders,
-        FirstLeaders firstLeaders,
+        LeaderWaits leaderWaits,
         Transfers transfers,
         ControllerApi controller,
         Authorizer.Mode authorization,

@@ -81,7 +81,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                 context.controller()
                         .createTopics(topics, body.validateOnly(), timeout)
                         .thenApply(quota::onOutcome)
-                        .thenCompose(created -> context.firstLeaders().await(created, timeout)),
+                        .thenCompose(created -> context.leaderWaits().await(created, timeout)),
                 created -> addResults(response, created, request.version()).setThrottleTimeMs(quota.throttleMs()),
                 reply);
     }

@@ -42,10 +42,11 @@ public final class MetadataAnswer {
      * A response without topics. It contains the brokers, with their addresses on the client's listener. As in Kafka,
      * offline brokers are missing, unless this broker may be the one that is cut off.
      *
-     * <p>Producers and consumers get the address of a broker for some more seconds after its loss. librdkafka 2.14 forgets
-     * a broker that is missing. If that was the coordinator of a group whose offsets it has to commit in a transaction, it
-     * does not look for the new one (its issue 5511). Admin clients only ask for brokers. They send some requests to each
-     * one, and would wait for the one that is lost.
+     * <p>Producers and consumers with librdkafka get the address of a broker for some more seconds after its loss.
+     * Version 2.14 forgets a broker that is missing. If that was the coordinator of a group whose offsets it has to
+     * commit in a transaction, it does not look for the new one (its issue 5511). Other clients would wait for the
+     * broker: admin clients send some requests to each one, and the share consumer of kafka-clients 4.4 keeps a leader
+     * as long as it is listed.
      */
     MetadataResponseData responseWithBrokers(
             MetadataImage image, PartitionStatuses statuses, ApiRequest<MetadataRequestData> request) {
@@ -56,8 +57,9 @@ public final class MetadataAnswer {
         Set<BrokerId> listed = statuses.advertisedBrokers();
         boolean usesTopics =
                 request.body().topics() == null || !request.body().topics().isEmpty();
+        boolean needsLostBrokers = usesTopics && isLibrdkafka(request.software());
         for (BrokerImage broker : image.brokers().values()) {
-            if (!listed.contains(broker.id()) && !(usesTopics && leaders.wasAliveLately(broker.id()))) {
+            if (!listed.contains(broker.id()) && !(needsLostBrokers && leaders.wasAliveLately(broker.id()))) {
                 continue;
             }
             BrokerImage.Place address = broker.address(request.listener());
@@ -72,6 +74,11 @@ public final class MetadataAnswer {
             response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
         }
         return response;
+    }
+
+    /** Its bindings have names of their own, such as {@code rust-rdkafka} and {@code confluent-kafka-python}. */
+    private static boolean isLibrdkafka(String software) {
+        return software.contains("rdkafka") || software.startsWith("confluent-kafka");
     }
 
     void add(MetadataResponseData response, PartitionStatuses statuses, TopicImage topic, MetadataRequestData request) {

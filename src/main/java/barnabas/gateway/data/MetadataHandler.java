@@ -6,7 +6,7 @@ import barnabas.controller.ControllerApi;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.ChangeQuota;
-import barnabas.gateway.FirstLeaders;
+import barnabas.gateway.LeaderWaits;
 import barnabas.gateway.Reply;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -49,7 +50,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private final MetadataCache metadata;
     private final MetadataAnswer answer;
     private final ControllerApi controller;
-    private final FirstLeaders firstLeaders;
+    private final LeaderWaits leaderWaits;
     private final boolean autoCreate;
     private final Executor largeResponses;
     private final long startedNanos = System.nanoTime();
@@ -58,13 +59,13 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             MetadataCache metadata,
             MetadataAnswer answer,
             ControllerApi controller,
-            FirstLeaders firstLeaders,
+            LeaderWaits leaderWaits,
             boolean autoCreate,
             Executor largeResponses) {
         this.metadata = metadata;
         this.answer = answer;
         this.controller = controller;
-        this.firstLeaders = firstLeaders;
+        this.leaderWaits = leaderWaits;
         this.autoCreate = autoCreate;
         this.largeResponses = largeResponses;
     }
@@ -94,7 +95,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         controller
                 .createTopics(missing, false, CREATE_TIMEOUT)
                 .thenApply(quota::onOutcome)
-                .thenCompose(created -> firstLeaders.await(created, CREATE_TIMEOUT))
+                .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT))
                 .whenComplete((created, failure) -> {
                     if (failure == null) {
                         sendNamed(request, reply);
@@ -105,15 +106,35 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     }
 
     private void send(Reply<MetadataResponseData> reply, long partitions, Supplier<MetadataResponseData> response) {
-        if (partitions > PARTITIONS_INLINE_MAX) {
+        boolean mayBeCutOff = answer.statuses(metadata.image()).mayBeCutOff();
+        if (partitions <= PARTITIONS_INLINE_MAX) {
+            buildAndSend(reply, response, mayBeCutOff);
+        } else if (mayBeCutOff) {
+            largeResponses.execute(() -> buildAndSend(reply, response, true));
+        } else {
             reply.sendLarge(largeResponses, response);
-            return;
         }
+    }
+
+    /** Rule C7: a client asks another broker only when it has no connection to this one. */
+    private static void buildAndSend(
+            Reply<MetadataResponseData> reply, Supplier<MetadataResponseData> builder, boolean mayBeCutOff) {
         try {
-            reply.send(response.get());
+            MetadataResponseData response = builder.get();
+            if (mayBeCutOff && lacksLeader(response)) {
+                reply.refuse(response, "this broker sees no majority, and another one may know the leaders");
+            } else {
+                reply.send(response);
+            }
         } catch (RuntimeException bug) {
             reply.fail(bug); // the caller may be a future, which would hide it
         }
+    }
+
+    private static boolean lacksLeader(MetadataResponseData response) {
+        return response.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.errorCode() == Errors.LEADER_NOT_AVAILABLE.code());
     }
 
     private void sendNamed(ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
@@ -165,22 +186,28 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
      * <p>This matters to a consumer of a deleted topic with the same name. By the time it asks again, the new topic may
      * have records up to the consumer's old position. Then the consumer would continue there, and never notice that
      * these are other records.
+     *
+     * <p>The answer also waits for elections that the loss of a broker has just caused (rule C8).
      */
     private void answerWhenLeadersKnown(
             MetadataImage image, ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
         List<CreatedTopic> newTopics = new ArrayList<>();
+        List<TopicImage> otherTopics = new ArrayList<>();
+        long partitions = 0;
         for (MetadataRequestTopic asked : request.body().topics()) {
             TopicImage topic = find(image, asked);
             if (topic != null && metadata.isNew(topic.id())) {
-                int partitions = topic.partitions().size();
-                newTopics.add(new CreatedTopic(topic.name(), Outcome.DONE, topic.id(), partitions, -1, Map.of()));
+                int count = topic.partitions().size();
+                newTopics.add(new CreatedTopic(topic.name(), Outcome.DONE, topic.id(), count, -1, Map.of()));
+            } else if (topic != null) {
+                otherTopics.add(topic);
+                partitions += topic.partitions().size();
             }
         }
-        if (newTopics.isEmpty()) {
-            sendNamed(request, reply);
-            return;
-        }
-        firstLeaders.await(newTopics, FIRST_LEADER_TIMEOUT).thenRun(() -> sendNamed(request, reply));
+        CompletionStage<?> known = newTopics.isEmpty() && partitions <= PARTITIONS_INLINE_MAX
+                ? leaderWaits.awaitElections(otherTopics)
+                : leaderWaits.await(newTopics, FIRST_LEADER_TIMEOUT);
+        known.thenRun(() -> sendNamed(request, reply));
     }
 
     private static List<NewTopic> topicsToCreate(

@@ -1,6 +1,7 @@
 package barnabas.gateway.groups;
 
 import barnabas.broker.Leaders.Leader;
+import barnabas.broker.PartitionStatuses;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.gateway.ApiHandler;
@@ -12,6 +13,7 @@ import barnabas.metadata.MetadataImage;
 import barnabas.model.Outcome;
 import barnabas.model.PartitionId;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -44,19 +46,29 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     public void handle(ApiRequest<FindCoordinatorRequestData> request, Reply<FindCoordinatorResponseData> reply) {
         FindCoordinatorRequestData body = request.body();
         FindCoordinatorResponseData response = new FindCoordinatorResponseData();
+        List<String> keys = request.version() < BATCHED_SINCE ? List.of(body.key()) : body.coordinatorKeys();
+        List<Coordinator> found = keys.stream()
+                .map(key -> find(body.keyType(), key, request.listener()))
+                .toList();
         if (request.version() < BATCHED_SINCE) {
-            Coordinator found = find(body.keyType(), body.key(), request.listener());
-            response.setErrorCode(found.errorCode())
+            Coordinator only = found.get(0);
+            response.setErrorCode(only.errorCode())
                     .setErrorMessage(
-                            found.errorCode() == Errors.NONE.code() ? Errors.NONE.message() : found.errorMessage())
-                    .setNodeId(found.nodeId())
-                    .setHost(found.host())
-                    .setPort(found.port());
+                            only.errorCode() == Errors.NONE.code() ? Errors.NONE.message() : only.errorMessage())
+                    .setNodeId(only.nodeId())
+                    .setHost(only.host())
+                    .setPort(only.port());
         } else {
-            body.coordinatorKeys()
-                    .forEach(key -> response.coordinators().add(find(body.keyType(), key, request.listener())));
+            response.coordinators().addAll(found);
         }
-        reply.send(response);
+        boolean lacksOne = found.stream().anyMatch(one -> one.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code());
+        if (lacksOne
+                && new PartitionStatuses(context.leaders(), context.metadata().image()).mayBeCutOff()) {
+            // Rule C7.
+            reply.refuse(response, "this broker sees no majority, and another one may know the coordinator");
+        } else {
+            reply.send(response);
+        }
     }
 
     private Coordinator find(byte keyType, String key, String listener) {

@@ -61,7 +61,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory open(Path dataDir, BrokerId brokerId, Optional<String> clusterId) {
         try {
-            requireOurs(dataDir, DirectoryMeta.read(dataDir), brokerId, clusterId);
+            requireOurs(dataDir, claim(dataDir, DirectoryMeta.read(dataDir)), brokerId, clusterId);
             FolderLock lock = FolderLock.acquire(dataDir);
             try {
                 return openLocked(lock, brokerId, clusterId);
@@ -78,8 +78,9 @@ public final class DataDirectory implements AutoCloseable {
             throws IOException {
         Path root = lock.folder();
         Optional<DirectoryMeta> found = DirectoryMeta.read(root);
-        requireOurs(root, found, brokerId, clusterId);
-        DirectoryMeta meta = found.isPresent() ? found.get() : create(root, brokerId, clusterId);
+        requireOurs(root, claim(root, found), brokerId, clusterId);
+        boolean isOurs = found.isPresent() && found.get().brokerId().equals(brokerId);
+        DirectoryMeta meta = isOurs ? found.get() : create(root, brokerId, clusterId);
         if (!DurableFiles.exists(root.resolve(PARTITIONS))) {
             throw new DataDirectoryException("data-dir=" + root + " has lost its folder '" + PARTITIONS
                     + "' with all records: restore it, or mount its disk. To go on without them, set another, empty data-dir:"
@@ -105,6 +106,19 @@ public final class DataDirectory implements AutoCloseable {
         DirectoryMeta meta = new DirectoryMeta(FeatureLevel.FIRST, clusterId, brokerId, Uuid.randomUuid(), List.of());
         meta.write(root);
         return meta;
+    }
+
+    /**
+     * The file meta, if it binds the directory to its broker. It does not if that broker never got into a cluster, for
+     * example because its id was taken (rule F6).
+     */
+    private static Optional<DirectoryMeta> claim(Path root, Optional<DirectoryMeta> found) throws IOException {
+        Path partitions = root.resolve(PARTITIONS);
+        boolean isUnused = found.isPresent()
+                && !found.get().isFormed()
+                && DurableFiles.exists(partitions)
+                && names(partitions).isEmpty();
+        return isUnused ? Optional.empty() : found;
     }
 
     private static void requireOurs(

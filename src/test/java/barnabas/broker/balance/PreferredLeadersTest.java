@@ -13,6 +13,7 @@ import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,21 @@ class PreferredLeadersTest {
         assertThat(decide(10_000 + PreferredLeaders.STEADY_MS - 1)).isEmpty();
 
         assertThat(decide(10_000 + PreferredLeaders.STEADY_MS)).containsExactly(BACK);
+    }
+
+    /** Otherwise its groups would wait two sessions for a member that was lost with the former coordinator. */
+    @Test
+    void aNewCoordinatorOfGroupsStaysForAMinute() {
+        PartitionId offsets = new PartitionId("__consumer_offsets", 0, TOPIC);
+        LongFunction<List<Move>> decide = nowMs -> preferred.decide(image(1), leaders, List.of(offsets), nowMs);
+        leaders.leads(offsets, 1, 5, 1);
+        assertThat(decide.apply(0)).isEmpty();
+        assertThat(decide.apply(PreferredLeaders.AWAY_MIN_MS)).isEmpty();
+        leaders.leads(offsets, 1, 5, 1, 2);
+        assertThat(decide.apply(10_000)).isEmpty();
+        assertThat(decide.apply(59_999)).isEmpty();
+
+        assertThat(decide.apply(60_000)).containsExactly(new Move(offsets, TWO));
     }
 
     @Test

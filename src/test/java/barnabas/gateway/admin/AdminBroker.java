@@ -25,9 +25,9 @@ import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.Events;
 import barnabas.gateway.ApiHandler;
-import barnabas.gateway.FirstLeaders;
 import barnabas.gateway.Gateway;
 import barnabas.gateway.GatewaySystem;
+import barnabas.gateway.LeaderWaits;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.gateway.data.MetadataAnswer;
@@ -125,15 +125,17 @@ public final class AdminBroker implements AutoCloseable {
         features = broker -> OptionalInt.of(FeatureLevel.NEWEST);
         ActorRef<TransferResponder.Command> responders =
                 Adapter.spawnAnonymous(system, TransferResponder.create(replicas));
-        FirstLeaders firstLeaders = new FirstLeaders(
-                leaders, (after, step) -> system.scheduler().scheduleOnce(after, step, system.dispatcher()));
+        LeaderWaits leaderWaits = new LeaderWaits(
+                leaders,
+                (after, step) -> system.scheduler().scheduleOnce(after, step, system.dispatcher()),
+                System::nanoTime);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(AdminHandlers.create(
                 new AdminContext(
                         SELF,
                         cache,
                         replicas,
                         leaders,
-                        firstLeaders,
+                        leaderWaits,
                         new ClusterTransfers(
                                 new ClusterView(
                                         SELF,
@@ -157,8 +159,7 @@ public final class AdminBroker implements AutoCloseable {
                 new TransactionCoordinators(new RunningCoordinators(), cache::image),
                 new ProducerIds(SELF, client),
                 new LocalMarkers(cache, replicas, new GroupCoordinators(new RunningCoordinators())))));
-        handlers.add(
-                new MetadataHandler(cache, new MetadataAnswer(leaders), client, firstLeaders, true, Runnable::run));
+        handlers.add(new MetadataHandler(cache, new MetadataAnswer(leaders), client, leaderWaits, true, Runnable::run));
         handlers.add(new ProduceHandler(
                 new PartitionLookup(cache, replicas, leaders), new ProduceGate(), new Meters(), Events.NONE));
         gateway = actors.listen(

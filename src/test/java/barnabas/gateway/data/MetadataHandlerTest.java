@@ -8,7 +8,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.CheckedCodecs;
-import barnabas.gateway.FirstLeaders;
+import barnabas.gateway.LeaderWaits;
 import barnabas.gateway.Reply;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
@@ -20,21 +20,26 @@ import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.quota.Usage;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MetadataHandlerTest {
     private static final BrokerId ONE = new BrokerId(1);
     private static final Uuid ORDERS = new Uuid(0, 9);
+    private static final Uuid BILLS = new Uuid(0, 10);
 
     private final MetadataCache metadata = new MetadataCache();
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
@@ -44,6 +49,9 @@ class MetadataHandlerTest {
     private final MetadataImage image = MetadataImage.EMPTY
             .replay(new BrokerRegistered(ONE, 1, Uuid.ZERO_UUID, "h", 9092, null))
             .replay(new TopicCreated(ORDERS, "orders", List.of(new PartitionImage(0, List.of(ONE))), Map.of()));
+    private long waitedNanos;
+    private String software = "apache-kafka-java";
+    private boolean isClosed;
 
     /**
      * If a topic was deleted and created again, its consumers must notice that their old position is beyond the end
@@ -111,17 +119,29 @@ class MetadataHandlerTest {
     }
 
     /** A transaction of librdkafka 2.14 would wait for good if the broker was the coordinator of its group. */
-    @Test
-    void clientsOfTopicsGetTheAddressOfALostBrokerForSomeSeconds() {
+    @ParameterizedTest
+    @ValueSource(strings = {"librdkafka", "confluent-kafka-python"})
+    void librdkafkaGetsTheAddressOfALostBrokerForSomeSeconds(String name) {
+        software = name;
         publishThreeBrokers();
         leaders.lost(3);
         ask();
         assertThat(brokers).containsExactlyInAnyOrder(1, 2, 3);
     }
 
+    /** The share consumer of kafka-clients 4.4 keeps a leader as long as its broker is listed. */
+    @Test
+    void otherClientsDoNotGetTheAddressOfALostBroker() {
+        publishThreeBrokers();
+        leaders.lost(3);
+        ask();
+        assertThat(brokers).containsExactlyInAnyOrder(1, 2);
+    }
+
     /** An admin client sends some requests to each broker. */
     @Test
     void clientsThatOnlyAskForBrokersDoNotGetTheAddressOfALostBroker() {
+        software = "librdkafka";
         publishThreeBrokers();
         leaders.lost(3);
         ask(List.of());
@@ -136,6 +156,70 @@ class MetadataHandlerTest {
         leaders.offline(3);
         ask();
         assertThat(brokers).containsExactlyInAnyOrder(1, 2, 3);
+    }
+
+    /** Java's clients ask for metadata only where they have a connection. */
+    @Test
+    void aBrokerThatIsCutOffAnswersAndThenClosesTheConnectionIfItLacksALeader() {
+        publishThreeBrokers();
+        leaders.offline(2);
+        ask();
+        assertThat(isClosed).as("with a majority").isFalse();
+        leaders.offline(3);
+        ask(List.of());
+        assertThat(isClosed).as("if no leader is asked for").isFalse();
+
+        ask();
+
+        assertThat(answered).containsExactly(-1, -1);
+        assertThat(isClosed).isTrue();
+    }
+
+    @Test
+    void aBrokerThatIsCutOffKeepsTheConnectionIfItKnowsTheLeaders() {
+        publishThreeBrokers();
+        leaders.offline(2);
+        leaders.offline(3);
+        leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
+        ask();
+        assertThat(answered).containsExactly(1);
+        assertThat(isClosed).isFalse();
+    }
+
+    private void askForPartitionOn(Integer... replicas) {
+        publishThreeBrokers();
+        PartitionImage partition =
+                new PartitionImage(0, Stream.of(replicas).map(BrokerId::new).toList());
+        metadata.publish(metadata.image().replay(new TopicCreated(BILLS, "bills", List.of(partition), Map.of())));
+        ask(List.of(new MetadataRequestTopic().setName("bills")));
+    }
+
+    @Test
+    void metadataWaitsForTheElectionAfterTheLossOfABroker() {
+        leaders.lost(3);
+        askForPartitionOn(3, 2, 1);
+        assertThat(answered).isEmpty();
+        leaders.leads(new PartitionId("bills", 0, BILLS), 2, 2, 1, 2);
+        steps.remove().run();
+        assertThat(answered).containsExactly(2);
+    }
+
+    @Test
+    void metadataWaitsForAnElectionForAQuarterOfASecondAtMost() {
+        leaders.lost(3);
+        askForPartitionOn(3, 2, 1);
+        while (!steps.isEmpty()) {
+            steps.remove().run();
+        }
+        assertThat(answered).containsExactly(-1);
+        assertThat(Duration.ofNanos(waitedNanos)).hasMillis(250);
+    }
+
+    @Test
+    void metadataDoesNotWaitForAPartitionThatHasLostItsMajority() {
+        leaders.lost(3);
+        askForPartitionOn(3, 2);
+        assertThat(answered).containsExactly(-1);
     }
 
     /** Clients would wait for the offline brokers, for example when they list the groups of each. */
@@ -174,7 +258,13 @@ class MetadataHandlerTest {
                 metadata,
                 new MetadataAnswer(leaders),
                 null,
-                new FirstLeaders(leaders, (after, step) -> steps.add(step)),
+                new LeaderWaits(
+                        leaders,
+                        (after, step) -> {
+                            waitedNanos += after.toNanos();
+                            steps.add(step);
+                        },
+                        () -> waitedNanos),
                 false,
                 steps::add);
     }
@@ -188,7 +278,7 @@ class MetadataHandlerTest {
                 new ApiRequest<>(
                         (short) 12,
                         "test",
-                        "",
+                        software,
                         InetAddress.getLoopbackAddress(),
                         BrokerImage.MAIN_LISTENER,
                         Session.unlimited(InetAddress.getLoopbackAddress()),
@@ -213,7 +303,10 @@ class MetadataHandlerTest {
         public void disconnect(String reason) {}
 
         @Override
-        public void refuse(MetadataResponseData response, String reason) {}
+        public void refuse(MetadataResponseData response, String reason) {
+            send(response);
+            isClosed = true;
+        }
 
         @Override
         public void fail(Throwable cause) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -283,10 +284,18 @@ class BadCasesIT {
     }
 
     private void aSecondBrokerWithTheSameIdIsRefused() throws Exception {
+        List<Integer> logged =
+                cluster.nodes().stream().map(node -> node.log().length()).toList();
         try (BrokerProcess twin = intruder(3)) {
             BrokerProcess.Ended ended = twin.startInVain();
             assertThat(ended.exitCode()).isNotZero();
             assertThat(ended.err()).contains("broker-id 3 is already used by the broker at ");
+            for (Node node : cluster.nodes()) {
+                assertThat(node.log().substring(logged.get(node.id() - 1))).doesNotContain("link broker-id=");
+                assertThat(node.dataDir().resolve("peers")).content().doesNotContain(":" + twin.replicationPort());
+            }
+
+            twin.with("broker-id = 5").start();
         }
         awaitAcks();
     }

@@ -27,6 +27,9 @@ import org.apache.kafka.common.errors.TimeoutException;
 final class CommittingGroup extends ChangingGroup {
     private static final Duration POLL = Duration.ofMillis(20);
 
+    static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+
     private record Claim(int generation, int partition) {}
 
     private final Cluster cluster;
@@ -35,6 +38,7 @@ final class CommittingGroup extends ChangingGroup {
     private final Map<String, Object> settings = new HashMap<>();
     private final AtomicLongArray tried;
     private final AtomicLongArray acked;
+    private final AckGaps gaps;
     private final ConcurrentMap<Claim, Member> claims = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Integer> refusals = new ConcurrentHashMap<>();
     private final Queue<String> anomalies = new ConcurrentLinkedQueue<>();
@@ -45,13 +49,14 @@ final class CommittingGroup extends ChangingGroup {
         this.topic = topic;
         this.tried = new AtomicLongArray(partitions);
         this.acked = new AtomicLongArray(partitions);
+        this.gaps = new AckGaps(partitions);
         settings.putAll(Map.of(
                 "group.id",
                 group,
                 "group.protocol",
                 protocol,
                 "request.timeout.ms",
-                2000,
+                (int) REQUEST_TIMEOUT.toMillis(),
                 "default.api.timeout.ms",
                 4000,
                 "retry.backoff.ms",
@@ -59,7 +64,7 @@ final class CommittingGroup extends ChangingGroup {
                 "retry.backoff.max.ms",
                 100));
         if (protocol.equals("classic")) {
-            settings.put("session.timeout.ms", 10_000);
+            settings.put("session.timeout.ms", (int) SESSION_TIMEOUT.toMillis());
             settings.put("partition.assignment.strategy", "org.apache.kafka.clients.consumer.RangeAssignor");
         }
     }
@@ -93,8 +98,10 @@ final class CommittingGroup extends ChangingGroup {
             }
             try {
                 consumer.commitSync(offsets);
-                offsets.forEach((partition, offset) ->
-                        acked.accumulateAndGet(partition.partition(), offset.offset(), Math::max));
+                offsets.forEach((partition, offset) -> {
+                    acked.accumulateAndGet(partition.partition(), offset.offset(), Math::max);
+                    gaps.acked(partition.partition(), System.nanoTime());
+                });
             } catch (CommitFailedException
                     | RebalanceInProgressException
                     | RetriableCommitFailedException
@@ -117,7 +124,7 @@ final class CommittingGroup extends ChangingGroup {
     }
 
     /** The acknowledged offsets of all partitions. */
-    long[] acked() {
+    private long[] acked() {
         long[] now = new long[acked.length()];
         for (int partition = 0; partition < now.length; partition++) {
             now[partition] = acked.get(partition);
@@ -125,14 +132,9 @@ final class CommittingGroup extends ChangingGroup {
         return now;
     }
 
-    /** Whether every partition has had an acknowledged commit since then. */
-    boolean allAckedSince(long[] before) {
-        for (int partition = 0; partition < before.length; partition++) {
-            if (acked.get(partition) <= before[partition]) {
-                return false;
-            }
-        }
-        return true;
+    /** The partitions of a member whose request to leave was lost wait for its session. */
+    Availability.Client asClient() {
+        return new Availability.Client(group, REQUEST_TIMEOUT, SESSION_TIMEOUT.plusSeconds(3), gaps::allAckedSince);
     }
 
     /** Compares the stored offsets with those that were acknowledged before this request. */

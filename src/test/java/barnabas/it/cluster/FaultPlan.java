@@ -27,6 +27,9 @@ final class FaultPlan {
         }
     }
 
+    /** Longer than each limit of {@link Availability}. */
+    static final Duration LONGEST_IN_SOAK = Duration.ofSeconds(30);
+
     private static final double SECOND = 0.2;
 
     /** Two of these at the same time lose nothing. They only stop the cluster for a while. */

@@ -3,7 +3,9 @@ package barnabas.it.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Carries out faults on a cluster, and undoes them. */
 final class Faults {
@@ -14,15 +16,26 @@ final class Faults {
 
     private static final Channel[] BETWEEN_BROKERS = {Channel.CLUSTER, Channel.LINK};
     private static final Duration RESET_EVERY = Duration.ofMillis(250);
+    private static final Duration BETWEEN_RETURNS = Duration.ofSeconds(1);
     private static final Duration DELAY = Duration.ofMillis(50);
     private static final Duration IN_SYNC_MAX = Duration.ofSeconds(90);
 
     private final Cluster cluster;
     private final String topic;
+    private final Availability availability;
 
+    /** The brokers that may restart because of the current step. */
+    private final Set<Node> touched = new HashSet<>();
+
+    /** Nobody checks what clients notice while these faults last. */
     Faults(Cluster cluster, String topic) {
+        this(cluster, topic, new Availability(cluster, List.of()));
+    }
+
+    Faults(Cluster cluster, String topic, Availability availability) {
         this.cluster = cluster;
         this.topic = topic;
+        this.availability = availability;
     }
 
     /** An action during or after a fault. */
@@ -38,20 +51,27 @@ final class Faults {
      */
     void pass(FaultPlan.Step step, Meanwhile meanwhile) throws Exception {
         List<Heal> heals = new ArrayList<>();
+        touched.clear();
         try {
             heals.add(begin(step.first(), step));
+            long began = System.nanoTime();
             meanwhile.run();
-            Thread.sleep(step.lasts().toMillis() / 2);
-            if (step.second() != null) {
+            if (step.second() == null) {
+                availability.watch(step.first(), began, step.lasts());
+            } else {
+                availability.watch(step.first(), began, step.lasts().dividedBy(2));
+                // Two faults can take the majority.
+                touched.addAll(cluster.nodes());
                 heals.add(begin(step.second(), step));
+                Thread.sleep(step.lasts().toMillis() / 2);
             }
-            Thread.sleep(step.lasts().toMillis() / 2);
         } finally {
             for (Heal heal : heals) {
                 heal.heal();
             }
         }
         cluster.nodes().forEach(Node::awaitStarted);
+        availability.checkRestarts(touched, step);
     }
 
     /**
@@ -104,6 +124,14 @@ final class Faults {
             case CUT_FROM_LEADER -> network.hold(leader.id(), follower.id(), BETWEEN_BROKERS);
             case CUT_TO_LEADER -> network.hold(follower.id(), leader.id(), BETWEEN_BROKERS);
             case ISOLATE_LEADER -> isolate(leader, BETWEEN_BROKERS);
+            case RETURN_IN_TURN -> {
+                isolate(leader, BETWEEN_BROKERS);
+                return () -> {
+                    network.release(leader.id(), follower.id());
+                    Thread.sleep(BETWEEN_RETURNS.toMillis());
+                    network.heal();
+                };
+            }
             case ISOLATE_FOLLOWER -> isolate(follower, BETWEEN_BROKERS);
             case CUT_LINKS -> isolate(leader, Channel.LINK);
             case CUT_AKKA -> isolate(leader, Channel.CLUSTER);
@@ -125,6 +153,7 @@ final class Faults {
 
     /** Cuts off a broker from all others. */
     void isolate(Node node, Channel... channels) {
+        touched.add(node);
         for (Node other : cluster.nodes()) {
             if (other != node) {
                 cluster.network().holdBoth(node.id(), other.id(), channels);
@@ -132,7 +161,8 @@ final class Faults {
         }
     }
 
-    private static Heal kill(List<? extends Node> nodes) throws InterruptedException {
+    private Heal kill(List<? extends Node> nodes) throws InterruptedException {
+        touched.addAll(nodes);
         List<Node> killed = new ArrayList<>();
         for (Node node : nodes) {
             if (node.isAlive()) {
@@ -147,7 +177,8 @@ final class Faults {
         };
     }
 
-    private static Heal pause(Node node) throws IOException, InterruptedException {
+    private Heal pause(Node node) throws IOException, InterruptedException {
+        touched.add(node);
         if (!node.isAlive()) {
             return () -> {};
         }
@@ -160,6 +191,7 @@ final class Faults {
     }
 
     private Heal stopInTurn() throws IOException, InterruptedException {
+        touched.addAll(cluster.nodes());
         for (Node node : cluster.nodes()) {
             int exit = node.terminate();
             if (exit != 0) {
@@ -170,7 +202,8 @@ final class Faults {
         return () -> {};
     }
 
-    private static Heal wipe(Node node) throws IOException, InterruptedException {
+    private Heal wipe(Node node) throws IOException, InterruptedException {
+        touched.add(node);
         node.kill();
         Folders.delete(node.dataDir());
         return node::launch;

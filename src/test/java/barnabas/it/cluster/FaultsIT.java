@@ -42,7 +42,7 @@ class FaultsIT {
     @Tag("soak")
     @Timeout(10_800)
     void longFaultsCauseNoAnomalies() throws Exception {
-        underFaults(FaultPlan.selected(), Duration.ofSeconds(30), Duration.ofSeconds(4), FaultPlan.soakLength());
+        underFaults(FaultPlan.selected(), FaultPlan.LONGEST_IN_SOAK, Duration.ofSeconds(4), FaultPlan.soakLength());
     }
 
     private static void underFaults(Set<Fault> kinds, Duration longest, Duration calm, Duration length)
@@ -72,15 +72,20 @@ class FaultsIT {
                 Workload idle = new Workload(cluster, "idle", IDLE_PARTITIONS)) {
             busy.write("default", Workload.DEFAULTS, 150)
                     .write("impatient", Workload.IMPATIENT, 150)
+                    .writeEachPartitionAlone(10)
                     .read("live");
             idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, 2);
-            Run run = new Run(cluster, busy).beside(idle);
+            busy.awaitAcks();
+            Availability availability = busy.availability();
+            Run run = new Run(cluster, busy, availability).beside(idle);
             try (RepeatedRequest ignored = Requests.deleteWhatAllHaveRead(cluster.clients(), idle.history(), emptied)) {
                 run.faults(plan, length);
             }
             Run.Report report = run.report();
             Verdict ofIdle = idle.verdict();
             System.out.println(report + System.lineSeparator() + "idle partitions: " + ofIdle);
+            System.out.println(availability);
+            assertThat(availability.anomalies()).isEmpty();
             assertThat(report.clean()).as(report.toString()).isTrue();
             assertThat(ofIdle.clean()).as(ofIdle.toString()).isTrue();
         }

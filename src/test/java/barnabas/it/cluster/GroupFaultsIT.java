@@ -31,26 +31,29 @@ class GroupFaultsIT {
             Fault.KILL_LEADER,
             Fault.PAUSE_LEADER,
             Fault.ISOLATE_LEADER,
+            Fault.RETURN_IN_TURN,
             Fault.CUT_PAIR,
+            Fault.CUT_FROM_LEADER,
+            Fault.CUT_TO_LEADER,
             Fault.CUT_LINKS,
             Fault.CUT_AKKA,
             Fault.RESETS);
 
     @Test
     void committedOffsetsSurviveHalfAMinuteOfFaultsOfTheCoordinator() throws Exception {
-        underFaults(Duration.ofSeconds(30));
+        underFaults(Duration.ofSeconds(30), Duration.ofSeconds(6));
     }
 
     @Test
     @Tag("soak")
     @Timeout(10_800)
     void committedOffsetsSurviveLongFaultsOfTheCoordinator() throws Exception {
-        underFaults(FaultPlan.soakLength());
+        underFaults(FaultPlan.soakLength(), FaultPlan.LONGEST_IN_SOAK);
     }
 
-    private static void underFaults(Duration length) throws Exception {
+    private static void underFaults(Duration length, Duration longestFault) throws Exception {
         long seed = Long.getLong("faults.seed", 1);
-        FaultPlan plan = new FaultPlan(seed, 1, KINDS, Duration.ofSeconds(6), Duration.ofSeconds(1));
+        FaultPlan plan = new FaultPlan(seed, 1, KINDS, longestFault, Duration.ofSeconds(1));
         // Both groups have the same coordinator, so each fault affects both. If a member leaves during a fault, its
         // request may be lost, so the session timeouts are short.
         try (Cluster cluster = Cluster.proxied(
@@ -70,12 +73,14 @@ class GroupFaultsIT {
     }
 
     private static void underFaults(Cluster cluster, FaultPlan plan, Duration length) throws Exception {
-        Faults faults = new Faults(cluster, "__consumer_offsets");
         try (CommittingGroup classic = new CommittingGroup(cluster, "classic", "orders", PARTITIONS);
                 CommittingGroup consumer = new CommittingGroup(cluster, "consumer", "orders", PARTITIONS)) {
             List<CommittingGroup> groups = List.of(classic, consumer);
             groups.forEach(group -> group.join(MEMBERS));
-            awaitCommits(groups, "all members have joined");
+            awaitCommits(groups, "all members have joined", GOES_ON_MAX);
+            Availability availability = new Availability(
+                    cluster, groups.stream().map(CommittingGroup::asClient).toList());
+            Faults faults = new Faults(cluster, "__consumer_offsets", availability);
             long end = System.nanoTime() + length.toNanos();
             while (System.nanoTime() - end < 0) {
                 FaultPlan.Step step = plan.next();
@@ -84,12 +89,14 @@ class GroupFaultsIT {
                         group.replaceOne();
                     }
                 });
-                awaitCommits(groups, step.toString());
+                awaitCommits(groups, step.toString(), CommittingGroup.SESSION_TIMEOUT.plusSeconds(3));
                 for (CommittingGroup group : groups) {
                     group.check();
                 }
                 cluster.awaitInSync("__consumer_offsets", GOES_ON_MAX);
             }
+            System.out.println(availability);
+            assertThat(availability.anomalies()).isEmpty();
             for (CommittingGroup group : groups) {
                 System.out.println(group);
                 assertThat(group.anomalies()).as(group.toString()).isEmpty();
@@ -97,14 +104,14 @@ class GroupFaultsIT {
         }
     }
 
-    private static void awaitCommits(List<CommittingGroup> groups, String after) {
+    private static void awaitCommits(List<CommittingGroup> groups, String after, Duration atMost) {
         long begun = System.nanoTime();
         for (CommittingGroup group : groups) {
-            long[] before = group.acked();
+            Availability.Client client = group.asClient();
             await("offsets of all partitions are committed after " + after)
-                    .atMost(GOES_ON_MAX)
+                    .atMost(atMost.minusNanos(System.nanoTime() - begun))
                     .pollInterval(Duration.ofMillis(10))
-                    .until(() -> group.allAckedSince(before));
+                    .until(() -> client.hasWorkedSince().test(begun));
         }
         System.out.println(
                 "commits continue after ms=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun) + " " + after);

@@ -81,6 +81,14 @@ final class Network implements AutoCloseable {
         }
     }
 
+    /** Releases the held data between two brokers. */
+    void release(int one, int other) {
+        held.removeIf(way -> (way.from() == one && way.to() == other) || (way.from() == other && way.to() == one));
+        synchronized (changed) {
+            changed.notifyAll();
+        }
+    }
+
     /** Releases the held data, and ends all delays. */
     void heal() {
         delays.clear();

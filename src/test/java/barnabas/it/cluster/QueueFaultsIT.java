@@ -40,6 +40,12 @@ class QueueFaultsIT {
     private static final Duration GOES_ON_MAX = Duration.ofSeconds(60);
     private static final int LOG_SHOWN = 12_000;
 
+    /** Members stall and crash, and their records wait for their sessions. */
+    private static final Duration STALL_MIN = Duration.ofSeconds(4 + 3);
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+
+    private Duration longestFault = Duration.ofSeconds(6);
     private final long seed = Long.getLong("faults.seed", 1);
 
     @Test
@@ -51,6 +57,7 @@ class QueueFaultsIT {
     @Tag("soak")
     @Timeout(10_800)
     void queuesKeepTheirGuaranteesUnderLongFaults() throws Exception {
+        longestFault = FaultPlan.LONGEST_IN_SOAK;
         underFaults(FaultPlan.soakLength());
     }
 
@@ -105,10 +112,16 @@ class QueueFaultsIT {
             throws Exception {
         List<String> targets = List.of(TOPIC, OFFSETS);
         List<FaultPlan> plans = List.of(plan(seed, PARTITIONS), plan(-seed, 1));
+        Availability availability = new Availability(
+                cluster,
+                groups.stream()
+                        .map(group -> new Availability.Client(
+                                group.name(), REQUEST_TIMEOUT, STALL_MIN, nanos -> hasConfirmedSince(group, nanos)))
+                        .toList());
         long begun = System.nanoTime();
         for (int i = 0; System.nanoTime() - begun < length.toNanos(); i++) {
             FaultPlan.Step step = plans.get(i % 2).next();
-            new Faults(cluster, targets.get(i % 2)).pass(step, () -> {
+            new Faults(cluster, targets.get(i % 2), availability).pass(step, () -> {
                 if (System.nanoTime() - begun > length.toNanos() / 2) {
                     writer.send(QUIET);
                 }
@@ -117,10 +130,16 @@ class QueueFaultsIT {
             groups.get(i % groups.size()).replaceOne();
             targets.forEach(topic -> cluster.awaitInSync(topic, GOES_ON_MAX));
         }
+        System.out.println(availability);
+        assertThat(availability.anomalies()).isEmpty();
     }
 
-    private static FaultPlan plan(long seed, int partitions) {
-        return new FaultPlan(seed, partitions, GroupFaultsIT.KINDS, Duration.ofSeconds(6), Duration.ofSeconds(1))
+    private static boolean hasConfirmedSince(WorkingGroup group, long nanos) {
+        return IntStream.range(0, QUIET).allMatch(partition -> group.hasConfirmedSince(partition, nanos));
+    }
+
+    private FaultPlan plan(long seed, int partitions) {
+        return new FaultPlan(seed, partitions, GroupFaultsIT.KINDS, longestFault, Duration.ofSeconds(1))
                 .beginningWith(List.of(Fault.KILL_LEADER));
     }
 
@@ -131,8 +150,7 @@ class QueueFaultsIT {
                     .atMost(GOES_ON_MAX)
                     .pollInterval(Duration.ofMillis(10))
                     .failFast(() -> assertThat(group.failures()).isEmpty())
-                    .until(() ->
-                            IntStream.range(0, QUIET).allMatch(partition -> group.hasConfirmedSince(partition, begun)));
+                    .until(() -> hasConfirmedSince(group, begun));
         }
         System.out.println("confirmations continue after ms=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)
                 + " " + after);

@@ -55,9 +55,13 @@ final class Run {
     private final long begun = System.nanoTime();
 
     Run(Cluster cluster, Workload workload) {
+        this(cluster, workload, new Availability(cluster, List.of()));
+    }
+
+    Run(Cluster cluster, Workload workload, Availability availability) {
         this.cluster = cluster;
         this.workload = workload;
-        this.faults = new Faults(cluster, workload.topic());
+        this.faults = new Faults(cluster, workload.topic(), availability);
         all.add(workload);
     }
 

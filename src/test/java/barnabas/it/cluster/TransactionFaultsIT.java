@@ -98,10 +98,12 @@ class TransactionFaultsIT {
                 .beginningWith(OPENING);
         try (TransactionWorkload workload = new TransactionWorkload(cluster, groupProtocol, seed)) {
             workload.awaitContinues("the start", IN_SYNC_MAX);
+            Availability availability = workload.availability();
             long end = System.nanoTime() + length.toNanos();
             int faults = 0;
             for (; faults < OPENING.size() || System.nanoTime() - end < 0; faults++) {
-                pass(cluster, workload, TARGETS.get(faults % TARGETS.size()), plan.next());
+                String target = TARGETS.get(faults % TARGETS.size());
+                pass(new Faults(cluster, target, availability), workload, target, plan.next());
             }
             Verdict verdict = workload.verdict(CONTINUES_MAX);
             List<String> divergent = new ArrayList<>();
@@ -110,19 +112,21 @@ class TransactionFaultsIT {
                 divergent.addAll(Run.divergent(cluster, topic, TransactionWorkload.PARTITIONS));
             }
             System.out.println("faults=" + faults + " " + workload.outcomes() + " " + verdict);
+            System.out.println(availability);
+            assertThat(availability.anomalies()).isEmpty();
             assertThat(verdict.clean()).as(verdict.toString()).isTrue();
             assertThat(divergent).as("replicas that differ from their leader").isEmpty();
         }
     }
 
-    private static void pass(Cluster cluster, TransactionWorkload workload, String target, FaultPlan.Step step)
+    private static void pass(Faults faults, TransactionWorkload workload, String target, FaultPlan.Step step)
             throws Exception {
         String what = step + " of " + target;
         System.out.println(Instant.now() + " begins " + what);
         if (step.first() == Fault.STOP_IN_TURN) {
             workload.slowWriter().hold();
         }
-        new Faults(cluster, target).pass(step, ALL_TOPICS, () -> {
+        faults.pass(step, ALL_TOPICS, () -> {
             workload.slowWriter().release();
             System.out.println(Instant.now() + " healed");
             long millis = workload.awaitContinues(what, CONTINUES_MAX);

@@ -41,6 +41,7 @@ final class TransactionWorkload implements AutoCloseable {
     static final List<String> TOPICS = List.of(IN, OUT, TRIMMED, EXPIRING);
     static final int PARTITIONS = 3;
 
+    private static final Duration STALL_MIN = Duration.ofSeconds(5);
     private static final Map<String, Object> COMMITTED = Map.of("isolation.level", "read_committed");
     private static final Duration READ_MAX = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(20);
@@ -132,6 +133,16 @@ final class TransactionWorkload implements AutoCloseable {
                 atMost,
                 () -> clients().stream().allMatch(client -> client.hasCommittedSince(from)) && haveRead(known));
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);
+    }
+
+    /** Clients abandon transactions on purpose, and some of those end only with their timeout. */
+    Availability availability() {
+        return new Availability(
+                cluster,
+                clients().stream()
+                        .map(client -> new Availability.Client(
+                                client.name(), Availability.DEFAULT_TIMEOUT, STALL_MIN, client::hasCommittedSince))
+                        .toList());
     }
 
     /** Since the last call, the longest times without a commit, and in which a reader waited for a committed record. */

@@ -1,5 +1,7 @@
 package barnabas.it.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import barnabas.it.cluster.history.History;
 import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -46,8 +49,23 @@ public final class Workload implements AutoCloseable {
     }
 
     public Workload write(String name, Map<String, Object> settings, int perSecond) {
-        writers.add(new Writer(name, cluster.clients(), settings, history, topic, partitions, perSecond));
+        int[] all = IntStream.range(0, partitions).toArray();
+        writers.add(new Writer(name, cluster.clients(), settings, history, topic, all, perSecond));
         return this;
+    }
+
+    /** Adds a writer with default settings for each partition. It needs a connection only to that one's leader. */
+    Workload writeEachPartitionAlone(int perSecond) {
+        for (int partition = 0; partition < partitions; partition++) {
+            int[] only = {partition};
+            writers.add(new Writer("only-" + partition, cluster.clients(), DEFAULTS, history, topic, only, perSecond));
+        }
+        return this;
+    }
+
+    /** Watches the writers that have been added so far. */
+    Availability availability() {
+        return new Availability(cluster, writers.stream().map(Writer::asClient).toList());
     }
 
     public Workload read(String name) {
@@ -108,7 +126,17 @@ public final class Workload implements AutoCloseable {
 
     /** Whether every partition has acknowledged a write after this time. */
     boolean allAckedSince(long nanos) {
-        return writers.stream().anyMatch(writer -> writer.gaps().allAckedSince(nanos));
+        return writers.stream()
+                .filter(writer -> writer.partitionCount() == partitions)
+                .anyMatch(writer -> writer.gaps().allAckedSince(nanos));
+    }
+
+    /** Waits until each writer gets acknowledgements for all its partitions. */
+    void awaitAcks() {
+        long now = System.nanoTime();
+        await("each writer gets acknowledgements")
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> writers.stream().allMatch(writer -> writer.gaps().allAckedSince(now)));
     }
 
     private void askForEnd(Admin admin, int round) throws InterruptedException, ExecutionException {

@@ -30,7 +30,9 @@ final class Writer implements AutoCloseable {
     private final String name;
     private final History history;
     private final String topic;
+    private final int[] partitions;
     private final int[] sequences;
+    private final Duration requestTimeout;
     private final long everyNanos;
     private final Producer<byte[], byte[]> producer;
     private final AckGaps gaps;
@@ -46,15 +48,19 @@ final class Writer implements AutoCloseable {
             Map<String, Object> settings,
             History history,
             String topic,
-            int partitions,
+            int[] partitions,
             int perSecond) {
         this.name = name;
         this.history = history;
         this.topic = topic;
-        this.sequences = new int[partitions];
+        this.partitions = partitions.clone();
+        this.sequences = new int[partitions.length];
+        this.requestTimeout = settings.get("request.timeout.ms") instanceof Integer ms
+                ? Duration.ofMillis(ms)
+                : Availability.DEFAULT_TIMEOUT;
         this.everyNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
         this.producer = clients.producer(settings);
-        this.gaps = new AckGaps(partitions);
+        this.gaps = new AckGaps(partitions.length);
         this.thread = new Thread(this::write, "writer " + name);
         thread.start();
     }
@@ -63,8 +69,16 @@ final class Writer implements AutoCloseable {
         return name;
     }
 
+    int partitionCount() {
+        return partitions.length;
+    }
+
     AckGaps gaps() {
         return gaps;
+    }
+
+    Availability.Client asClient() {
+        return new Availability.Client("writer " + name, requestTimeout, Duration.ZERO, gaps::allAckedSince);
     }
 
     private void write() {
@@ -82,27 +96,30 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    private void send(int partition) {
+    /** @param turn an index of {@link #partitions} */
+    private void send(int turn) {
+        int partition = partitions[turn];
         if (numberInUse != number) {
             numberInUse = number;
             Arrays.fill(sequences, 0);
         }
-        Value value = new Value(numberInUse, sequences[partition]++);
+        Value value = new Value(numberInUse, sequences[turn]++);
         history.sent(partition, value);
         try {
             producer.send(
                     new ProducerRecord<>(topic, partition, null, value.bytes()),
-                    (metadata, failure) -> answered(partition, value, metadata, failure));
+                    (metadata, failure) -> answered(turn, value, metadata, failure));
         } catch (InterruptException stoppedHere) {
-            answered(partition, value, null, stoppedHere);
+            answered(turn, value, null, stoppedHere);
         } catch (KafkaException refusedByTheClient) {
-            answered(partition, value, null, refusedByTheClient);
+            answered(turn, value, null, refusedByTheClient);
         }
     }
 
-    private void answered(int partition, Value value, RecordMetadata metadata, Exception failure) {
+    private void answered(int turn, Value value, RecordMetadata metadata, Exception failure) {
+        int partition = partitions[turn];
         if (failure == null) {
-            gaps.acked(partition, System.nanoTime());
+            gaps.acked(turn, System.nanoTime());
             history.acked(partition, value, metadata.offset());
         } else if (failure instanceof RecordTooLargeException) {
             history.refused(partition, value);

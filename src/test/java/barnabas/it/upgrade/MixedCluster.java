@@ -3,15 +3,11 @@ package barnabas.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.it.BrokerProcess;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +25,6 @@ final class MixedCluster implements AutoCloseable {
     record Forwarded(Version asked, Version controller) {}
 
     static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int CREATED = 201;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Some of these commands ask only one broker. For others, this broker asks the rest. */
@@ -47,7 +42,6 @@ final class MixedCluster implements AutoCloseable {
     private final Cluster cluster = Cluster.barnabas("groups.offsets-partitions = 50");
     private final Map<Integer, Version> versions = new HashMap<>();
     private final Set<Forwarded> forwarded = new HashSet<>();
-    private final HttpClient http = HttpClient.newHttpClient();
     private int created;
 
     /** The brokers have this release until another version is installed. */
@@ -126,7 +120,7 @@ final class MixedCluster implements AutoCloseable {
     void everyBrokerAnswersForAll() throws Exception {
         Version controller = versions.get(cluster.controller().id());
         for (Node node : cluster.nodes()) {
-            createTopic(cluster.broker(node.id()));
+            cluster.broker(node.id()).createTopicOverHttp("created-" + created++);
             forwarded.add(new Forwarded(versions.get(node.id()), controller));
             awaitReport(node, "/api/brokers", told -> told.path("brokers").size() == 3);
             for (String ofAll : List.of("/api/load", "/api/events?limit=10")) {
@@ -151,17 +145,6 @@ final class MixedCluster implements AutoCloseable {
         await("broker=" + node.id() + " reports everything at " + path)
                 .atMost(TIMEOUT)
                 .until(() -> ask(node, path), expected);
-    }
-
-    private void createTopic(BrokerProcess asked) throws Exception {
-        String body = "{\"name\":\"created-" + created++ + "\",\"partitions\":1}";
-        HttpResponse<String> answer = http.send(
-                HttpRequest.newBuilder(asked.management().resolve("/api/topics"))
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString(body))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(CREATED);
     }
 
     /** The kinds of requests that {@link #everyBrokerAnswersForAll} has caused brokers to forward. */

@@ -65,8 +65,16 @@ class DataDirectoryTest {
     }
 
     @Test
-    void theDirectoryOfAnotherBrokerIsRefusedAndNotChanged() throws IOException {
+    void aDirectoryThatNeverGotIntoAClusterTakesAnotherBrokerId() {
         openAndClose(UNKNOWN);
+        try (DataDirectory corrected = DataDirectory.open(dataDir(), new BrokerId(2), UNKNOWN)) {
+            assertThat(corrected.meta().brokerId()).isEqualTo(new BrokerId(2));
+        }
+    }
+
+    @Test
+    void theDirectoryOfAnotherBrokerIsRefusedAndNotChanged() throws IOException {
+        openAndClose(Optional.of("castle"));
         Map<String, String> before = contents();
         assertThatThrownBy(() -> DataDirectory.open(dataDir(), new BrokerId(2), UNKNOWN))
                 .isInstanceOf(DataDirectoryException.class)

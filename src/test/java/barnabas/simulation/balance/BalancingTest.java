@@ -128,6 +128,23 @@ class BalancingTest {
     }
 
     @Test
+    void eveningOutLeavesNewCoordinatorsOfGroupsAloneForAMinute() {
+        brokers(3);
+        List<ModelPartition> offsets = topic(ModelController.INTERNAL_TOPIC, 12, 3, 3, GIB);
+        controller.run(Duration.ofMinutes(10));
+        offsets.forEach(partition -> partition.leader = broker(1));
+        controller.run(Duration.ofMinutes(2).minusSeconds(30));
+        offsets.forEach(partition -> partition.leader = broker(2));
+
+        controller.run(Duration.ofMinutes(1));
+        assertThat(controller.begun).isEmpty();
+        assertThat(controller.plan().paused()).endsWith("has a new coordinator");
+
+        controller.run(Duration.ofMinutes(1));
+        assertThat(controller.begun).isNotEmpty();
+    }
+
+    @Test
     void theModeOffShowsThePlanAndMovesNothing() {
         cluster.set("mode", "off");
         brokers(4);

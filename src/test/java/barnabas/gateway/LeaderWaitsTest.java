@@ -18,17 +18,20 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-class FirstLeadersTest {
+class LeaderWaitsTest {
     private static final Uuid ID = new Uuid(0, 9);
     private static final CreatedTopic TWO_PARTITIONS = new CreatedTopic("orders", Outcome.DONE, ID, 2, 1, Map.of());
 
     private final FakeLeaders leaders = new FakeLeaders(new BrokerId(1), new ReplicaDirectory());
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private Duration waited = Duration.ZERO;
-    private final FirstLeaders firstLeaders = new FirstLeaders(leaders, (after, step) -> {
-        waited = waited.plus(after);
-        steps.add(step);
-    });
+    private final LeaderWaits leaderWaits = new LeaderWaits(
+            leaders,
+            (after, step) -> {
+                waited = waited.plus(after);
+                steps.add(step);
+            },
+            () -> waited.toNanos());
 
     @Test
     void theResponseWaitsUntilAllPartitionsHaveALeader() {
@@ -55,7 +58,15 @@ class FirstLeadersTest {
             step();
         }
         assertThat(answer).isCompletedWithValue(List.of(TWO_PARTITIONS));
-        assertThat(waited).isEqualTo(FirstLeaders.WAIT_MAX);
+        assertThat(waited).isEqualTo(LeaderWaits.WAIT_MAX);
+    }
+
+    @Test
+    void theSecondIncludesTheTimeByWhichChecksAreLate() {
+        CompletableFuture<List<CreatedTopic>> answer = await(TWO_PARTITIONS, Duration.ofSeconds(30));
+        waited = LeaderWaits.WAIT_MAX;
+        step();
+        assertThat(answer).isCompleted();
     }
 
     @Test
@@ -71,7 +82,7 @@ class FirstLeadersTest {
     }
 
     private CompletableFuture<List<CreatedTopic>> await(CreatedTopic topic, Duration atMost) {
-        return firstLeaders.await(List.of(topic), atMost).toCompletableFuture();
+        return leaderWaits.await(List.of(topic), atMost).toCompletableFuture();
     }
 
     private void leads(int partition) {

@@ -1,0 +1,150 @@
+package barnabas.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import barnabas.cli.CommandRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
+
+/** Networks that half fail, for longer than the random faults of {@link FaultsIT} last in CI. */
+@Tag("cluster")
+class NetworkFaultsIT {
+    private static final int PARTITIONS = 3;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int LOG_SHOWN = 30_000;
+
+    private static Cluster cluster;
+    private static Members members;
+
+    private Workload workload;
+    private Availability availability;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = Cluster.proxied();
+        cluster.start();
+        members = new Members(cluster);
+    }
+
+    @AfterAll
+    static void stop() {
+        System.out.println(cluster.logs(LOG_SHOWN));
+        cluster.close();
+    }
+
+    @BeforeEach
+    void startClients(TestInfo test) throws Exception {
+        members.awaitAllUp();
+        String topic = test.getTestMethod().orElseThrow().getName();
+        cluster.createTopic(topic, PARTITIONS, Map.of());
+        workload = new Workload(cluster, topic, PARTITIONS)
+                .write("default", Workload.DEFAULTS, 60)
+                .writeEachPartitionAlone(20)
+                .read("live");
+        workload.awaitAcks();
+        availability = workload.availability();
+    }
+
+    @AfterEach
+    void checkHistory() throws Exception {
+        cluster.network().heal();
+        try {
+            System.out.println(workload.topic() + ": " + availability);
+            Run.Report report = new Run(cluster, workload).report();
+            assertThat(report.clean()).as(report.toString()).isTrue();
+            assertThat(availability.anomalies()).isEmpty();
+        } finally {
+            workload.close();
+        }
+    }
+
+    private void pass(Fault fault, Duration lasts) throws Exception {
+        FaultPlan.Step step = new FaultPlan.Step(fault, null, 0, 0, lasts, Duration.ZERO);
+        new Faults(cluster, workload.topic(), availability).pass(step, () -> {});
+    }
+
+    /** Rules C7 and F2. The cut is longer than a broker that waits to join has patience with a silent one. */
+    @Test
+    void clientsLeaveALeaderThatIsCutOffAndItsReturnDownsNobody() throws Exception {
+        List<Long> before = restarts();
+
+        pass(Fault.RETURN_IN_TURN, Duration.ofSeconds(13));
+
+        members.awaitAllUp();
+        assertThat(restarts()).isEqualTo(before);
+    }
+
+    /** Rules F2, F7 and F10. */
+    @Test
+    void whileTheControllerLacksOneLinkEachBrokerServesAndOneRestarts() throws Exception {
+        List<Long> before = restarts();
+        Node controller = cluster.controller();
+        Node other = cluster.node(controller.id() % 3 + 1);
+        cut(controller, other);
+        availability.watch(Fault.CUT_PAIR, System.nanoTime(), Duration.ofSeconds(6));
+        members.awaitAllUp();
+
+        other.kill();
+        other.start();
+
+        members.awaitAllUp();
+        for (Node node : cluster.nodes()) {
+            cluster.broker(node.id()).createTopicOverHttp("through-" + node.id());
+        }
+        workload.awaitAcks();
+        assertThat(restarts()).isEqualTo(before);
+    }
+
+    /** Rule F2. */
+    @Test
+    void theOnlyBrokerBetweenTwoOthersRestartsAndAllServeAgain() throws Exception {
+        cut(cluster.node(1), cluster.node(3));
+
+        cluster.node(2).kill();
+        cluster.node(2).start();
+
+        members.awaitAllUp();
+        workload.awaitAcks();
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(600)
+    void twoBrokersAreCutOffFromEachOtherForFiveMinutes() throws Exception {
+        pass(Fault.CUT_PAIR, Duration.ofMinutes(5));
+    }
+
+    /** Rule F7. */
+    @Test
+    void doctorNamesABlockedClusterPort() throws Exception {
+        String address = members.address(cluster.node(3));
+        new Faults(cluster, workload.topic()).isolate(cluster.node(3), Channel.CLUSTER);
+        String doctor = "doctor --bootstrap " + cluster.node(1).bootstrap() + " --management 127.0.0.1:"
+                + cluster.broker(1).managementPort();
+
+        members.awaitUnreachable(cluster.node(1), address);
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(CommandRun.of(doctor).out())
+                        .contains("BAD  cluster.port of broker 3: " + address.substring(address.indexOf('@') + 1)
+                                + " does not answer broker 1 and 2"));
+    }
+
+    private static void cut(Node one, Node other) {
+        cluster.network().holdBoth(one.id(), other.id(), Channel.CLUSTER, Channel.LINK);
+    }
+
+    private static List<Long> restarts() {
+        return cluster.nodes().stream().map(Availability::countRestarts).toList();
+    }
+}
