@@ -9,7 +9,8 @@ spec:
   # All voters must be online to create the cluster, and a majority to start it again. So pods must not wait for each
   # other.
   podManagementPolicy: Parallel
-  # An upgrade restarts one pod after the other, and waits until each is ready.
+  # An upgrade restarts one pod after the other, and waits until each is ready. It does not wait for a pod that was down
+  # before, and ignores the disruption budget. So all pods must be ready BEFORE you change this file or the image.
   updateStrategy: { type: RollingUpdate }
   minReadySeconds: 10
   selector:
@@ -58,8 +59,12 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: POD_NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+            # Pods add their cluster's domain themselves.
             - name: BARNABAS_CLUSTER_HOST
-              value: $(POD_NAME).barnabas-headless.$(POD_NAMESPACE).svc.cluster.local
+              value: $(POD_NAME).barnabas-headless.$(POD_NAMESPACE).svc
+            # Kubernetes 1.35 and newer copy this label from the node. Without it, the broker has no rack.
+            - name: BARNABAS_RACK
+              valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } }
             # All addresses, because `kubectl port-forward` and `kubectl exec` use the loopback address.
             - name: BARNABAS_MANAGEMENT_HOST
               value: 0.0.0.0
