@@ -82,6 +82,12 @@ public final class Cluster implements AutoCloseable {
         return new Cluster(BarnabasNode.cluster(3, network, List.of(settings)), network, false, null);
     }
 
+    /** Three Apache Kafka nodes with proxies between them, not started yet. */
+    static Cluster proxiedKafka() throws Exception {
+        Network network = new Network();
+        return new Cluster(KafkaNode.proxied(network), network, true, null);
+    }
+
     /** Apache Kafka nodes with direct connections, not started yet. */
     static Cluster kafka(int count, Map<String, String> settings) throws Exception {
         return kafka(count, "-Xms384m " + SMALL, settings);

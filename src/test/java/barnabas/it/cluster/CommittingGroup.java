@@ -1,5 +1,7 @@
 package barnabas.it.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
 import java.util.HashMap;
@@ -135,6 +137,20 @@ final class CommittingGroup extends ChangingGroup {
     /** The partitions of a member whose request to leave was lost wait for its session. */
     Availability.Client asClient() {
         return new Availability.Client(group, REQUEST_TIMEOUT, SESSION_TIMEOUT.plusSeconds(3), gaps::allAckedSince);
+    }
+
+    /** Waits until each partition has had another commit. */
+    void awaitCommits(String after, Duration atMost) {
+        long begun = System.nanoTime();
+        await(group + " commits offsets of all partitions after " + after)
+                .atMost(atMost)
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> gaps.allAckedSince(begun));
+    }
+
+    /** The longest time between two commits of a partition since the last call. */
+    long longestGapMs() {
+        return gaps.lap().millis();
     }
 
     /** Compares the stored offsets with those that were acknowledged before this request. */

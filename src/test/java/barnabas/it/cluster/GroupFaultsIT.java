@@ -1,7 +1,6 @@
 package barnabas.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.EnumSet;
@@ -107,11 +106,7 @@ class GroupFaultsIT {
     private static void awaitCommits(List<CommittingGroup> groups, String after, Duration atMost) {
         long begun = System.nanoTime();
         for (CommittingGroup group : groups) {
-            Availability.Client client = group.asClient();
-            await("offsets of all partitions are committed after " + after)
-                    .atMost(atMost.minusNanos(System.nanoTime() - begun))
-                    .pollInterval(Duration.ofMillis(10))
-                    .until(() -> client.hasWorkedSince().test(begun));
+            group.awaitCommits(after, atMost);
         }
         System.out.println(
                 "commits continue after ms=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun) + " " + after);

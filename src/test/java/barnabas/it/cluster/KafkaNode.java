@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
@@ -79,6 +81,48 @@ final class KafkaNode implements Node {
                 own.putAll(tls.kafka(node.id));
             }
             node.configure(ports.get(2 * i + 1), String.join(",", voters), count, own);
+            nodes.add(node);
+        }
+        return nodes;
+    }
+
+    /**
+     * Three nodes that reach each other through proxies: {@link Channel#CLUSTER} to the controller, {@link Channel#LINK} to
+     * the broker. Clients connect directly.
+     */
+    static List<KafkaNode> proxied(Network network) throws IOException, InterruptedException {
+        int count = 3;
+        List<Integer> controllerProxies = FreePorts.take(count);
+        String voters = IntStream.rangeClosed(1, count)
+                .mapToObj(id -> id + "@" + Network.HOST + ":" + controllerProxies.get(id - 1))
+                .collect(Collectors.joining(","));
+        List<KafkaNode> nodes = new ArrayList<>();
+        for (int id = 1; id <= count; id++) {
+            List<Integer> ports = FreePorts.take(4);
+            int forClients = ports.get(0);
+            int controller = ports.get(1);
+            int forBrokers = ports.get(2);
+            int brokerProxy = ports.get(3);
+            for (int dialer = 1; dialer <= count; dialer++) {
+                network.proxy(new Way(dialer, id, Channel.CLUSTER), controllerProxies.get(id - 1), controller);
+                network.proxy(new Way(dialer, id, Channel.LINK), brokerProxy, forBrokers);
+            }
+            Path folder = Files.createTempDirectory("kafka-it-");
+            String options = "-Xmx384m -D" + Network.HOSTS_PROPERTY + "=" + Network.writeHosts(folder, id);
+            KafkaNode node = new KafkaNode(id, forClients, folder, LIBRARY, options);
+            node.configure(
+                    controller,
+                    voters,
+                    count,
+                    Map.of(
+                            "listeners",
+                            "BROKERS://127.0.0.1:" + forBrokers,
+                            "advertised.listeners",
+                            "PLAINTEXT://127.0.0.1:" + forClients + ",BROKERS://" + Network.HOST + ":" + brokerProxy,
+                            "listener.security.protocol.map",
+                            "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,BROKERS:PLAINTEXT",
+                            "inter.broker.listener.name",
+                            "BROKERS"));
             nodes.add(node);
         }
         return nodes;

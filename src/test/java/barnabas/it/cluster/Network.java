@@ -26,6 +26,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class Network implements AutoCloseable {
     static final String HOST = "brokers.test";
 
+    static final String HOSTS_PROPERTY = "jdk.net.hosts.file";
+
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final Set<Way> held = ConcurrentHashMap.newKeySet();
@@ -47,14 +49,19 @@ final class Network implements AutoCloseable {
 
     /** Makes a broker resolve {@link #HOST} to the address of this dialer. */
     static void connect(BrokerProcess broker, int dialer) {
-        Path hosts = broker.folder().resolve("hosts");
+        broker.property(HOSTS_PROPERTY, writeHosts(broker.folder(), dialer).toString());
+    }
+
+    /** Writes the file for {@link #HOSTS_PROPERTY}. */
+    static Path writeHosts(Path folder, int dialer) {
         try {
             String machine = InetAddress.getLocalHost().getHostName();
-            Files.write(hosts, List.of("127.0.0.1 localhost " + machine, addressFor(dialer) + " " + HOST));
+            return Files.write(
+                    folder.resolve("hosts"),
+                    List.of("127.0.0.1 localhost " + machine, addressFor(dialer) + " " + HOST));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        broker.property("jdk.net.hosts.file", hosts.toString());
     }
 
     /** Forwards {@code port} at the dialer's address to the broker's port {@code target}, while the broker listens. */

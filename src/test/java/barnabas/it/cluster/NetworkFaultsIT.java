@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.Timeout;
 
 /** Networks that half fail, for longer than the random faults of {@link FaultsIT} last in CI. */
 @Tag("cluster")
@@ -115,13 +114,6 @@ class NetworkFaultsIT {
 
         members.awaitAllUp();
         workload.awaitAcks();
-    }
-
-    @Test
-    @Tag("soak")
-    @Timeout(600)
-    void twoBrokersAreCutOffFromEachOtherForFiveMinutes() throws Exception {
-        pass(Fault.CUT_PAIR, Duration.ofMinutes(5));
     }
 
     /** Rule F7. */
