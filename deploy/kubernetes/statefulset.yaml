@@ -59,9 +59,11 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: POD_NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
-            # Pods add their cluster's domain themselves.
+            # Change this if your cluster's DNS has another domain.
+            - name: CLUSTER_DOMAIN
+              value: cluster.local
             - name: BARNABAS_CLUSTER_HOST
-              value: $(POD_NAME).barnabas-headless.$(POD_NAMESPACE).svc
+              value: $(POD_NAME).barnabas-headless.$(POD_NAMESPACE).svc.$(CLUSTER_DOMAIN)
             # Kubernetes 1.35 and newer copy this label from the node. Without it, the broker has no rack.
             - name: BARNABAS_RACK
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } }

@@ -63,8 +63,8 @@ public final class Balancing {
     }
 
     /**
-     * How long a new leader stays if nothing urgent speaks against it (rule W7). Each coordinator begins all sessions of
-     * its groups anew, so with a second change they would wait twice for a lost member.
+     * How long a new leader stays if nothing urgent speaks against it (rule W7). Each coordinator begins all sessions
+     * of its groups anew, so with a second change they would wait twice for a lost member.
      */
     public static Duration leaderStays(PartitionId partition) {
         return partition.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME) ? COORDINATOR_STAYS : Duration.ZERO;

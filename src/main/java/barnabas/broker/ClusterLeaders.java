@@ -43,8 +43,8 @@ public final class ClusterLeaders implements Leaders {
     }
 
     @Override
-    public Set<BrokerId> relaysFor(BrokerId broker) {
-        return links.relaysFor(broker);
+    public boolean isRelayed(BrokerId broker) {
+        return !links.relaysFor(broker).isEmpty();
     }
 
     @Override

@@ -40,9 +40,9 @@ public interface Leaders {
      */
     boolean isAlive(BrokerId broker);
 
-    /** The brokers through which this one reaches a broker to which it has no link. Empty while it has one. */
-    default Set<BrokerId> relaysFor(BrokerId broker) {
-        return Set.of();
+    /** Whether this broker reaches another one only through a third one. */
+    default boolean isRelayed(BrokerId broker) {
+        return false;
     }
 
     /** The brokers whose links have ended within the last second. Their partitions may be electing leaders. */

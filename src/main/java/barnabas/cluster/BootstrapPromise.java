@@ -58,6 +58,9 @@ class BootstrapPromise {
      */
     private static final long STAGGER_MS = 600;
 
+    /** Lower than any round of a promise. */
+    private static final long FORMER_MEMBER_ROUND = -2;
+
     private static final long PAUSE_MIN_MS = 100;
     private static final int DOUBLINGS_MAX = 4;
 
@@ -119,6 +122,10 @@ class BootstrapPromise {
      *     none
      */
     synchronized Reply onRequest(Request request, Set<String> cluster, long nowMs) {
+        if (request.round() == FORMER_MEMBER_ROUND) {
+            // Its sender may be no seed, and must not count among those that are present.
+            return new Reply(false, round, Set.of(), cluster);
+        }
         seeds.onPromiseRequest(request.candidate(), nowMs);
         known.add(request.candidate());
         boolean promised =
@@ -193,6 +200,20 @@ class BootstrapPromise {
                 .max(BY_PRECEDENCE)
                 .map(this::join)
                 .orElseGet(() -> beginAttempt(nowMs));
+    }
+
+    /** Asks a former member for its cluster, and for nothing else. */
+    static Request formerMemberQuery(String self) {
+        return new Request(FORMER_MEMBER_ROUND, self);
+    }
+
+    /** Joins a cluster that the replies to {@link #formerMemberQuery} name. Empty if they name none. */
+    synchronized Optional<Step> onRepliesOfFormerMembers(Collection<Reply> replies) {
+        return replies.stream()
+                .map(Reply::members)
+                .filter(members -> !members.isEmpty() && !members.equals(Set.of(self)))
+                .max(BY_PRECEDENCE)
+                .map(this::join);
     }
 
     /** Leaves out this broker's own address. As a member, it stands for the previous process. */

@@ -313,7 +313,7 @@ public final class ClusterFormationActor {
     }
 
     /**
-     * Rule F6: only members know each other's ids. Until this broker has a cluster, it opens no link, and its directory
+     * Rule F6: only members know each other's ids. Until this broker has a cluster, it dials nobody, and its directory
      * can get another id. Akka reports the members one by one, so this waits a moment after the admission.
      */
     private boolean isIdFree() {

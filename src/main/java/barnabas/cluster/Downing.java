@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * Decides which members are removed from the Akka cluster (rule F2). A broker decides only while its links connect it
- * to a majority of the metadata's voters, and it never removes a broker that it reaches, also through another member. So the two sides of a
- * network partition do not remove each other, and if two of three brokers die, the third one stays a member.
+ * to a majority of the metadata's voters, and it never removes a broker that it reaches, also through another member.
+ * So the two sides of a network partition do not remove each other, and if two of three brokers die, the third one
+ * stays a member.
  *
  * <p>For a single thread, with a monotonic clock.
  */
@@ -23,9 +26,9 @@ final class Downing {
      *
      * @param node distinguishes two processes of the same broker
      * @param unreachable according to Akka
-     * @param up whether Akka has admitted it, which it does only while all members are reachable
+     * @param up whether its status is Up or later, which it gets only while all members are reachable
      */
-    record Peer(String node, BrokerId broker, boolean unreachable, boolean up, Relay relay) {}
+    record Peer(String node, BrokerId broker, boolean unreachable, boolean up, Detour detour) {}
 
     /** What is known about the other brokers at one moment. */
     record ClusterView(Set<BrokerId> voters, Map<BrokerId, Contact> contacts, Collection<Peer> peers, long nowMs) {}
@@ -37,6 +40,9 @@ final class Downing {
     private static final long SILENT_MS = 60_000;
     private static final long SILENT_WHILE_OTHERS_WAIT_MS = 10_000;
 
+    /** Short, so that the other side is fenced before it decides anything (rule F9). */
+    private static final long BEHIND_JOINING_MEMBER_MS = 3_000;
+
     /** A longer time between two decisions is a pause of this broker. */
     private static final long PAUSE_MS = 2_000;
 
@@ -46,14 +52,14 @@ final class Downing {
     /** Since when this broker has run and had a majority. What it has missed before is no silence of the others. */
     private long observingSinceMs;
 
-    /** When it last had one. */
+    /** The time of the last decision, if this broker had a majority then. */
     private OptionalLong observedMs = OptionalLong.empty();
 
     Downing(BrokerId self) {
         this.self = self;
     }
 
-    /** Call this about once a second. {@code view.peers} must contain all other brokers, but not this one. */
+    /** Call this at least once a second. {@code view.peers} must contain all other brokers, but not this one. */
     Decision decide(ClusterView view) {
         Set<String> unreachable =
                 view.peers().stream().filter(Peer::unreachable).map(Peer::node).collect(Collectors.toSet());
@@ -71,19 +77,28 @@ final class Downing {
         List<Peer> gone = view.peers().stream()
                 .filter(peer -> peer.unreachable() && isGone(peer, view, silentMs))
                 .toList();
-        return gone.stream().anyMatch(peer -> peer.relay() == Relay.BY_NEWCOMER && precedesThisSide(peer, view))
+        return gone.stream().anyMatch(peer -> peer.detour() == Detour.THROUGH_OUTSIDER) && yieldsToOtherSide(view)
                 ? new Decision(Set.of(), true)
                 : new Decision(gone.stream().map(Peer::node).collect(Collectors.toSet()), false);
     }
 
     /**
-     * If the only broker between two sides restarts, no gossip passes, and Akka admits it only when one side is gone. Both
-     * sides have a majority with it. The side with the lowest id stays.
+     * If the only broker between two sides restarts, no gossip passes, and Akka may admit it only when one side is
+     * gone. Both sides may have a majority with it. The side with more voters stays, or else that with the lowest id.
      */
-    private boolean precedesThisSide(Peer other, ClusterView view) {
-        return other.broker().compareTo(self) < 0
-                && view.peers().stream()
-                        .noneMatch(peer -> !peer.unreachable() && peer.broker().compareTo(other.broker()) < 0);
+    private boolean yieldsToOtherSide(ClusterView view) {
+        SortedSet<BrokerId> thisSide = new TreeSet<>(Set.of(self));
+        SortedSet<BrokerId> otherSide = new TreeSet<>();
+        for (Peer peer : view.peers()) {
+            if (peer.detour() == Detour.THROUGH_OUTSIDER) {
+                otherSide.add(peer.broker());
+            } else if (!peer.unreachable()) {
+                thisSide.add(peer.broker());
+            }
+        }
+        long lead = thisSide.stream().filter(view.voters()::contains).count()
+                - otherSide.stream().filter(view.voters()::contains).count();
+        return lead < 0 || (lead == 0 && otherSide.first().compareTo(thisSide.first()) < 0);
     }
 
     private boolean isConnectedToMajority(ClusterView view) {
@@ -112,16 +127,19 @@ final class Downing {
         if (isReplaced(peer, view)) {
             return unreachableMs >= DEAD_MS;
         }
-        if (peer.relay() == Relay.BY_MEMBER) {
+        long missedMs = Math.min(unreachableMs, view.nowMs() - observingSinceMs);
+        if (peer.detour() == Detour.THROUGH_MEMBER) {
             return false;
         }
-        boolean isMissed = Math.min(unreachableMs, view.nowMs() - observingSinceMs) >= silentMs;
+        if (peer.detour() == Detour.THROUGH_JOINING_MEMBER) {
+            return missedMs >= BEHIND_JOINING_MEMBER_MS;
+        }
         if (contact == null) {
-            return isMissed;
+            return missedMs >= silentMs;
         }
         long sinceMs = view.nowMs() - contact.sinceMs();
         return !contact.connected()
-                && ((contact.knownDead() && sinceMs >= DEAD_MS) || (sinceMs >= silentMs && isMissed));
+                && ((contact.knownDead() && sinceMs >= DEAD_MS) || Math.min(sinceMs, missedMs) >= silentMs);
     }
 
     /** Whether the broker has started again at another address. If so, the connection belongs to the new process. */

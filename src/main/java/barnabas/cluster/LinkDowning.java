@@ -17,7 +17,6 @@ import barnabas.replication.ReplicationLinks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -108,20 +107,19 @@ public class LinkDowning extends DowningProvider {
             List<Downing.Peer> peers = new ArrayList<>();
             Map<String, Address> addresses = new HashMap<>();
             CurrentClusterState state = cluster.state();
-            Set<BrokerId> linkedMembers = linkedMembers(state, links);
+            Map<BrokerId, Detour> members = membersAsDetours(state, links);
             for (Member member : state.getMembers()) {
                 BrokerId broker = BrokerRoles.broker(member).orElse(null);
                 if (broker == null || member.uniqueAddress().equals(cluster.selfUniqueAddress())) {
                     continue;
                 }
-                LinkFailureDetector.attach(
-                        cluster, member, new LinkFailureDetector.Target(broker, links, linkedMembers));
+                LinkFailureDetector.attach(cluster, member, new LinkFailureDetector.Target(broker, links, members));
                 if (!member.status().equals(MemberStatus.down())) {
                     String node = member.uniqueAddress().toString();
                     boolean unreachable = state.getUnreachable().contains(member);
                     boolean up = !JOINING_STATUSES.contains(member.status());
-                    Relay relay = Relay.of(links.relaysFor(broker), linkedMembers);
-                    peers.add(new Downing.Peer(node, broker, unreachable, up, relay));
+                    Detour detour = Detour.of(links.relaysFor(broker), members);
+                    peers.add(new Downing.Peer(node, broker, unreachable, up, detour));
                     addresses.put(node, member.address());
                 }
             }
@@ -134,18 +132,20 @@ public class LinkDowning extends DowningProvider {
             }
         }
 
-        private static Set<BrokerId> linkedMembers(CurrentClusterState state, ReplicationLinks links) {
-            Set<BrokerId> linked = new HashSet<>();
+        private static Map<BrokerId, Detour> membersAsDetours(CurrentClusterState state, ReplicationLinks links) {
+            Map<BrokerId, Detour> detours = new HashMap<>();
             for (Member member : state.getMembers()) {
-                if (ClusterFormationActor.ADMITTED_STATUSES.contains(member.status())) {
-                    BrokerRoles.broker(member)
-                            .filter(broker -> links.liveness(broker)
-                                    .filter(link -> isProcessOf(member, link))
-                                    .isPresent())
-                            .ifPresent(linked::add);
-                }
+                Detour kind = JOINING_STATUSES.contains(member.status())
+                        ? Detour.THROUGH_JOINING_MEMBER
+                        : Detour.THROUGH_MEMBER;
+                BrokerRoles.broker(member)
+                        .filter(broker -> !member.status().equals(MemberStatus.down()))
+                        .filter(broker -> links.liveness(broker)
+                                .filter(link -> isProcessOf(member, link))
+                                .isPresent())
+                        .ifPresent(broker -> detours.put(broker, kind));
             }
-            return linked;
+            return detours;
         }
 
         /** A member of 0.1.0 does not announce its incarnation. */

@@ -10,8 +10,8 @@ import barnabas.model.BrokerId;
 import barnabas.replication.ReplicationLinks;
 import barnabas.replication.ReplicationLinks.Liveness;
 import com.typesafe.config.Config;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
@@ -22,8 +22,8 @@ import scala.Option;
  * not tell it which member that is. So it knows only the heartbeats until {@link #attach} finds it. Thread-safe.
  */
 public final class LinkFailureDetector implements FailureDetector {
-    /** @param linkedMembers see {@link Relay#of} */
-    record Target(BrokerId broker, ReplicationLinks links, Set<BrokerId> linkedMembers) {}
+    /** @param members see {@link Detour#of} */
+    record Target(BrokerId broker, ReplicationLinks links, Map<BrokerId, Detour> members) {}
 
     private final Reachability reachability = new Reachability(nowMs());
     private @Nullable Target target;
@@ -63,7 +63,7 @@ public final class LinkFailureDetector implements FailureDetector {
             return known.alive() ? Reachability.Link.ALIVE : Reachability.Link.REFUSED;
         }
         // A relay does not say which process it reaches. If that is a newer one, the relay itself reports the member.
-        if (Relay.of(to.links().relaysFor(to.broker()), to.linkedMembers()) == Relay.BY_MEMBER) {
+        if (Detour.of(to.links().relaysFor(to.broker()), to.members()) == Detour.THROUGH_MEMBER) {
             return Reachability.Link.RELAYED;
         }
         return isItsLink ? Reachability.Link.SILENT : Reachability.Link.UNKNOWN;

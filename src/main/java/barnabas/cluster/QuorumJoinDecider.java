@@ -30,7 +30,6 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -148,12 +147,8 @@ public final class QuorumJoinDecider implements JoinDecider {
     /** Rule F1: the seeds may have been removed from the cluster since this broker's configuration was written. */
     private CompletionStage<Optional<Step>> askFormerMembers() {
         Set<String> nodes = FormerMembers.of(system).nodes();
-        return ask(BootstrapPromise.membershipQuery(self.toString()), nodes, CONNECT_MAX_MS)
-                .thenApply(replies -> replies.values().stream()
-                        .map(Reply::members)
-                        .filter(members -> !members.isEmpty())
-                        .max(Comparator.comparingInt(Set::size))
-                        .map(BootstrapPromise.Join::new));
+        return ask(BootstrapPromise.formerMemberQuery(self.toString()), nodes, CONNECT_MAX_MS)
+                .thenApply(replies -> promise.onRepliesOfFormerMembers(replies.values()));
     }
 
     private JoinDecision applyStep(Step step) {

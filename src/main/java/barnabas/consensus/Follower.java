@@ -208,7 +208,7 @@ final class Follower extends Role {
     }
 
     @Override
-    void scheduleElectionBefore(ReplicaId refused) {
+    void skipTurnOf(ReplicaId refused) {
         if (state.membership().contains(refused)) {
             refusedCandidates.add(refused);
         }
@@ -225,8 +225,8 @@ final class Follower extends Role {
     }
 
     /**
-     * T5: this replica's rank among the live voters that it has not refused, in assignment order. The replica waits this many times
-     * {@code staggerMs}.
+     * T5: this replica's rank among the live voters that it has not refused, in assignment order. The replica waits
+     * this many times {@code staggerMs}.
      */
     private long rank() {
         long rank = 0;

@@ -62,7 +62,7 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
      * T5: this voter has refused a candidate whose log is behind, and skips that one's turn. It still waits for the
      * other voters before it, or they would split the votes.
      */
-    void scheduleElectionBefore(ReplicaId refused) {}
+    void skipTurnOf(ReplicaId refused) {}
 
     /** T5: delays this replica's next attempt, so that the given candidate can win first. */
     void deferElectionFor(ReplicaId candidate) {}

@@ -49,8 +49,7 @@ final class Voting {
         }
         reply(request, granted);
         if (!upToDate) {
-            next.scheduleElectionBefore(
-                    request.from()); // T5: a candidate that cannot win must not hold up the election
+            next.skipTurnOf(request.from()); // T5: a candidate that cannot win must not hold up the election
         }
         return next;
     }

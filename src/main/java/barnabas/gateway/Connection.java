@@ -465,6 +465,17 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     }
 
     @Override
+    public void closeWhenAnswered(String reason) {
+        execute(() -> {
+            if (!finishing) {
+                logClose(reason);
+                finish();
+                refused = true;
+            }
+        });
+    }
+
+    @Override
     public void onClose(Runnable closed) {
         onClose = closed;
     }

@@ -65,8 +65,8 @@ public final class LeaderWaits {
     }
 
     /**
-     * Waits for the partitions of these topics that have just lost a broker, and still have a majority to elect a leader
-     * (rule C8).
+     * Waits for the partitions of these topics that have just lost a broker, and still have a majority to elect a
+     * leader (rule C8).
      */
     public CompletionStage<Void> awaitElections(List<TopicImage> topics) {
         Set<BrokerId> lost = leaders.justLost();

@@ -47,6 +47,9 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
         /** See {@link Reply#onClose}. */
         void onClose(Runnable closed);
 
+        /** See {@link Reply#closeWhenAnswered}. */
+        void closeWhenAnswered(String reason);
+
         int recordBytesAvailable();
     }
 
@@ -104,10 +107,6 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
 
     @Override
     public void send(ApiMessage response) {
-        completeAmended(response, new Answer.Response(response));
-    }
-
-    private void completeAmended(ApiMessage response, Answer result) {
         Consumer<ApiMessage> change = amendment;
         if (change != null) {
             try {
@@ -117,7 +116,7 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
                 return;
             }
         }
-        complete(result);
+        complete(new Answer.Response(response));
     }
 
     @Override
@@ -164,7 +163,12 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
 
     @Override
     public void refuse(ApiMessage response, String reason) {
-        completeAmended(response, new Answer.Refusal(response, reason));
+        complete(new Answer.Refusal(response, reason));
+    }
+
+    @Override
+    public void closeWhenAnswered(String reason) {
+        owner.closeWhenAnswered(reason);
     }
 
     @Override

@@ -29,8 +29,14 @@ public interface Reply<A extends ApiMessage> {
      */
     void disconnect(String reason);
 
-    /** Sends a response and closes the connection, because the client cannot go on here. Logs one line. */
+    /** Sends a response and closes the connection, because the client may not go on. Logs one line. */
     void refuse(A response, String reason);
+
+    /**
+     * Takes no further requests, and closes the connection when all that it has taken are answered, this one included.
+     * Logs one line. Can be called from any thread.
+     */
+    void closeWhenAnswered(String reason);
 
     /**
      * Reports an unexpected error. It is logged, and the client gets UNKNOWN_SERVER_ERROR in the response format of

@@ -62,7 +62,7 @@ final class MembershipBridge {
     private final MemberEvents memberEvents;
     private final Map<BrokerId, Address> peers = new TreeMap<>();
 
-    // By the events so far. Akka's own state can be ahead of them, or behind.
+    // The membership by the events that this actor has got. Akka's own state can be ahead of them, or behind.
     private final Map<UniqueAddress, Member> members = new HashMap<>();
     private final Set<Member> unreachable = new HashSet<>();
 
@@ -123,8 +123,8 @@ final class MembershipBridge {
         ClusterDomainEvent event = membership.event();
         memberEvents.of(event, System.currentTimeMillis()).ifPresent(events::emit);
         track(event).flatMap(BrokerRoles::broker).ifPresent(this::connectAndStore);
-        if (event instanceof ClusterEvent.UnreachableMember doubted) {
-            suspect(doubted.member(), "unreachable");
+        if (event instanceof ClusterEvent.UnreachableMember lost) {
+            suspect(lost.member(), "unreachable");
         } else if (event instanceof ClusterEvent.ReachableMember reachable) {
             BrokerRoles.broker(reachable.member())
                     .ifPresent(broker -> context.getLog().info("broker={} is reachable again", broker));
@@ -145,12 +145,12 @@ final class MembershipBridge {
 
     /** Returns the member that has changed. */
     private Optional<Member> track(ClusterDomainEvent event) {
-        if (event instanceof ClusterEvent.UnreachableMember doubted) {
-            unreachable.add(doubted.member());
-            return Optional.of(doubted.member());
-        } else if (event instanceof ClusterEvent.ReachableMember back) {
-            unreachable.remove(back.member());
-            return Optional.of(back.member());
+        if (event instanceof ClusterEvent.UnreachableMember lost) {
+            unreachable.add(lost.member());
+            return Optional.of(lost.member());
+        } else if (event instanceof ClusterEvent.ReachableMember reachable) {
+            unreachable.remove(reachable.member());
+            return Optional.of(reachable.member());
         } else if (event instanceof ClusterEvent.MemberRemoved removed) {
             members.remove(removed.member().uniqueAddress());
             unreachable.remove(removed.member());

@@ -21,7 +21,7 @@ public final class FakeLeaders implements Leaders {
     private final Map<PartitionId, Set<BrokerId>> inSyncLast = new ConcurrentHashMap<>();
     private final Set<BrokerId> offline = ConcurrentHashMap.newKeySet();
     private final Set<BrokerId> lost = ConcurrentHashMap.newKeySet();
-    private final Map<BrokerId, Set<BrokerId>> relays = new ConcurrentHashMap<>();
+    private final Set<BrokerId> relayed = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger lookups = new AtomicInteger();
 
@@ -55,9 +55,10 @@ public final class FakeLeaders implements Leaders {
         lost.add(new BrokerId(broker));
     }
 
-    /** There is no link to the broker, but these have one. None if the link is back. */
-    public void relayed(int broker, Integer... by) {
-        relays.put(new BrokerId(broker), Arrays.stream(by).map(BrokerId::new).collect(Collectors.toSet()));
+    /** Exactly these brokers are reached only through a third one. */
+    public void relayed(Integer... brokers) {
+        relayed.clear();
+        Arrays.stream(brokers).map(BrokerId::new).forEach(relayed::add);
     }
 
     public void online(int broker) {
@@ -70,7 +71,7 @@ public final class FakeLeaders implements Leaders {
         inSyncLast.clear();
         offline.clear();
         lost.clear();
-        relays.clear();
+        relayed.clear();
     }
 
     @Override
@@ -102,8 +103,8 @@ public final class FakeLeaders implements Leaders {
     }
 
     @Override
-    public Set<BrokerId> relaysFor(BrokerId broker) {
-        return relays.getOrDefault(broker, Set.of());
+    public boolean isRelayed(BrokerId broker) {
+        return relayed.contains(broker);
     }
 
     /** How often a leader was asked for. */

@@ -57,6 +57,23 @@ class BootstrapPromiseTest {
     }
 
     @Test
+    void aFormerMemberThatAsksForTheClusterDoesNotCountAsASeed() {
+        answers("a");
+        a.onRequest(BootstrapPromise.formerMemberQuery("d"), NO_CLUSTER, 0);
+        assertThat(look(0)).isInstanceOfSatisfying(BootstrapPromise.Wait.class, wait -> assertThat(wait.reason())
+                .startsWith("waits for a majority"));
+    }
+
+    @Test
+    void aBrokerJoinsTheClusterOfAFormerMember() {
+        Reply ofMember = new Reply(false, 0, Set.of(), Set.of("a", "d", "e"));
+        Reply ofOutsider = new Reply(false, 0, Set.of(), NO_CLUSTER);
+        assertThat(a.onRepliesOfFormerMembers(List.of(ofOutsider))).isEmpty();
+        assertThat(a.onRepliesOfFormerMembers(List.of(ofOutsider, ofMember)))
+                .contains(new BootstrapPromise.Join(Set.of("d", "e")));
+    }
+
+    @Test
     void everyPresentSeedMustPromise() {
         Ask ask = asksAll();
         assertThat(a.onReplies(ask, Map.of("b", promised(ask)), 500))

@@ -19,9 +19,9 @@ class DowningTest {
     private static final Contact CONNECTED = new Contact(true, false, 0);
     private static final Contact DEAD = new Contact(false, true, 0);
     private static final Contact SILENT = new Contact(false, false, 0);
-    private static final Peer TWO_HERE = new Peer("two", TWO, false, true, Relay.NONE);
-    private static final Peer TWO_AWAY = new Peer("two", TWO, true, true, Relay.NONE);
-    private static final Peer THREE_AWAY = new Peer("three", THREE, true, true, Relay.NONE);
+    private static final Peer TWO_HERE = new Peer("two", TWO, false, true, Detour.NONE);
+    private static final Peer TWO_AWAY = new Peer("two", TWO, true, true, Detour.NONE);
+    private static final Peer THREE_AWAY = new Peer("three", THREE, true, true, Detour.NONE);
 
     private Downing downing = new Downing(ONE);
     private ClusterView last;
@@ -48,7 +48,7 @@ class DowningTest {
 
     @Test
     void aMemberThatAkkaReachesIsNotRemoved() {
-        assertThat(after(100_000, CONNECTED, DEAD, TWO_HERE, new Peer("three", THREE, false, true, Relay.NONE)))
+        assertThat(after(100_000, CONNECTED, DEAD, TWO_HERE, new Peer("three", THREE, false, true, Detour.NONE)))
                 .isEmpty();
     }
 
@@ -68,7 +68,7 @@ class DowningTest {
 
     @Test
     void aJoiningBrokerCountsAsWaiting() {
-        Peer joining = new Peer("two again", TWO, false, false, Relay.NONE);
+        Peer joining = new Peer("two again", TWO, false, false, Detour.NONE);
         after(0, CONNECTED, SILENT, joining, THREE_AWAY);
         assertThat(after(10_000, CONNECTED, SILENT, joining, THREE_AWAY)).containsExactly("three");
     }
@@ -76,7 +76,7 @@ class DowningTest {
     @Test
     void theTimeBeginsAgainIfAMemberWasReachableInBetween() {
         after(0, CONNECTED, SILENT, TWO_HERE, THREE_AWAY);
-        after(30_000, CONNECTED, SILENT, TWO_HERE, new Peer("three", THREE, false, true, Relay.NONE));
+        after(30_000, CONNECTED, SILENT, TWO_HERE, new Peer("three", THREE, false, true, Detour.NONE));
         after(40_000, CONNECTED, SILENT, TWO_HERE, THREE_AWAY);
         assertThat(after(99_999, CONNECTED, SILENT, TWO_HERE, THREE_AWAY)).isEmpty();
         assertThat(after(100_000, CONNECTED, SILENT, TWO_HERE, THREE_AWAY)).containsExactly("three");
@@ -96,7 +96,7 @@ class DowningTest {
 
     @Test
     void theOldProcessOfABrokerThatMovedIsRemoved() {
-        Peer again = new Peer("three again", THREE, false, true, Relay.NONE);
+        Peer again = new Peer("three again", THREE, false, true, Detour.NONE);
         after(0, CONNECTED, CONNECTED, TWO_HERE, THREE_AWAY, again);
         assertThat(after(3000, CONNECTED, CONNECTED, TWO_HERE, THREE_AWAY, again))
                 .containsExactly("three");
@@ -104,8 +104,8 @@ class DowningTest {
 
     @Test
     void aMemberWithoutALinkIsRemovedAfterAMinute() {
-        Peer three = new Peer("three", THREE, false, true, Relay.NONE);
-        Peer four = new Peer("four", new BrokerId(4), true, true, Relay.NONE);
+        Peer three = new Peer("three", THREE, false, true, Detour.NONE);
+        Peer four = new Peer("four", new BrokerId(4), true, true, Detour.NONE);
         after(0, CONNECTED, CONNECTED, TWO_HERE, three, four);
         assertThat(after(59_999, CONNECTED, CONNECTED, TWO_HERE, three, four)).isEmpty();
         assertThat(after(60_000, CONNECTED, CONNECTED, TWO_HERE, three, four)).containsExactly("four");
@@ -121,7 +121,7 @@ class DowningTest {
 
     @Test
     void aMemberThatAnotherOneReachesStays() {
-        Peer relayed = new Peer("three", THREE, true, true, Relay.BY_MEMBER);
+        Peer relayed = new Peer("three", THREE, true, true, Detour.THROUGH_MEMBER);
         after(0, CONNECTED, SILENT, TWO_AWAY, relayed);
         assertThat(after(1_000_000, CONNECTED, SILENT, TWO_AWAY, relayed)).isEmpty();
     }
@@ -143,16 +143,40 @@ class DowningTest {
 
     /** Brokers 1 and 3 reach each other only through broker 2, which has restarted. */
     @Test
-    void ofTwoSidesThatOnlyANewcomerConnectsTheOneWithTheLowestIdStays() {
+    void ofTwoSidesThatOnlyAnOutsiderConnectsTheOneWithTheLowestIdStays() {
         assertThat(decideAfterTenSeconds(ONE, THREE)).isEqualTo(new Downing.Decision(Set.of("other"), false));
         assertThat(decideAfterTenSeconds(THREE, ONE)).isEqualTo(new Downing.Decision(Set.of(), true));
+    }
+
+    @Test
+    void theSideWithMoreVotersStaysWhateverItsIds() {
+        BrokerId four = new BrokerId(4);
+        downing = new Downing(THREE);
+        Set<BrokerId> voters = Set.of(TWO, THREE, four);
+        Map<BrokerId, Contact> contacts = Map.of(ONE, SILENT, TWO, CONNECTED, four, CONNECTED);
+        List<Peer> peers = List.of(
+                new Peer("one", ONE, true, true, Detour.THROUGH_OUTSIDER),
+                TWO_AWAY,
+                new Peer("four", four, false, true, Detour.NONE));
+        decide(new ClusterView(voters, contacts, peers, 0));
+
+        assertThat(decide(new ClusterView(voters, contacts, peers, 10_000)))
+                .isEqualTo(new Downing.Decision(Set.of("one"), false));
+    }
+
+    @Test
+    void theSideThatTheBrokerInBetweenHasJoinedRemovesTheOtherOneFirst() {
+        Peer joining = new Peer("two again", TWO, false, false, Detour.NONE);
+        Peer behind = new Peer("three", THREE, true, true, Detour.THROUGH_JOINING_MEMBER);
+        assertThat(after(0, CONNECTED, SILENT, joining, behind)).isEmpty();
+        assertThat(after(3000, CONNECTED, SILENT, joining, behind)).containsExactly("three");
     }
 
     private Downing.Decision decideAfterTenSeconds(BrokerId self, BrokerId other) {
         downing = new Downing(self);
         last = null;
         Map<BrokerId, Contact> contacts = Map.of(TWO, CONNECTED, other, SILENT);
-        List<Peer> peers = List.of(TWO_AWAY, new Peer("other", other, true, true, Relay.BY_NEWCOMER));
+        List<Peer> peers = List.of(TWO_AWAY, new Peer("other", other, true, true, Detour.THROUGH_OUTSIDER));
         assertThat(decide(new ClusterView(VOTERS, contacts, peers, 0)))
                 .isEqualTo(new Downing.Decision(Set.of(), false));
         return decide(new ClusterView(VOTERS, contacts, peers, 10_000));

@@ -6,9 +6,9 @@ import barnabas.model.BrokerId;
 import barnabas.replication.NoReplicationLinks;
 import barnabas.replication.ReplicationLinks.Liveness;
 import com.typesafe.config.ConfigFactory;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LinkFailureDetectorTest {
@@ -23,7 +23,7 @@ class LinkFailureDetectorTest {
                 return Optional.of(link);
             }
         };
-        detector.watch(new LinkFailureDetector.Target(new BrokerId(2), links, Set.of()), member);
+        detector.watch(new LinkFailureDetector.Target(new BrokerId(2), links, Map.of()), member);
         return detector.isAvailable();
     }
 

@@ -145,7 +145,7 @@ class KubernetesTest {
         Path file = dir.resolve("node.conf");
         Files.writeString(
                 file,
-                "BARNABAS_CLUSTER_HOST = barnabas-0.barnabas-headless.castle.svc\n"
+                "BARNABAS_CLUSTER_HOST = barnabas-0.barnabas-headless.castle.svc.cluster.local\n"
                         + text
                         + "\nbarnabas.management { host = 0.0.0.0, password = secret }\n");
         return NodeConfig.load(file);

@@ -58,4 +58,9 @@ class PendingRequestTest implements PendingRequest.Owner {
     public int recordBytesAvailable() {
         return 0;
     }
+
+    @Override
+    public void closeWhenAnswered(String reason) {
+        throw new UnsupportedOperationException();
+    }
 }

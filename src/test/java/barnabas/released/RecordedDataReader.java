@@ -32,6 +32,7 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.MemberAssignment;
 import org.apache.kafka.clients.admin.MemberDescription;
@@ -47,7 +48,9 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.utils.Utils;
@@ -232,6 +235,13 @@ final class RecordedDataReader implements AutoCloseable {
     // transactions
 
     private void transactions() throws Exception {
+        if (get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
+                .contains(Topic.TRANSACTION_STATE_TOPIC_NAME)) {
+            awaitCoordinators(
+                    Topic.TRANSACTION_STATE_TOPIC_NAME,
+                    id -> admin.describeTransactions(List.of(id)).all(),
+                    TransactionalIdNotFoundException.class);
+        }
         // Without open transactions, ids are forgotten after some time.
         var open = new ListTransactionsOptions().filterStates(Set.of(TransactionState.ONGOING));
         for (TransactionListing each :
@@ -254,28 +264,30 @@ final class RecordedDataReader implements AutoCloseable {
     // groups
 
     /**
-     * Asks each coordinator for a group that does not exist. The client repeats this until the coordinator has loaded its
-     * groups. A broker does not list the groups of partitions whose leader is not elected yet.
+     * Asks each coordinator for a key that does not exist. The client repeats this until the coordinator has loaded its
+     * partition. A broker does not list the groups and transactions of partitions whose leader is not elected yet.
      */
-    private void awaitCoordinators() throws Exception {
-        int partitions = get(admin.describeTopics(List.of(Topic.GROUP_METADATA_TOPIC_NAME))
-                        .allTopicNames())
-                .get(Topic.GROUP_METADATA_TOPIC_NAME)
+    private void awaitCoordinators(
+            String topic, Function<String, KafkaFuture<?>> describe, Class<? extends ApiException> unknownKey)
+            throws Exception {
+        int partitions = get(admin.describeTopics(List.of(topic)).allTopicNames())
+                .get(topic)
                 .partitions()
                 .size();
         Set<Integer> asked = new HashSet<>();
         for (int i = 0; asked.size() < partitions; i++) {
             String unknown = "unknown-" + i;
             if (asked.add(Utils.abs(unknown.hashCode()) % partitions)) {
-                assertThatThrownBy(() -> get(
-                                admin.describeConsumerGroups(List.of(unknown)).all()))
-                        .hasCauseInstanceOf(GroupIdNotFoundException.class);
+                assertThatThrownBy(() -> get(describe.apply(unknown))).hasCauseInstanceOf(unknownKey);
             }
         }
     }
 
     private void groups() throws Exception {
-        awaitCoordinators();
+        awaitCoordinators(
+                Topic.GROUP_METADATA_TOPIC_NAME,
+                group -> admin.describeConsumerGroups(List.of(group)).all(),
+                GroupIdNotFoundException.class);
         List<String> groups = new ArrayList<>();
         for (GroupListing group : sorted(get(admin.listGroups().all()), GroupListing::groupId)) {
             if (group.type().equals(Optional.of(GroupType.SHARE))) {

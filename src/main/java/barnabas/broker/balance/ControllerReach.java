@@ -5,11 +5,10 @@ import barnabas.broker.balance.Transfers.Move;
 import barnabas.metadata.MetadataImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the controller hands over, because it reaches a broker only through a third one (rule F10). Such a
@@ -21,37 +20,46 @@ final class ControllerReach {
     /** The links of a broker that starts or returns open one after the other. */
     static final long CUT_MIN_MS = 2_000;
 
-    /** If no voter has links to all brokers, each one keeps the role for this long before it hands over again. */
-    static final long REPEAT_MS = 30_000;
+    /** A hand-over can fail. And if no voter has links to all brokers, the role must not go round for ever. */
+    static final int ATTEMPTS_MAX = 3;
 
     private final BrokerId self;
-
-    /** Empty while this broker has a link to each broker that it reaches. */
-    private OptionalLong dueMs = OptionalLong.empty();
+    private Set<BrokerId> relayed = Set.of();
+    private long dueMs;
+    private int attempts;
 
     ControllerReach(BrokerId self) {
         this.self = self;
     }
 
     Optional<Move> decide(MetadataImage image, Leaders leaders, long nowMs) {
-        List<BrokerId> relays = image.brokers().keySet().stream()
-                .flatMap(broker -> leaders.relaysFor(broker).stream())
-                .toList();
-        if (relays.isEmpty()) {
-            dueMs = OptionalLong.empty();
+        Set<BrokerId> relayedNow =
+                image.brokers().keySet().stream().filter(leaders::isRelayed).collect(Collectors.toSet());
+        if (!relayedNow.equals(relayed)) {
+            relayed = relayedNow;
+            dueMs = nowMs + CUT_MIN_MS;
+            attempts = 0;
+        }
+        if (relayed.isEmpty() || nowMs < dueMs || attempts == ATTEMPTS_MAX) {
             return Optional.empty();
         }
-        dueMs = OptionalLong.of(dueMs.orElse(nowMs + CUT_MIN_MS));
         Leaders.Leader controller = leaders.leader(PartitionId.METADATA);
-        if (controller == null || !controller.broker().equals(self) || nowMs < dueMs.getAsLong()) {
+        if (controller == null || !controller.broker().equals(self)) {
             return Optional.empty();
         }
-        // Only a few brokers are asked to relay, so the other voters may have the missing links too.
-        Optional<BrokerId> successor = controller.inSync().stream()
-                .filter(voter -> !voter.equals(self) && leaders.relaysFor(voter).isEmpty())
-                .max(Comparator.<BrokerId>comparingInt(voter -> Collections.frequency(relays, voter))
-                        .thenComparing(Comparator.reverseOrder()));
-        successor.ifPresent(voter -> dueMs = OptionalLong.of(nowMs + REPEAT_MS));
+        Optional<BrokerId> successor = nextVoter(controller);
+        if (successor.isPresent()) {
+            dueMs = nowMs + CUT_MIN_MS;
+            attempts++;
+        }
         return successor.map(voter -> new Move(PartitionId.METADATA, voter));
+    }
+
+    /** By their ids, in a circle. So the role comes to a voter that has all links, if there is one. */
+    private Optional<BrokerId> nextVoter(Leaders.Leader controller) {
+        return controller.inSync().stream()
+                .filter(voter -> !voter.equals(self) && !relayed.contains(voter))
+                .min(Comparator.<BrokerId, Boolean>comparing(voter -> voter.compareTo(self) < 0)
+                        .thenComparing(Comparator.naturalOrder()));
     }
 }

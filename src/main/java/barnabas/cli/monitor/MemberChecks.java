@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds brokers whose {@code cluster.port} is blocked while their replication links work. Clients notice nothing at first,
- * but Akka admits no broker that restarts (rule F7).
+ * Finds brokers whose {@code cluster.port} is blocked while their replication links work. Clients notice nothing at
+ * first, but Akka admits no broker that restarts (rule F7).
  */
 final class MemberChecks {
     private static final String ROLE = "broker-";
@@ -55,8 +55,8 @@ final class MemberChecks {
                         "cluster.port of broker " + id,
                         node.substring(node.indexOf('@') + 1) + " does not answer broker "
                                 + String.join(" and ", observers) + ", although its replication link works",
-                        "open cluster.port between these brokers, in both directions: until then, no broker that"
-                                + " restarts can rejoin");
+                        "unless it has just restarted, open cluster.port between these brokers, in both directions:"
+                                + " until then, no broker that restarts can rejoin");
             }
         }
     }

@@ -14,6 +14,7 @@ import barnabas.model.PartitionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** Builds the parts of a Metadata response. Thread-safe. */
 public final class MetadataAnswer {
     private static final int NONE = -1;
+
+    /** Programs with librdkafka can give it any software name (KIP-511) but an empty one. So these are the others. */
+    private static final Set<String> NOT_LIBRDKAFKA =
+            Set.of("", "apache-kafka-java", "barnabas-client", "kgo", "sarama");
 
     private final Leaders leaders;
 
@@ -57,18 +62,11 @@ public final class MetadataAnswer {
         Set<BrokerId> listed = statuses.advertisedBrokers();
         boolean usesTopics =
                 request.body().topics() == null || !request.body().topics().isEmpty();
-        boolean needsLostBrokers = usesTopics && isLibrdkafka(request.software());
+        boolean needsLostBrokers = usesTopics && !NOT_LIBRDKAFKA.contains(request.software());
         for (BrokerImage broker : image.brokers().values()) {
-            if (!listed.contains(broker.id()) && !(needsLostBrokers && leaders.wasAliveLately(broker.id()))) {
-                continue;
+            if (listed.contains(broker.id()) || (needsLostBrokers && leaders.wasAliveLately(broker.id()))) {
+                addBroker(response, broker, request.listener());
             }
-            BrokerImage.Place address = broker.address(request.listener());
-            response.brokers()
-                    .add(new MetadataResponseBroker()
-                            .setNodeId(broker.id().value())
-                            .setHost(address.host())
-                            .setPort(address.port())
-                            .setRack(broker.rack()));
         }
         if (request.body().includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
@@ -76,9 +74,45 @@ public final class MetadataAnswer {
         return response;
     }
 
-    /** Its bindings have names of their own, such as {@code rust-rdkafka} and {@code confluent-kafka-python}. */
-    private static boolean isLibrdkafka(String software) {
-        return software.contains("rdkafka") || software.startsWith("confluent-kafka");
+    private static void addBroker(MetadataResponseData response, BrokerImage broker, String listener) {
+        BrokerImage.Place address = broker.address(listener);
+        response.brokers()
+                .add(new MetadataResponseBroker()
+                        .setNodeId(broker.id().value())
+                        .setHost(address.host())
+                        .setPort(address.port())
+                        .setRack(broker.rack()));
+    }
+
+    /**
+     * Rule C7: adds the addresses of replicas that may have elected a leader of which this broker cannot know. Returns
+     * whether the client should ask another broker.
+     */
+    boolean referToOthers(MetadataResponseData response, MetadataImage image, String listener) {
+        boolean lacksLeader = false;
+        Set<Integer> outOfReach = new TreeSet<>();
+        for (MetadataResponseTopic topic : response.topics()) {
+            for (MetadataResponsePartition partition : topic.partitions()) {
+                if (partition.errorCode() == Errors.LEADER_NOT_AVAILABLE.code()) {
+                    lacksLeader = true;
+                    outOfReach.addAll(isSplit(partition) ? partition.offlineReplicas() : List.of());
+                }
+            }
+        }
+        for (int id : outOfReach) {
+            BrokerImage broker = image.brokers().get(new BrokerId(id));
+            if (broker != null && response.brokers().find(id) == null) {
+                addBroker(response, broker, listener);
+            }
+        }
+        return !outOfReach.isEmpty() || (lacksLeader && statuses(image).mayBeCutOff());
+    }
+
+    /** Whether a majority of the replicas is out of reach, but not all: the former leader may be on this side. */
+    private static boolean isSplit(MetadataResponsePartition partition) {
+        int offline = partition.offlineReplicas().size();
+        int all = partition.replicaNodes().size();
+        return 2 * offline > all && offline < all;
     }
 
     void add(MetadataResponseData response, PartitionStatuses statuses, TopicImage topic, MetadataRequestData request) {

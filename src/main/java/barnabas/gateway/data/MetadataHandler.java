@@ -81,7 +81,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         MetadataImage image = metadata.image();
         List<MetadataRequestTopic> asked = body.topics();
         if (asked == null || (asked.isEmpty() && request.version() < NO_TOPICS_SINCE)) {
-            send(reply, image.partitionCount(), () -> answerAll(metadata.image(), request));
+            send(request, reply, image.partitionCount(), () -> answerAll(metadata.image(), request));
             return;
         }
         // As in Kafka, a topic beyond the quota stays unknown, and the client asks again.
@@ -105,36 +105,28 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 });
     }
 
-    private void send(Reply<MetadataResponseData> reply, long partitions, Supplier<MetadataResponseData> response) {
-        boolean mayBeCutOff = answer.statuses(metadata.image()).mayBeCutOff();
-        if (partitions <= PARTITIONS_INLINE_MAX) {
-            buildAndSend(reply, response, mayBeCutOff);
-        } else if (mayBeCutOff) {
-            largeResponses.execute(() -> buildAndSend(reply, response, true));
-        } else {
-            reply.sendLarge(largeResponses, response);
-        }
-    }
-
-    /** Rule C7: a client asks another broker only when it has no connection to this one. */
-    private static void buildAndSend(
-            Reply<MetadataResponseData> reply, Supplier<MetadataResponseData> builder, boolean mayBeCutOff) {
-        try {
-            MetadataResponseData response = builder.get();
-            if (mayBeCutOff && lacksLeader(response)) {
-                reply.refuse(response, "this broker sees no majority, and another one may know the leaders");
-            } else {
-                reply.send(response);
+    private void send(
+            ApiRequest<MetadataRequestData> request,
+            Reply<MetadataResponseData> reply,
+            long partitions,
+            Supplier<MetadataResponseData> builder) {
+        Supplier<MetadataResponseData> response = () -> {
+            MetadataResponseData built = builder.get();
+            if (answer.referToOthers(built, metadata.image(), request.listener())) {
+                // Rule C7: Java's clients ask another broker only when they have no connection to this one.
+                reply.closeWhenAnswered("this broker sees no majority, and another one may know the leaders");
             }
+            return built;
+        };
+        if (partitions > PARTITIONS_INLINE_MAX) {
+            reply.sendLarge(largeResponses, response);
+            return;
+        }
+        try {
+            reply.send(response.get());
         } catch (RuntimeException bug) {
             reply.fail(bug); // the caller may be a future, which would hide it
         }
-    }
-
-    private static boolean lacksLeader(MetadataResponseData response) {
-        return response.topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> partition.errorCode() == Errors.LEADER_NOT_AVAILABLE.code());
     }
 
     private void sendNamed(ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
@@ -144,7 +136,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             TopicImage topic = find(image, asked);
             partitions += topic == null ? 0 : topic.partitions().size();
         }
-        send(reply, partitions, () -> answer(image, request));
+        send(request, reply, partitions, () -> answer(image, request));
     }
 
     private static @Nullable TopicImage find(MetadataImage image, MetadataRequestTopic asked) {

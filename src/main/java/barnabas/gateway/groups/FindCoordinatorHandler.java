@@ -65,10 +65,9 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         if (lacksOne
                 && new PartitionStatuses(context.leaders(), context.metadata().image()).mayBeCutOff()) {
             // Rule C7.
-            reply.refuse(response, "this broker sees no majority, and another one may know the coordinator");
-        } else {
-            reply.send(response);
+            reply.closeWhenAnswered("this broker sees no majority, and another one may know the coordinator");
         }
+        reply.send(response);
     }
 
     private Coordinator find(byte keyType, String key, String listener) {

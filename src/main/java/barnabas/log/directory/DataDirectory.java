@@ -61,7 +61,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory open(Path dataDir, BrokerId brokerId, Optional<String> clusterId) {
         try {
-            requireOurs(dataDir, claim(dataDir, DirectoryMeta.read(dataDir)), brokerId, clusterId);
+            requireOurs(dataDir, unlessUnused(dataDir, DirectoryMeta.read(dataDir)), brokerId, clusterId);
             FolderLock lock = FolderLock.acquire(dataDir);
             try {
                 return openLocked(lock, brokerId, clusterId);
@@ -78,7 +78,7 @@ public final class DataDirectory implements AutoCloseable {
             throws IOException {
         Path root = lock.folder();
         Optional<DirectoryMeta> found = DirectoryMeta.read(root);
-        requireOurs(root, claim(root, found), brokerId, clusterId);
+        requireOurs(root, unlessUnused(root, found), brokerId, clusterId);
         boolean isOurs = found.isPresent() && found.get().brokerId().equals(brokerId);
         DirectoryMeta meta = isOurs ? found.get() : create(root, brokerId, clusterId);
         if (!DurableFiles.exists(root.resolve(PARTITIONS))) {
@@ -112,7 +112,7 @@ public final class DataDirectory implements AutoCloseable {
      * The file meta, if it binds the directory to its broker. It does not if that broker never got into a cluster, for
      * example because its id was taken (rule F6).
      */
-    private static Optional<DirectoryMeta> claim(Path root, Optional<DirectoryMeta> found) throws IOException {
+    private static Optional<DirectoryMeta> unlessUnused(Path root, Optional<DirectoryMeta> found) throws IOException {
         Path partitions = root.resolve(PARTITIONS);
         boolean isUnused = found.isPresent()
                 && !found.get().isFormed()

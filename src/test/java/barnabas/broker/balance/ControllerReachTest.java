@@ -1,7 +1,7 @@
 package barnabas.broker.balance;
 
+import static barnabas.broker.balance.ControllerReach.ATTEMPTS_MAX;
 import static barnabas.broker.balance.ControllerReach.CUT_MIN_MS;
-import static barnabas.broker.balance.ControllerReach.REPEAT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
@@ -36,15 +36,15 @@ class ControllerReachTest {
     }
 
     @Test
-    void theControllerHandsOverToTheVoterThatReachesTheMissingBroker() {
-        leaders.relayed(4, 3);
+    void theControllerHandsOverIfItLacksALink() {
+        leaders.relayed(4);
         assertThat(successor(0)).isEmpty();
-        assertThat(successor(CUT_MIN_MS)).contains(3);
+        assertThat(successor(CUT_MIN_MS)).contains(2);
     }
 
     @Test
     void itDoesNotHandOverToTheMissingBroker() {
-        leaders.relayed(2, 4);
+        leaders.relayed(2);
         successor(0);
         assertThat(successor(CUT_MIN_MS)).contains(3);
     }
@@ -58,27 +58,38 @@ class ControllerReachTest {
 
     @Test
     void aLinkThatReturnsInTimeIsNoReason() {
-        leaders.relayed(4, 3);
-        successor(0);
         leaders.relayed(4);
+        successor(0);
+        leaders.relayed();
         successor(1000);
-        leaders.relayed(4, 3);
+        leaders.relayed(4);
         assertThat(successor(CUT_MIN_MS)).isEmpty();
     }
 
     @Test
-    void aBrokerThatGetsTheRoleBackKeepsItForAWhile() {
-        leaders.relayed(4, 3);
+    void theRoleGoesRoundInOneDirection() {
+        ControllerReach second = new ControllerReach(new BrokerId(2));
+        leaders.leads(PartitionId.METADATA, 2, 1, 1, 2, 3);
+        leaders.relayed(4);
+        second.decide(image, leaders, 0);
+        assertThat(second.decide(image, leaders, CUT_MIN_MS).map(Transfers.Move::to))
+                .contains(new BrokerId(3));
+    }
+
+    @Test
+    void aBrokerThatGetsTheRoleBackAgainAndAgainKeepsIt() {
+        leaders.relayed(4);
         successor(0);
-        successor(CUT_MIN_MS);
-        assertThat(successor(CUT_MIN_MS + REPEAT_MS - 1)).isEmpty();
-        assertThat(successor(CUT_MIN_MS + REPEAT_MS)).contains(3);
+        for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+            assertThat(successor(attempt * CUT_MIN_MS)).contains(2);
+        }
+        assertThat(successor(1_000_000)).isEmpty();
     }
 
     @Test
     void otherBrokersDecideNothing() {
         leaders.leads(PartitionId.METADATA, 2, 1, 1, 2, 3);
-        leaders.relayed(4, 3);
+        leaders.relayed(4);
         successor(0);
         assertThat(successor(CUT_MIN_MS)).isEmpty();
     }

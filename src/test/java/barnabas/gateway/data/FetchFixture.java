@@ -242,6 +242,11 @@ final class FetchFixture {
         }
 
         @Override
+        public void closeWhenAnswered(String reason) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void refuse(FetchResponseData response, String reason) {
             throw new UnsupportedOperationException();
         }

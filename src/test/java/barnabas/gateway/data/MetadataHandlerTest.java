@@ -120,7 +120,7 @@ class MetadataHandlerTest {
 
     /** A transaction of librdkafka 2.14 would wait for good if the broker was the coordinator of its group. */
     @ParameterizedTest
-    @ValueSource(strings = {"librdkafka", "confluent-kafka-python"})
+    @ValueSource(strings = {"librdkafka", "confluent-kafka-python", "karafka"})
     void librdkafkaGetsTheAddressOfALostBrokerForSomeSeconds(String name) {
         software = name;
         publishThreeBrokers();
@@ -184,6 +184,24 @@ class MetadataHandlerTest {
         ask();
         assertThat(answered).containsExactly(1);
         assertThat(isClosed).isFalse();
+    }
+
+    /** Brokers 1, 4 and 5 are a majority of the cluster, but not of the partition. */
+    @Test
+    void aBrokerThatIsCutOffFromMostReplicasNamesThemAndClosesTheConnection() {
+        MetadataImage five = image;
+        for (int broker = 2; broker <= 5; broker++) {
+            five = five.replay(new BrokerRegistered(new BrokerId(broker), 1, Uuid.ZERO_UUID, "h", 9092, null));
+        }
+        PartitionImage partition = new PartitionImage(0, List.of(ONE, new BrokerId(2), new BrokerId(3)));
+        metadata.publish(five.replay(new TopicCreated(BILLS, "bills", List.of(partition), Map.of())));
+        leaders.offline(2);
+        leaders.offline(3);
+
+        ask(List.of(new MetadataRequestTopic().setName("bills")));
+
+        assertThat(brokers).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
+        assertThat(isClosed).isTrue();
     }
 
     private void askForPartitionOn(Integer... replicas) {
@@ -303,8 +321,10 @@ class MetadataHandlerTest {
         public void disconnect(String reason) {}
 
         @Override
-        public void refuse(MetadataResponseData response, String reason) {
-            send(response);
+        public void refuse(MetadataResponseData response, String reason) {}
+
+        @Override
+        public void closeWhenAnswered(String reason) {
             isClosed = true;
         }
 

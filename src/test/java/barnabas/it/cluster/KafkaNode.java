@@ -87,8 +87,8 @@ final class KafkaNode implements Node {
     }
 
     /**
-     * Three nodes that reach each other through proxies: {@link Channel#CLUSTER} to the controller, {@link Channel#LINK} to
-     * the broker. Clients connect directly.
+     * Three nodes that reach each other through proxies: {@link Channel#CLUSTER} to the controller, and
+     * {@link Channel#LINK} to the broker. Clients connect directly.
      */
     static List<KafkaNode> proxied(Network network) throws IOException, InterruptedException {
         int count = 3;

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Networks that half fail, for longer than the random faults of {@link FaultsIT} last in CI. */
 @Tag("cluster")
@@ -24,6 +26,7 @@ class NetworkFaultsIT {
 
     private static Cluster cluster;
     private static Members members;
+    private static int topics;
 
     private Workload workload;
     private Availability availability;
@@ -44,7 +47,7 @@ class NetworkFaultsIT {
     @BeforeEach
     void startClients(TestInfo test) throws Exception {
         members.awaitAllUp();
-        String topic = test.getTestMethod().orElseThrow().getName();
+        String topic = test.getTestMethod().orElseThrow().getName() + ++topics;
         cluster.createTopic(topic, PARTITIONS, Map.of());
         workload = new Workload(cluster, topic, PARTITIONS)
                 .write("default", Workload.DEFAULTS, 60)
@@ -104,13 +107,20 @@ class NetworkFaultsIT {
         assertThat(restarts()).isEqualTo(before);
     }
 
-    /** Rule F2. */
-    @Test
-    void theOnlyBrokerBetweenTwoOthersRestartsAndAllServeAgain() throws Exception {
+    /** Rule F2. After a kill, its former member keeps it from joining. After a stop, it joins one of the sides. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOnlyBrokerBetweenTwoOthersRestartsAndAllServeAgain(boolean isKilled) throws Exception {
         cut(cluster.node(1), cluster.node(3));
+        Node between = cluster.node(2);
+        availability.watch(Fault.CUT_PAIR, System.nanoTime(), Duration.ofSeconds(2));
 
-        cluster.node(2).kill();
-        cluster.node(2).start();
+        if (isKilled) {
+            between.kill();
+        } else {
+            between.terminate();
+        }
+        between.start();
 
         members.awaitAllUp();
         workload.awaitAcks();

@@ -3,6 +3,7 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -11,6 +12,10 @@ import org.junit.jupiter.api.Test;
 /** A broker returns to its cluster under hard conditions. */
 @Tag("cluster")
 class RejoiningIT {
+    private static final int PARTITIONS = 1000;
+    private static final int BUSY_PROCESSES = 3;
+    private static final List<String> ONE_PROCESSOR = List.of("taskset", "-c", "0");
+
     /** Rule F1. */
     @Test
     void aDownedBrokerWhoseOnlySeedIsGoneAsksTheBrokersThatItKnows() throws Exception {
@@ -32,21 +37,29 @@ class RejoiningIT {
     @Tag("system")
     void aBrokerWithAThousandPartitionsKeepsItsFirstLinksOnOneBusyProcessor() throws Exception {
         try (Cluster cluster = Cluster.barnabas().start()) {
-            cluster.createTopic("many", 1000, Map.of());
+            cluster.createTopic("many", PARTITIONS, Map.of());
+            String address = new Members(cluster).address(cluster.node(3));
+            try (Workload workload = new Workload(cluster, "many", PARTITIONS).write("all", Workload.DEFAULTS, 500)) {
+                workload.awaitAcks();
+            }
             Node node = cluster.node(3);
             node.kill();
-            Thread.sleep(3000);
+            new Members(cluster).awaitUnreachable(cluster.node(1), address);
             List<Integer> logged =
                     cluster.nodes().stream().map(each -> each.log().length()).toList();
-            cluster.broker(node.id()).through(List.of("taskset", "-c", "0"));
-            Process busy = new ProcessBuilder("taskset", "-c", "0", "sh", "-c", "while :; do :; done").start();
+            cluster.broker(node.id()).through(ONE_PROCESSOR);
+            List<Process> busy = new ArrayList<>();
             try {
+                for (int i = 0; i < BUSY_PROCESSES; i++) {
+                    busy.add(new ProcessBuilder("taskset", "-c", "0", "timeout", "280", "sha256sum", "/dev/zero")
+                            .start());
+                }
                 long began = System.nanoTime();
                 node.start();
                 cluster.awaitInSync("many", Duration.ofMinutes(3));
                 System.out.println("in sync after " + Duration.ofNanos(System.nanoTime() - began));
             } finally {
-                busy.destroyForcibly();
+                busy.forEach(Process::destroy);
             }
             for (Node each : cluster.nodes()) {
                 assertThat(each.log().substring(logged.get(each.id() - 1)).lines())
