@@ -17,6 +17,8 @@ import barnabas.partition.ReplicaCommand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,6 +85,12 @@ public final class BrokerEntity {
     /** If a replica has not reported after this time, the broker requests its start again. */
     private static final Duration START_RETRY = Duration.ofMillis(500);
 
+    /**
+     * Replicas start on the threads that also serve the links. Behind a thousand starts, a ping would wait for so long
+     * that the other brokers take this one for dead.
+     */
+    private static final int STARTS_AT_ONCE = 16;
+
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final BrokerId self;
@@ -94,6 +102,8 @@ public final class BrokerEntity {
     private final Leftovers leftovers;
     private final Supplier<Duration> compactionCheck;
     private final Map<PartitionId, ActorRef<ReplicaCommand>> running = new HashMap<>();
+    /** Replicas that have not been requested yet, because too many others are starting. */
+    private final Set<PartitionId> queuedStarts = new LinkedHashSet<>();
     /** Replicas that were requested and have not reported yet. */
     private final Set<PartitionId> pendingStarts = new HashSet<>();
     /** Replicas that were requested and have not reported yet, and whose topic has been deleted meanwhile. */
@@ -194,9 +204,21 @@ public final class BrokerEntity {
     }
 
     private void requestStart(PartitionId partition) {
-        pendingStarts.add(partition);
-        startPartition.accept(partition.entityId(self));
-        if (!timers.isTimerActive(StartMissing.class)) {
+        if (!pendingStarts.contains(partition)) {
+            queuedStarts.add(partition);
+            startQueued();
+        }
+    }
+
+    private void startQueued() {
+        Iterator<PartitionId> queued = queuedStarts.iterator();
+        while (queued.hasNext() && pendingStarts.size() < STARTS_AT_ONCE) {
+            PartitionId partition = queued.next();
+            queued.remove();
+            pendingStarts.add(partition);
+            startPartition.accept(partition.entityId(self));
+        }
+        if (!pendingStarts.isEmpty() && !timers.isTimerActive(StartMissing.class)) {
             timers.startSingleTimer(StartMissing.class, new StartMissing(), START_RETRY);
         }
     }
@@ -212,6 +234,8 @@ public final class BrokerEntity {
     private Behavior<Command> onReplicaStarting(ReplicaStarting starting) {
         PartitionId partition = starting.partition();
         pendingStarts.remove(partition);
+        queuedStarts.remove(partition);
+        startQueued();
         watch(starting);
         if (deletedWhileStarting.remove(partition)) {
             starting.replica().tell(new ReplicaCommand.Delete());
@@ -373,6 +397,8 @@ public final class BrokerEntity {
                 deletedWhileStarting.add(partition);
             }
         }
+        queuedStarts.removeIf(partition -> partition.topicId().equals(deleted.topicId()));
+        startQueued();
         leftovers.remove(deleted.topicId(), removingThemselves);
         return Behaviors.same();
     }

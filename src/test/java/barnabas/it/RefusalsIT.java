@@ -245,9 +245,26 @@ class RefusalsIT {
                 broker.clients(SCRAM).consumer(with("group.id", group, "group.protocol", protocol));
         try {
             consumer.subscribe(List.of(topic));
-            consumer.poll(Duration.ofSeconds(20));
+            pollUntilATopicIsNamed(consumer);
         } finally {
             consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    /**
+     * With the consumer protocol, the refusal of a heartbeat can overtake that of Metadata. Kafka's consumer drops the
+     * message of the first, and names the topic only for the second.
+     */
+    private static void pollUntilATopicIsNamed(Consumer<?, ?> consumer) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        while (System.nanoTime() - end < 0) {
+            try {
+                consumer.poll(Duration.ofSeconds(1));
+            } catch (TopicAuthorizationException refused) {
+                if (!refused.unauthorizedTopics().isEmpty()) {
+                    throw refused;
+                }
+            }
         }
     }
 
