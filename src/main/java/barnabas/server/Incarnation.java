@@ -9,6 +9,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.io.TcpMessage;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import barnabas.access.oauth.BearerTokens;
 import barnabas.config.ConfigException;
@@ -36,6 +37,11 @@ final class Incarnation {
 
     /** The whole process must end within five seconds of SIGTERM. */
     private static final Duration STOP_MAX = Duration.ofMillis(4500);
+
+    /** Remoting takes a second to flush its messages when the actor system ends. */
+    private static final Duration ABORT_CONNECTIONS_AFTER = Duration.ofSeconds(2);
+
+    private static final String ALL_TCP_CONNECTIONS = "/system/IO-TCP/selectors/*/*";
 
     private final ActorSystem<NodeGuardian.Command> system;
     private final NodeStorage storage;
@@ -82,6 +88,7 @@ final class Incarnation {
                     AkkaSettings.SYSTEM,
                     setup(config, storage.directory().root()));
             scheduleRefreshes(system, config);
+            abortLastConnections(system.classicSystem());
             return new Incarnation(system, storage, started, restartRequested, leaving);
         } catch (RuntimeException refused) {
             storage.close();
@@ -105,6 +112,20 @@ final class Incarnation {
                             () -> checks.forEach(Runnable::run),
                             system.dispatchers().lookup(DispatcherSelector.blocking()));
         }
+    }
+
+    /**
+     * The actor system ends only when the peers have closed the connections that remoting has closed on its side. A
+     * peer that is cut off or paused does not, and this broker could not start again until then (rule F3).
+     */
+    private static void abortLastConnections(akka.actor.ActorSystem system) {
+        Runnable abort = () ->
+                system.actorSelection(ALL_TCP_CONNECTIONS).tell(TcpMessage.abort(), akka.actor.ActorRef.noSender());
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "abort-connections", () -> {
+                    system.scheduler().scheduleOnce(ABORT_CONNECTIONS_AFTER, abort, system.dispatcher());
+                    return CompletableFuture.completedFuture(Done.getInstance());
+                });
     }
 
     private static ActorSystemSetup setup(NodeConfig config, Path dataDir) {
