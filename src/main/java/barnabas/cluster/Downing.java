@@ -26,9 +26,9 @@ final class Downing {
      *
      * @param node distinguishes two processes of the same broker
      * @param unreachable according to Akka
-     * @param up whether its status is Up or later, which it gets only while all members are reachable
+     * @param upAndLinked whether its broker's link leads to the process of a member that is Up or later
      */
-    record Peer(String node, BrokerId broker, boolean unreachable, boolean up, Detour detour) {}
+    record Peer(String node, BrokerId broker, boolean unreachable, boolean upAndLinked, Detour detour) {}
 
     /** What is known about the other brokers at one moment. */
     record ClusterView(Set<BrokerId> voters, Map<BrokerId, Contact> contacts, Collection<Peer> peers, long nowMs) {}
@@ -118,7 +118,7 @@ final class Downing {
         return view.contacts().entrySet().stream()
                 .filter(contact -> contact.getValue().connected())
                 .anyMatch(contact -> view.peers().stream()
-                        .noneMatch(peer -> peer.broker().equals(contact.getKey()) && !peer.unreachable() && peer.up()));
+                        .noneMatch(peer -> peer.broker().equals(contact.getKey()) && peer.upAndLinked()));
     }
 
     private boolean isGone(Peer peer, ClusterView view, long silentMs) {

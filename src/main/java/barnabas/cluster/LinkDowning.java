@@ -117,9 +117,9 @@ public class LinkDowning extends DowningProvider {
                 if (!member.status().equals(MemberStatus.down())) {
                     String node = member.uniqueAddress().toString();
                     boolean unreachable = state.getUnreachable().contains(member);
-                    boolean up = !JOINING_STATUSES.contains(member.status());
+                    boolean upAndLinked = members.get(broker) == Detour.THROUGH_MEMBER;
                     Detour detour = Detour.of(links.relaysFor(broker), members);
-                    peers.add(new Downing.Peer(node, broker, unreachable, up, detour));
+                    peers.add(new Downing.Peer(node, broker, unreachable, upAndLinked, detour));
                     addresses.put(node, member.address());
                 }
             }

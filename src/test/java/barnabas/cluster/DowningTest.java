@@ -20,7 +20,7 @@ class DowningTest {
     private static final Contact DEAD = new Contact(false, true, 0);
     private static final Contact SILENT = new Contact(false, false, 0);
     private static final Peer TWO_HERE = new Peer("two", TWO, false, true, Detour.NONE);
-    private static final Peer TWO_AWAY = new Peer("two", TWO, true, true, Detour.NONE);
+    private static final Peer TWO_AWAY = new Peer("two", TWO, true, false, Detour.NONE);
     private static final Peer THREE_AWAY = new Peer("three", THREE, true, true, Detour.NONE);
 
     private Downing downing = new Downing(ONE);
@@ -64,6 +64,14 @@ class DowningTest {
         after(0, CONNECTED, SILENT, TWO_AWAY, THREE_AWAY);
         assertThat(after(9_999, CONNECTED, SILENT, TWO_AWAY, THREE_AWAY)).isEmpty();
         assertThat(after(10_000, CONNECTED, SILENT, TWO_AWAY, THREE_AWAY)).containsExactly("three");
+    }
+
+    /** Broker 3 was cut off before it could say that broker 2 is back. */
+    @Test
+    void aMemberThatOnlyTheSilentOneCallsUnreachableDoesNotCountAsWaiting() {
+        Peer back = new Peer("two", TWO, true, true, Detour.NONE);
+        after(0, CONNECTED, SILENT, back, THREE_AWAY);
+        assertThat(after(59_999, CONNECTED, SILENT, back, THREE_AWAY)).isEmpty();
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -44,6 +46,7 @@ final class CommittingGroup extends ChangingGroup {
     private final ConcurrentMap<Claim, Member> claims = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Integer> refusals = new ConcurrentHashMap<>();
     private final Queue<String> anomalies = new ConcurrentLinkedQueue<>();
+    private volatile boolean losesMembers;
 
     CommittingGroup(Cluster cluster, String protocol, String topic, int partitions) {
         this.cluster = cluster;
@@ -83,6 +86,10 @@ final class CommittingGroup extends ChangingGroup {
                 while (!isLeaving()) {
                     consumer.poll(POLL);
                     commit(consumer);
+                }
+                if (losesMembers) {
+                    consumer.close(CloseOptions.groupMembershipOperation(GroupMembershipOperation.REMAIN_IN_GROUP)
+                            .withTimeout(Duration.ZERO));
                 }
             } catch (KafkaException unexpected) {
                 found("a member failed: " + unexpected);
@@ -137,6 +144,13 @@ final class CommittingGroup extends ChangingGroup {
     /** The partitions of a member whose request to leave was lost wait for its session. */
     Availability.Client asClient() {
         return new Availability.Client(group, REQUEST_TIMEOUT, SESSION_TIMEOUT.plusSeconds(3), gaps::allAckedSince);
+    }
+
+    /** The oldest member ends without a word to its coordinator. */
+    void loseOne() throws InterruptedException {
+        losesMembers = true;
+        removeOldest();
+        losesMembers = false;
     }
 
     /** Waits until each partition has had another commit. */

@@ -27,8 +27,9 @@ class CutTrialsIT {
     @Test
     void aProducerLeavesALeaderThatIsCutOffWithinFiveSeconds() throws Exception {
         Samples ours = gaps(Cluster.proxied(), Fault.ISOLATE_LEADER, Duration.ofSeconds(25), TRIALS);
+        System.out.println("Barnabas: " + ours);
         Samples kafkas = gaps(Cluster.proxiedKafka(), Fault.ISOLATE_LEADER, Duration.ofSeconds(25), TRIALS);
-        System.out.println("Barnabas: " + ours + System.lineSeparator() + "Apache Kafka: " + kafkas);
+        System.out.println("Apache Kafka: " + kafkas);
         assertThat(ours.percentile(100)).isLessThanOrEqualTo(5000);
     }
 
@@ -64,7 +65,6 @@ class CutTrialsIT {
         return new FaultPlan.Step(fault, null, 0, 0, lasts, Duration.ZERO);
     }
 
-    /** The member closes during the pause, so its request to leave gets lost. */
     @Test
     void aGroupThatLosesAMemberWhileItsCoordinatorIsPausedWaitsForOneSession() throws Exception {
         Samples gaps = new Samples("coordinator paused, session of " + CommittingGroup.SESSION_TIMEOUT);
@@ -82,9 +82,10 @@ class CutTrialsIT {
                         Thread.sleep(SETTLE.toMillis());
                         group.longestGapMs();
                         new Faults(cluster, OFFSETS)
-                                .pass(step(Fault.PAUSE_LEADER, Duration.ofSeconds(2)), group::replaceOne);
+                                .pass(step(Fault.PAUSE_LEADER, Duration.ofSeconds(2)), group::loseOne);
                         group.awaitCommits("the pause", BACK_MAX);
                         gaps.add(group.longestGapMs());
+                        group.join(1);
                     }
                 }
             }
