@@ -3,7 +3,6 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,28 +64,23 @@ class CutTrialsIT {
         return new FaultPlan.Step(fault, null, 0, 0, lasts, Duration.ZERO);
     }
 
+    /** A member of the classic protocol, because Kafka's consumer of the other one always says that it leaves. */
     @Test
     void aGroupThatLosesAMemberWhileItsCoordinatorIsPausedWaitsForOneSession() throws Exception {
         Samples gaps = new Samples("coordinator paused, session of " + CommittingGroup.SESSION_TIMEOUT);
-        try (Cluster cluster = Cluster.barnabas(
-                "groups.offsets-partitions = 1",
-                "groups.consumer.session-timeout = 10s",
-                "groups.consumer.session-timeout-min = 10s")) {
+        try (Cluster cluster = Cluster.barnabas("groups.offsets-partitions = 1")) {
             cluster.start().createTopic(TOPIC, 4, Map.of());
-            for (String protocol : List.of("classic", "consumer")) {
-                try (CommittingGroup group = new CommittingGroup(cluster, protocol, TOPIC, 4)) {
-                    group.join(3);
-                    for (int trial = 0; trial < TRIALS; trial++) {
-                        cluster.awaitInSync(OFFSETS, BACK_MAX);
-                        group.awaitCommits("the trial before", BACK_MAX);
-                        Thread.sleep(SETTLE.toMillis());
-                        group.longestGapMs();
-                        new Faults(cluster, OFFSETS)
-                                .pass(step(Fault.PAUSE_LEADER, Duration.ofSeconds(2)), group::loseOne);
-                        group.awaitCommits("the pause", BACK_MAX);
-                        gaps.add(group.longestGapMs());
-                        group.join(1);
-                    }
+            try (CommittingGroup group = new CommittingGroup(cluster, "classic", TOPIC, 4)) {
+                group.join(3);
+                for (int trial = 0; trial < TRIALS; trial++) {
+                    cluster.awaitInSync(OFFSETS, BACK_MAX);
+                    group.awaitCommits("the trial before", BACK_MAX);
+                    Thread.sleep(SETTLE.toMillis());
+                    group.longestGapMs();
+                    new Faults(cluster, OFFSETS).pass(step(Fault.PAUSE_LEADER, Duration.ofSeconds(2)), group::loseOne);
+                    group.awaitCommits("the pause", BACK_MAX);
+                    gaps.add(group.longestGapMs());
+                    group.join(1);
                 }
             }
         }
