@@ -1,8 +1,7 @@
 package barnabas.it.cluster;
 
-import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BinaryOperator;
 import java.util.function.LongPredicate;
 
 /**
@@ -20,7 +21,7 @@ final class Availability {
     /** The request timeout of Kafka's clients. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final long POLL_MS = 10;
+    private static final Duration POLL = Duration.ofMillis(10);
     private static final String RESTART = " starts again: ";
 
     /**
@@ -37,8 +38,8 @@ final class Availability {
     private final Cluster cluster;
     private final List<Client> clients;
     private final Map<Node, Long> restarts = new HashMap<>();
-    private final Map<Fault.Stall, Long> longestMs = new TreeMap<>();
-    private final List<String> anomalies = new ArrayList<>();
+    private final Map<String, Map<Fault.Stall, Long>> longestMs = new TreeMap<>();
+    private final Anomalies anomalies = new Anomalies();
 
     /** A broker may learn only in the next step that it was downed. */
     private Set<Node> touchedBefore = Set.of();
@@ -49,30 +50,62 @@ final class Availability {
         cluster.nodes().forEach(node -> restarts.put(node, countRestarts(node)));
     }
 
-    /** Watches the clients for this time, during a fault that has begun at {@code beganNanos}. */
-    void watch(Fault fault, long beganNanos, Duration time) throws InterruptedException {
-        Map<Client, Long> waitingSince = new HashMap<>();
-        Map<Client, Long> longestNanos = new HashMap<>();
-        long end = System.nanoTime() + time.toNanos();
-        for (long now = System.nanoTime(); now - end < 0; now = System.nanoTime()) {
-            for (Client client : clients) {
-                long since = waitingSince.getOrDefault(client, beganNanos);
-                if (client.hasWorkedSince().test(since)) {
-                    waitingSince.put(client, now);
-                } else {
-                    longestNanos.merge(client, now - since, Math::max);
-                }
-            }
-            Thread.sleep(POLL_MS);
+    /** Watches the clients from now on, until the caller closes the result. */
+    Watch watch(Fault fault) {
+        return new Watch(fault);
+    }
+
+    /** Has a thread of its own, because the test's thread may be busy with the fault, or wait for a client. */
+    final class Watch implements AutoCloseable {
+        private final Fault fault;
+        private final long beganNanos = System.nanoTime();
+        private final Map<Client, Long> waitingSince = new HashMap<>();
+        private final Map<Client, Duration> longestStalls = new HashMap<>();
+        private final Thread thread = new Thread(this::run, "availability");
+        private volatile boolean isClosed;
+
+        private Watch(Fault fault) {
+            this.fault = fault;
+            thread.start();
         }
-        longestNanos.forEach((client, nanos) -> judge(client, fault, Duration.ofNanos(nanos)));
+
+        private void run() {
+            while (!isClosed) {
+                clients.forEach(this::sample);
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        }
+
+        private void sample(Client client) {
+            long now = System.nanoTime();
+            long since = waitingSince.getOrDefault(client, beganNanos);
+            if (client.hasWorkedSince().test(since)) {
+                waitingSince.put(client, now);
+            } else {
+                longestStalls.merge(client, Duration.ofNanos(now - since), BinaryOperator.maxBy(Duration::compareTo));
+            }
+        }
+
+        @Override
+        public void close() throws InterruptedException {
+            isClosed = true;
+            thread.join();
+            longestStalls.forEach((client, stall) -> judge(client, fault, stall));
+            if (!clients.isEmpty()) {
+                Map<String, Long> stallsMs = new TreeMap<>();
+                longestStalls.forEach((client, stall) -> stallsMs.put(client.name(), stall.toMillis()));
+                System.out.println(Instant.now() + " stalls during " + fault + ", in ms: " + stallsMs);
+            }
+        }
     }
 
     private void judge(Client client, Fault fault, Duration stall) {
-        longestMs.merge(fault.stall(), stall.toMillis(), Math::max);
+        longestMs
+                .computeIfAbsent(client.name(), name -> new TreeMap<>())
+                .merge(fault.stall(), stall.toMillis(), Math::max);
         Duration max = client.stallMax(fault.stall());
         if (stall.compareTo(max) > 0) {
-            found(client.name() + " waited " + stall.toMillis() + " ms during " + fault + ", and may wait "
+            anomalies.add(client.name() + " waited " + stall.toMillis() + " ms during " + fault + ", and may wait "
                     + max.toMillis());
         }
     }
@@ -82,7 +115,7 @@ final class Availability {
         for (Node node : cluster.nodes()) {
             long count = countRestarts(node);
             if (count > restarts.getOrDefault(node, 0L) && !touched.contains(node) && !touchedBefore.contains(node)) {
-                found("broker " + node.id() + " restarted, although it was not the target of " + step);
+                anomalies.add("broker " + node.id() + " restarted, although it was not the target of " + step);
             }
             restarts.put(node, count);
         }
@@ -94,13 +127,8 @@ final class Availability {
         return node.log().lines().filter(line -> line.contains(RESTART)).count();
     }
 
-    private void found(String anomaly) {
-        anomalies.add(anomaly);
-        Verdict.printAnomaly(anomaly);
-    }
-
     List<String> anomalies() {
-        return List.copyOf(anomalies);
+        return anomalies.toList();
     }
 
     @Override

@@ -2,14 +2,11 @@ package barnabas.it.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -32,6 +29,10 @@ final class CommittingGroup extends ChangingGroup {
     private static final Duration POLL = Duration.ofMillis(20);
 
     static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The partitions of a member whose request to leave was lost wait for its session. */
+    static final Duration LOST_MEMBER_STALL = SESSION_TIMEOUT.plusSeconds(3);
+
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private record Claim(int generation, int partition) {}
@@ -45,12 +46,12 @@ final class CommittingGroup extends ChangingGroup {
     private final AckGaps gaps;
     private final ConcurrentMap<Claim, Member> claims = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Integer> refusals = new ConcurrentHashMap<>();
-    private final Queue<String> anomalies = new ConcurrentLinkedQueue<>();
+    private final Anomalies anomalies = new Anomalies();
     private volatile boolean losesMembers;
 
-    CommittingGroup(Cluster cluster, String protocol, String topic, int partitions) {
+    CommittingGroup(Cluster cluster, String name, String protocol, String topic, int partitions) {
         this.cluster = cluster;
-        this.group = "committing-" + protocol;
+        this.group = name + "-" + protocol;
         this.topic = topic;
         this.tried = new AtomicLongArray(partitions);
         this.acked = new AtomicLongArray(partitions);
@@ -92,7 +93,7 @@ final class CommittingGroup extends ChangingGroup {
                             .withTimeout(Duration.ZERO));
                 }
             } catch (KafkaException unexpected) {
-                found("a member failed: " + unexpected);
+                anomalies.add("a member failed: " + unexpected);
             }
         }
 
@@ -122,7 +123,7 @@ final class CommittingGroup extends ChangingGroup {
         private void claim(int generation, int partition) {
             Member holder = claims.putIfAbsent(new Claim(generation, partition), this);
             if (holder != null && holder != this) {
-                found("partition=" + partition + " has two owners in generation=" + generation);
+                anomalies.add("partition=" + partition + " has two owners in generation=" + generation);
             }
         }
     }
@@ -141,9 +142,8 @@ final class CommittingGroup extends ChangingGroup {
         return now;
     }
 
-    /** The partitions of a member whose request to leave was lost wait for its session. */
-    Availability.Client asClient() {
-        return new Availability.Client(group, REQUEST_TIMEOUT, SESSION_TIMEOUT.plusSeconds(3), gaps::allAckedSince);
+    Availability.Client asClient(Duration stallMin) {
+        return new Availability.Client(group, REQUEST_TIMEOUT, stallMin, gaps::allAckedSince);
     }
 
     /** The oldest member ends without a word to its coordinator. */
@@ -162,6 +162,10 @@ final class CommittingGroup extends ChangingGroup {
                 .until(() -> gaps.allAckedSince(begun));
     }
 
+    boolean hasCommittedSince(long nanos) {
+        return gaps.allAckedSince(nanos);
+    }
+
     /** The longest time between two commits of a partition since the last call. */
     long longestGapMs() {
         return gaps.lap().millis();
@@ -177,18 +181,13 @@ final class CommittingGroup extends ChangingGroup {
         for (int partition = 0; partition < before.length; partition++) {
             OffsetAndMetadata offset = kept.get(new TopicPartition(topic, partition));
             if (before[partition] > 0 && (offset == null || offset.offset() < before[partition])) {
-                found("partition=" + partition + " acked=" + before[partition] + " stored=" + offset);
+                anomalies.add("partition=" + partition + " acked=" + before[partition] + " stored=" + offset);
             }
         }
     }
 
-    private void found(String anomaly) {
-        anomalies.add(anomaly);
-        Verdict.printAnomaly(anomaly);
-    }
-
     List<String> anomalies() {
-        return List.copyOf(anomalies);
+        return anomalies.toList();
     }
 
     @Override

@@ -70,7 +70,7 @@ class CutTrialsIT {
         Samples gaps = new Samples("coordinator paused, session of " + CommittingGroup.SESSION_TIMEOUT);
         try (Cluster cluster = Cluster.barnabas("groups.offsets-partitions = 1")) {
             cluster.start().createTopic(TOPIC, 4, Map.of());
-            try (CommittingGroup group = new CommittingGroup(cluster, "classic", TOPIC, 4)) {
+            try (CommittingGroup group = new CommittingGroup(cluster, "changing", "classic", TOPIC, 4)) {
                 group.join(3);
                 for (int trial = 0; trial < TRIALS; trial++) {
                     cluster.awaitInSync(OFFSETS, BACK_MAX);
@@ -85,8 +85,6 @@ class CutTrialsIT {
             }
         }
         System.out.println(gaps);
-        assertThat(gaps.percentile(100))
-                .isLessThanOrEqualTo(
-                        CommittingGroup.SESSION_TIMEOUT.plusSeconds(3).toMillis());
+        assertThat(gaps.percentile(100)).isLessThanOrEqualTo(CommittingGroup.LOST_MEMBER_STALL.toMillis());
     }
 }

@@ -53,13 +53,12 @@ final class Faults {
         List<Heal> heals = new ArrayList<>();
         touched.clear();
         try {
-            heals.add(begin(step.first(), step));
-            long began = System.nanoTime();
-            meanwhile.run();
-            if (step.second() == null) {
-                availability.watch(step.first(), began, step.lasts());
-            } else {
-                availability.watch(step.first(), began, step.lasts().dividedBy(2));
+            try (Availability.Watch ignored = availability.watch(step.first())) {
+                heals.add(begin(step.first(), step));
+                meanwhile.run();
+                Thread.sleep(step.lasts().toMillis() / (step.second() == null ? 1 : 2));
+            }
+            if (step.second() != null) {
                 // Two faults can take the majority.
                 touched.addAll(cluster.nodes());
                 heals.add(begin(step.second(), step));

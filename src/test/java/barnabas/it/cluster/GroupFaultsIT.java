@@ -1,6 +1,7 @@
 package barnabas.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.EnumSet;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The coordinator of two groups, one for each protocol, is killed, paused and cut off while members join, leave and
- * commit. No committed offset decreases, and no partition has two owners in one generation.
+ * commit. No committed offset decreases, and no partition has two owners in one generation. Two further groups keep their
+ * members, so only the faults delay them.
  *
  * <p>Clients are not cut off from the coordinator. A commit that is delayed beyond its client's timeout could arrive
  * after the client's next commit, and Kafka's protocol has no means to detect this.
@@ -53,7 +55,7 @@ class GroupFaultsIT {
     private static void underFaults(Duration length, Duration longestFault) throws Exception {
         long seed = Long.getLong("faults.seed", 1);
         FaultPlan plan = new FaultPlan(seed, 1, KINDS, longestFault, Duration.ofSeconds(1));
-        // Both groups have the same coordinator, so each fault affects both. If a member leaves during a fault, its
+        // All groups have the same coordinator, so each fault affects them. If a member leaves during a fault, its
         // request may be lost, so the session timeouts are short.
         try (Cluster cluster = Cluster.proxied(
                 "groups.offsets-partitions = 1",
@@ -72,23 +74,32 @@ class GroupFaultsIT {
     }
 
     private static void underFaults(Cluster cluster, FaultPlan plan, Duration length) throws Exception {
-        try (CommittingGroup classic = new CommittingGroup(cluster, "classic", "orders", PARTITIONS);
-                CommittingGroup consumer = new CommittingGroup(cluster, "consumer", "orders", PARTITIONS)) {
-            List<CommittingGroup> groups = List.of(classic, consumer);
-            groups.forEach(group -> group.join(MEMBERS));
+        try (CommittingGroup classic = group(cluster, "changing", "classic");
+                CommittingGroup consumer = group(cluster, "changing", "consumer");
+                CommittingGroup steadyClassic = group(cluster, "steady", "classic");
+                CommittingGroup steadyConsumer = group(cluster, "steady", "consumer")) {
+            List<CommittingGroup> groups = List.of(classic, consumer, steadyClassic, steadyConsumer);
+            classic.join(MEMBERS);
+            consumer.join(MEMBERS);
+            steadyClassic.join(1);
+            steadyConsumer.join(1);
             awaitCommits(groups, "all members have joined", GOES_ON_MAX);
             Availability availability = new Availability(
-                    cluster, groups.stream().map(CommittingGroup::asClient).toList());
+                    cluster,
+                    List.of(
+                            classic.asClient(CommittingGroup.LOST_MEMBER_STALL),
+                            consumer.asClient(CommittingGroup.LOST_MEMBER_STALL),
+                            steadyClassic.asClient(Duration.ZERO),
+                            steadyConsumer.asClient(Duration.ZERO)));
             Faults faults = new Faults(cluster, "__consumer_offsets", availability);
             long end = System.nanoTime() + length.toNanos();
             while (System.nanoTime() - end < 0) {
                 FaultPlan.Step step = plan.next();
                 faults.pass(step, () -> {
-                    for (CommittingGroup group : groups) {
-                        group.replaceOne();
-                    }
+                    classic.replaceOne();
+                    consumer.replaceOne();
                 });
-                awaitCommits(groups, step.toString(), CommittingGroup.SESSION_TIMEOUT.plusSeconds(3));
+                awaitCommits(groups, step.toString(), CommittingGroup.LOST_MEMBER_STALL);
                 for (CommittingGroup group : groups) {
                     group.check();
                 }
@@ -103,11 +114,16 @@ class GroupFaultsIT {
         }
     }
 
+    private static CommittingGroup group(Cluster cluster, String name, String protocol) {
+        return new CommittingGroup(cluster, name, protocol, "orders", PARTITIONS);
+    }
+
     private static void awaitCommits(List<CommittingGroup> groups, String after, Duration atMost) {
         long begun = System.nanoTime();
-        for (CommittingGroup group : groups) {
-            group.awaitCommits(after, atMost);
-        }
+        await("all groups commit offsets of all partitions after " + after)
+                .atMost(atMost)
+                .pollInterval(Duration.ofMillis(10))
+                .untilAsserted(() -> assertThat(groups).allMatch(group -> group.hasCommittedSince(begun)));
         System.out.println(
                 "commits continue after ms=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun) + " " + after);
     }

@@ -92,8 +92,7 @@ class NetworkFaultsIT {
         List<Long> before = restarts();
         Node controller = cluster.controller();
         Node other = cluster.node(controller.id() % 3 + 1);
-        cut(controller, other);
-        availability.watch(Fault.CUT_PAIR, System.nanoTime(), Duration.ofSeconds(6));
+        cut(controller, other, Duration.ofSeconds(6));
         members.awaitAllUp();
 
         other.kill();
@@ -111,9 +110,8 @@ class NetworkFaultsIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theOnlyBrokerBetweenTwoOthersRestartsAndAllServeAgain(boolean isKilled) throws Exception {
-        cut(cluster.node(1), cluster.node(3));
+        cut(cluster.node(1), cluster.node(3), Duration.ofSeconds(2));
         Node between = cluster.node(2);
-        availability.watch(Fault.CUT_PAIR, System.nanoTime(), Duration.ofSeconds(2));
 
         if (isKilled) {
             between.kill();
@@ -142,8 +140,12 @@ class NetworkFaultsIT {
                                 + " does not answer broker 1 and 2"));
     }
 
-    private static void cut(Node one, Node other) {
-        cluster.network().holdBoth(one.id(), other.id(), Channel.CLUSTER, Channel.LINK);
+    /** The cut lasts until the test ends. */
+    private void cut(Node one, Node other, Duration watchedFor) throws InterruptedException {
+        try (Availability.Watch ignored = availability.watch(Fault.CUT_PAIR)) {
+            cluster.network().holdBoth(one.id(), other.id(), Channel.CLUSTER, Channel.LINK);
+            Thread.sleep(watchedFor.toMillis());
+        }
     }
 
     private static List<Long> restarts() {

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Leaders and the coordinator of three share groups are killed, paused and cut off in turn, while members work, stall
- * and crash. No record comes again after its confirmed end, none is lost, and none overtakes another of its key.
+ * and crash. No record comes again after its confirmed end, none is lost, and none overtakes another of its key. The
+ * member of a fourth group neither stalls nor crashes, so only the faults delay it.
  */
 @Tag("cluster")
 class QueueFaultsIT {
@@ -41,7 +42,10 @@ class QueueFaultsIT {
     private static final int LOG_SHOWN = 12_000;
 
     /** Members stall and crash, and their records wait for their sessions. */
-    private static final Duration STALL_MIN = Duration.ofSeconds(4 + 3);
+    private static final Duration CRASH_STALL = Duration.ofSeconds(4 + 3);
+
+    /** How long a share consumer may wait when its leader is killed. */
+    private static final Duration FAILOVER_STALL = Duration.ofSeconds(3);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
@@ -89,11 +93,14 @@ class QueueFaultsIT {
                 WorkingGroup delayed =
                         new WorkingGroup(cluster, "delayed", TOPIC, new Rules(4, false, true, true), seed);
                 WorkingGroup ordered =
-                        new WorkingGroup(cluster, "ordered", TOPIC, new Rules(4, true, true, true), seed)) {
-            List<WorkingGroup> groups = List.of(plain, delayed, ordered);
+                        new WorkingGroup(cluster, "ordered", TOPIC, new Rules(4, true, true, true), seed);
+                WorkingGroup steady =
+                        new WorkingGroup(cluster, "steady", TOPIC, new Rules(10, false, false, false), seed)) {
+            steady.calmDown();
+            List<WorkingGroup> groups = List.of(plain, delayed, ordered, steady);
             for (WorkingGroup group : groups) {
                 group.configure(DEAD_LETTERS);
-                group.join(MEMBERS);
+                group.join(group.isCalm() ? 1 : MEMBERS);
             }
             // The groups begin at the latest offsets. No later leader may choose another start (rule Q11).
             awaitNoLag(groups);
@@ -116,8 +123,13 @@ class QueueFaultsIT {
                 cluster,
                 groups.stream()
                         .map(group -> new Availability.Client(
-                                group.name(), REQUEST_TIMEOUT, STALL_MIN, nanos -> hasConfirmedSince(group, nanos)))
+                                group.name(),
+                                REQUEST_TIMEOUT,
+                                group.isCalm() ? FAILOVER_STALL : CRASH_STALL,
+                                nanos -> hasConfirmedSince(group, nanos)))
                         .toList());
+        List<WorkingGroup> changing =
+                groups.stream().filter(group -> !group.isCalm()).toList();
         long begun = System.nanoTime();
         for (int i = 0; System.nanoTime() - begun < length.toNanos(); i++) {
             FaultPlan.Step step = plans.get(i % 2).next();
@@ -127,7 +139,7 @@ class QueueFaultsIT {
                 }
             });
             awaitConfirmations(groups, targets.get(i % 2) + " " + step);
-            groups.get(i % groups.size()).replaceOne();
+            changing.get(i % changing.size()).replaceOne();
             targets.forEach(topic -> cluster.awaitInSync(topic, GOES_ON_MAX));
         }
         System.out.println(availability);

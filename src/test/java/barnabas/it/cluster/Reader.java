@@ -32,6 +32,7 @@ final class Reader implements AutoCloseable {
     private final List<TopicPartition> partitions;
     private final Consumer<byte[], byte[]> consumer;
     private final Predicate<Consumer<byte[], byte[]>> enough;
+    private final AckGaps gaps;
     private final Thread thread;
     private volatile boolean stopped;
 
@@ -68,6 +69,7 @@ final class Reader implements AutoCloseable {
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
         this.enough = enough;
+        this.gaps = new AckGaps(partitions);
         Map<String, Object> all = new HashMap<>(settings);
         all.putIfAbsent(RESET, "none");
         all.put("client.id", name);
@@ -139,6 +141,7 @@ final class Reader implements AutoCloseable {
                         record.leaderEpoch().orElse(0),
                         record.value());
             }
+            records.partitions().forEach(partition -> gaps.acked(partition.partition(), System.nanoTime()));
             long now = System.nanoTime() / 1_000_000;
             partitions.forEach(partition -> history.polled(name, partition.partition(), now));
             return !records.isEmpty();
@@ -153,6 +156,12 @@ final class Reader implements AutoCloseable {
             System.err.println("reader=" + name + " continues after: " + failed);
         }
         return true;
+    }
+
+    /** For a reader whose partitions all get records all the time. */
+    Availability.Client asClient() {
+        return new Availability.Client(
+                "reader " + name, Availability.DEFAULT_TIMEOUT, Duration.ZERO, gaps::allAckedSince);
     }
 
     String name() {

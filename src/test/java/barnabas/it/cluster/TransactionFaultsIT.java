@@ -51,7 +51,7 @@ class TransactionFaultsIT {
     @ParameterizedTest
     @EnumSource
     void transactionsSurviveHalfAMinuteOfFaults(Protocol protocol) throws Exception {
-        underFaults(protocol, Duration.ofSeconds(30));
+        underFaults(protocol, Duration.ofSeconds(30), Duration.ofSeconds(8));
     }
 
     @ParameterizedTest
@@ -59,10 +59,10 @@ class TransactionFaultsIT {
     @Tag("soak")
     @Timeout(10_800)
     void transactionsSurviveLongFaults(Protocol protocol) throws Exception {
-        underFaults(protocol, FaultPlan.soakLength());
+        underFaults(protocol, FaultPlan.soakLength(), FaultPlan.LONGEST_IN_SOAK);
     }
 
-    private static void underFaults(Protocol protocol, Duration length) throws Exception {
+    private static void underFaults(Protocol protocol, Duration length, Duration longestFault) throws Exception {
         String only = System.getProperty("faults.clients", protocol.name());
         assumeTrue(only.equals(protocol.name()), "only " + only);
         long seed = Long.getLong("faults.seed", 1);
@@ -79,7 +79,7 @@ class TransactionFaultsIT {
                     cluster.broker(node.id()).with("rack = \"rack-" + node.id() + "\"");
                 }
                 cluster.start();
-                underFaults(cluster, protocol == Protocol.NEWER ? "consumer" : "classic", seed, length);
+                underFaults(cluster, protocol == Protocol.NEWER ? "consumer" : "classic", seed, length, longestFault);
             } catch (Exception | AssertionError failed) {
                 System.err.println("seed=" + seed + System.lineSeparator() + cluster.logs(LOG_SHOWN));
                 throw failed;
@@ -87,14 +87,10 @@ class TransactionFaultsIT {
         }
     }
 
-    private static void underFaults(Cluster cluster, String groupProtocol, long seed, Duration length)
-            throws Exception {
+    private static void underFaults(
+            Cluster cluster, String groupProtocol, long seed, Duration length, Duration longestFault) throws Exception {
         FaultPlan plan = new FaultPlan(
-                        seed,
-                        TransactionWorkload.PARTITIONS,
-                        FaultPlan.selected(),
-                        Duration.ofSeconds(8),
-                        Duration.ofSeconds(1))
+                        seed, TransactionWorkload.PARTITIONS, FaultPlan.selected(), longestFault, Duration.ofSeconds(1))
                 .beginningWith(OPENING);
         try (TransactionWorkload workload = new TransactionWorkload(cluster, groupProtocol, seed)) {
             workload.awaitContinues("the start", IN_SYNC_MAX);

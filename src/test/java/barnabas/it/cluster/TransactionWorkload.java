@@ -53,6 +53,7 @@ final class TransactionWorkload implements AutoCloseable {
     private final List<Copier> copiers = new ArrayList<>();
     private final Map<Reader, String> readers = new LinkedHashMap<>();
     private final SlowWriter slow;
+    private final SteadyWriter steady;
     private final RepeatedRequest trimmer;
     private final RepeatedRequest stableOffsets;
 
@@ -81,6 +82,8 @@ final class TransactionWorkload implements AutoCloseable {
         writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, PAUSE, seed + 1));
         slow = new SlowWriter(cluster.clients(), history, partitions(TRIMMED));
         writers.add(slow);
+        steady = new SteadyWriter(cluster.clients(), history, partitions(OUT));
+        writers.add(steady);
         for (int i = 1; i <= COPIERS; i++) {
             copiers.add(new Copier("copier-" + i, cluster.clients(), Map.of(), groupProtocol, history, IN, OUT));
         }
@@ -135,13 +138,16 @@ final class TransactionWorkload implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);
     }
 
-    /** Clients abandon transactions on purpose, and some of those end only with their timeout. */
+    /** All clients but the steady one abandon transactions on purpose, or wait for the timeout of such a one. */
     Availability availability() {
         return new Availability(
                 cluster,
                 clients().stream()
                         .map(client -> new Availability.Client(
-                                client.name(), Availability.DEFAULT_TIMEOUT, STALL_MIN, client::hasCommittedSince))
+                                client.name(),
+                                Availability.DEFAULT_TIMEOUT,
+                                client == steady ? Duration.ZERO : STALL_MIN,
+                                client.gaps()::allAckedSince))
                         .toList());
     }
 

@@ -234,6 +234,10 @@ final class WorkingGroup extends ChangingGroup {
         isCalm = true;
     }
 
+    boolean isCalm() {
+        return isCalm;
+    }
+
     /** Whether an acknowledgement that was sent after this moment has been confirmed. */
     boolean hasConfirmedSince(int partition, long nanos) {
         return lastConfirmed.getOrDefault(partition, nanos) - nanos > 0;

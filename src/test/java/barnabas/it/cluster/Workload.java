@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -63,9 +64,14 @@ public final class Workload implements AutoCloseable {
         return this;
     }
 
-    /** Watches the writers that have been added so far. */
+    /** Watches the writers and readers that have been added so far. */
     Availability availability() {
-        return new Availability(cluster, writers.stream().map(Writer::asClient).toList());
+        return new Availability(
+                cluster,
+                Stream.concat(
+                                writers.stream().map(Writer::asClient),
+                                readers.stream().map(Reader::asClient))
+                        .toList());
     }
 
     public Workload read(String name) {
