@@ -21,6 +21,9 @@ final class Availability {
     /** The request timeout of Kafka's clients. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
+    /** How long the client of a coordinator may wait after a kill. The next coordinator has to load its state first. */
+    static final Duration COORDINATOR_STALL = Duration.ofSeconds(3);
+
     private static final Duration POLL = Duration.ofMillis(10);
     private static final String RESTART = " starts again: ";
 

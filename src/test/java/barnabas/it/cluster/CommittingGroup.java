@@ -33,7 +33,7 @@ final class CommittingGroup extends ChangingGroup {
     /** The partitions of a member whose request to leave was lost wait for its session. */
     static final Duration LOST_MEMBER_STALL = SESSION_TIMEOUT.plusSeconds(3);
 
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+    private static final String REQUEST_TIMEOUT = "request.timeout.ms";
 
     private record Claim(int generation, int partition) {}
 
@@ -49,30 +49,34 @@ final class CommittingGroup extends ChangingGroup {
     private final Anomalies anomalies = new Anomalies();
     private volatile boolean losesMembers;
 
-    CommittingGroup(Cluster cluster, String name, String protocol, String topic, int partitions) {
+    private CommittingGroup(Cluster cluster, String name, String protocol, String topic, int partitions) {
         this.cluster = cluster;
         this.group = name + "-" + protocol;
         this.topic = topic;
         this.tried = new AtomicLongArray(partitions);
         this.acked = new AtomicLongArray(partitions);
         this.gaps = new AckGaps(partitions);
-        settings.putAll(Map.of(
-                "group.id",
-                group,
-                "group.protocol",
-                protocol,
-                "request.timeout.ms",
-                (int) REQUEST_TIMEOUT.toMillis(),
-                "default.api.timeout.ms",
-                4000,
-                "retry.backoff.ms",
-                50,
-                "retry.backoff.max.ms",
-                100));
+        settings.put("group.id", group);
+        settings.put("group.protocol", protocol);
+    }
+
+    /** Its members have the default timeouts, so they depend on a broker's refusal to leave it in time. */
+    static CommittingGroup patient(Cluster cluster, String protocol, String topic, int partitions) {
+        return new CommittingGroup(cluster, "patient", protocol, topic, partitions);
+    }
+
+    /** Its members have short timeouts and sessions. */
+    static CommittingGroup impatient(Cluster cluster, String protocol, String topic, int partitions) {
+        CommittingGroup group = new CommittingGroup(cluster, "impatient", protocol, topic, partitions);
+        group.settings.put(REQUEST_TIMEOUT, 2000);
+        group.settings.put("default.api.timeout.ms", 4000);
+        group.settings.put("retry.backoff.ms", 50);
+        group.settings.put("retry.backoff.max.ms", 100);
         if (protocol.equals("classic")) {
-            settings.put("session.timeout.ms", (int) SESSION_TIMEOUT.toMillis());
-            settings.put("partition.assignment.strategy", "org.apache.kafka.clients.consumer.RangeAssignor");
+            group.settings.put("session.timeout.ms", (int) SESSION_TIMEOUT.toMillis());
+            group.settings.put("partition.assignment.strategy", "org.apache.kafka.clients.consumer.RangeAssignor");
         }
+        return group;
     }
 
     private final class Committer extends Member {
@@ -143,7 +147,10 @@ final class CommittingGroup extends ChangingGroup {
     }
 
     Availability.Client asClient(Duration stallMin) {
-        return new Availability.Client(group, REQUEST_TIMEOUT, stallMin, gaps::allAckedSince);
+        Duration timeout = settings.get(REQUEST_TIMEOUT) instanceof Integer ms
+                ? Duration.ofMillis(ms)
+                : Availability.DEFAULT_TIMEOUT;
+        return new Availability.Client(group, timeout, stallMin, gaps::allAckedSince);
     }
 
     /** The oldest member ends without a word to its coordinator. */

@@ -70,7 +70,7 @@ class CutTrialsIT {
         Samples gaps = new Samples("coordinator paused, session of " + CommittingGroup.SESSION_TIMEOUT);
         try (Cluster cluster = Cluster.barnabas("groups.offsets-partitions = 1")) {
             cluster.start().createTopic(TOPIC, 4, Map.of());
-            try (CommittingGroup group = new CommittingGroup(cluster, "changing", "classic", TOPIC, 4)) {
+            try (CommittingGroup group = CommittingGroup.impatient(cluster, "classic", TOPIC, 4)) {
                 group.join(3);
                 for (int trial = 0; trial < TRIALS; trial++) {
                     cluster.awaitInSync(OFFSETS, BACK_MAX);

@@ -30,6 +30,9 @@ final class FaultPlan {
     /** Longer than each limit of {@link Availability}. */
     static final Duration LONGEST_IN_SOAK = Duration.ofSeconds(30);
 
+    /** {@code -Dfaults.shortest-ms=6000} leaves out faults that are over before a client's limit is reached. */
+    private static final long SHORTEST_MS = Long.getLong("faults.shortest-ms", 100);
+
     private static final double SECOND = 0.2;
 
     /** Two of these at the same time lose nothing. They only stop the cluster for a while. */
@@ -113,9 +116,9 @@ final class FaultPlan {
                 (calm.toMillis() * (0.5 + random.nextDouble()))));
     }
 
-    /** A duration from 0.1 s to the longest one, with an evenly distributed logarithm. */
+    /** A duration from the shortest to the longest one, with an evenly distributed logarithm. */
     private Duration lasts() {
-        double least = 100;
+        double least = Math.min(SHORTEST_MS, longest.toMillis());
         return Duration.ofMillis((long) (least * Math.pow(longest.toMillis() / least, random.nextDouble())));
     }
 }

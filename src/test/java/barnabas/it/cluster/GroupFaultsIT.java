@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("cluster")
 class GroupFaultsIT {
+    private static final String TOPIC = "orders";
     private static final int PARTITIONS = 4;
     private static final int MEMBERS = 3;
     private static final Duration GOES_ON_MAX = Duration.ofSeconds(60);
@@ -63,7 +64,7 @@ class GroupFaultsIT {
                 "groups.consumer.session-timeout-min = 10s")) {
             try {
                 cluster.start();
-                cluster.createTopic("orders", PARTITIONS, Map.of());
+                cluster.createTopic(TOPIC, PARTITIONS, Map.of());
                 cluster.awaitInSync("__consumer_offsets", Duration.ofSeconds(60));
                 underFaults(cluster, plan, length);
             } catch (Exception | AssertionError failed) {
@@ -74,10 +75,10 @@ class GroupFaultsIT {
     }
 
     private static void underFaults(Cluster cluster, FaultPlan plan, Duration length) throws Exception {
-        try (CommittingGroup classic = group(cluster, "changing", "classic");
-                CommittingGroup consumer = group(cluster, "changing", "consumer");
-                CommittingGroup steadyClassic = group(cluster, "steady", "classic");
-                CommittingGroup steadyConsumer = group(cluster, "steady", "consumer")) {
+        try (CommittingGroup classic = CommittingGroup.impatient(cluster, "classic", TOPIC, PARTITIONS);
+                CommittingGroup consumer = CommittingGroup.impatient(cluster, "consumer", TOPIC, PARTITIONS);
+                CommittingGroup steadyClassic = CommittingGroup.patient(cluster, "classic", TOPIC, PARTITIONS);
+                CommittingGroup steadyConsumer = CommittingGroup.patient(cluster, "consumer", TOPIC, PARTITIONS)) {
             List<CommittingGroup> groups = List.of(classic, consumer, steadyClassic, steadyConsumer);
             classic.join(MEMBERS);
             consumer.join(MEMBERS);
@@ -89,8 +90,8 @@ class GroupFaultsIT {
                     List.of(
                             classic.asClient(CommittingGroup.LOST_MEMBER_STALL),
                             consumer.asClient(CommittingGroup.LOST_MEMBER_STALL),
-                            steadyClassic.asClient(Duration.ZERO),
-                            steadyConsumer.asClient(Duration.ZERO)));
+                            steadyClassic.asClient(Availability.COORDINATOR_STALL),
+                            steadyConsumer.asClient(Availability.COORDINATOR_STALL)));
             Faults faults = new Faults(cluster, "__consumer_offsets", availability);
             long end = System.nanoTime() + length.toNanos();
             while (System.nanoTime() - end < 0) {
@@ -112,10 +113,6 @@ class GroupFaultsIT {
                 assertThat(group.anomalies()).as(group.toString()).isEmpty();
             }
         }
-    }
-
-    private static CommittingGroup group(Cluster cluster, String name, String protocol) {
-        return new CommittingGroup(cluster, name, protocol, "orders", PARTITIONS);
     }
 
     private static void awaitCommits(List<CommittingGroup> groups, String after, Duration atMost) {

@@ -44,9 +44,6 @@ class QueueFaultsIT {
     /** Members stall and crash, and their records wait for their sessions. */
     private static final Duration CRASH_STALL = Duration.ofSeconds(4 + 3);
 
-    /** How long a share consumer may wait when its leader is killed. */
-    private static final Duration FAILOVER_STALL = Duration.ofSeconds(3);
-
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private Duration longestFault = Duration.ofSeconds(6);
@@ -125,7 +122,7 @@ class QueueFaultsIT {
                         .map(group -> new Availability.Client(
                                 group.name(),
                                 REQUEST_TIMEOUT,
-                                group.isCalm() ? FAILOVER_STALL : CRASH_STALL,
+                                group.isCalm() ? Availability.COORDINATOR_STALL : CRASH_STALL,
                                 nanos -> hasConfirmedSince(group, nanos)))
                         .toList());
         List<WorkingGroup> changing =

@@ -146,7 +146,7 @@ final class TransactionWorkload implements AutoCloseable {
                         .map(client -> new Availability.Client(
                                 client.name(),
                                 Availability.DEFAULT_TIMEOUT,
-                                client == steady ? Duration.ZERO : STALL_MIN,
+                                client == steady ? Availability.COORDINATOR_STALL : STALL_MIN,
                                 client.gaps()::allAckedSince))
                         .toList());
     }
