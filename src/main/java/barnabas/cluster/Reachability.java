@@ -34,8 +34,11 @@ final class Reachability {
     /** A longer time between two calls is a pause of this broker, and no silence of the member (rule T4). */
     private static final long STEP_MAX_MS = 400;
 
+    /** Longer than for the links: heartbeats need more time to catch up, and no election waits for them. */
+    private static final long RECOVERY_MS = 10_000;
+
     /** For a timeout of 1, its value is the factor by which a broker without processor time waits longer (decision 33). */
-    private final SilenceTimeout patience = new SilenceTimeout(1);
+    private final SilenceTimeout patience = new SilenceTimeout(1, RECOVERY_MS);
 
     private long calledMs;
     private long withoutHeartbeatMs;

@@ -16,7 +16,11 @@ public final class SilenceTimeout {
     /** The number of election timeouts for which such a broker waits. */
     private static final int OVERLOAD_FACTOR = 5;
 
+    /** By default, the overload is over when the timer has been on time for this many election timeouts. */
+    private static final int RECOVERY_FACTOR = 2;
+
     private final long electionTimeoutMs;
+    private final long recoveryMs;
     /** The last times at which the timer was late, in a ring. */
     private final long[] pausesMs = new long[PAUSES_OF_OVERLOAD];
 
@@ -24,7 +28,13 @@ public final class SilenceTimeout {
     private volatile long overloadedUntilMs = Links.NEVER;
 
     public SilenceTimeout(long electionTimeoutMs) {
+        this(electionTimeoutMs, RECOVERY_FACTOR * electionTimeoutMs);
+    }
+
+    /** @param recoveryMs the overload is over when the timer has been on time for so long */
+    public SilenceTimeout(long electionTimeoutMs, long recoveryMs) {
         this.electionTimeoutMs = electionTimeoutMs;
+        this.recoveryMs = recoveryMs;
         Arrays.fill(pausesMs, Links.NEVER);
     }
 
@@ -33,7 +43,7 @@ public final class SilenceTimeout {
         pausesMs[next] = nowMs;
         next = (next + 1) % PAUSES_OF_OVERLOAD;
         if (nowMs - pausesMs[next] < OVERLOAD_WINDOW_MS) { // the oldest of them
-            overloadedUntilMs = nowMs + OVERLOAD_WINDOW_MS;
+            overloadedUntilMs = nowMs + recoveryMs;
         }
     }
 

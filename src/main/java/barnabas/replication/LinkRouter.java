@@ -129,8 +129,14 @@ final class LinkRouter {
         if (now - awakeMs > TICK_MS + LATE_MS) {
             peers.values().forEach(peer -> peer.onLocalPause(awakeMs, now));
             observedSince.onLocalPause(awakeMs, now);
+            long timeoutBeforeMs = silenceTimeout.ms(awakeMs);
             silenceTimeout.onLocalPause(now);
             tickedMs = now;
+            if (silenceTimeout.ms(now) > timeoutBeforeMs) {
+                LOG.info(
+                        "this broker gets too little processor time, and waits ms={} for silent brokers while that lasts",
+                        silenceTimeout.ms(now));
+            }
         }
     }
 

@@ -28,7 +28,21 @@ class SilenceTimeoutTest {
     void aBrokerWithTooLittleProcessorTimeWaitsLonger() {
         late(0, 4000, 9000);
         assertThat(silenceTimeout.ms(9000)).isEqualTo(5000);
-        assertThat(silenceTimeout.ms(18_999)).isEqualTo(5000);
-        assertThat(silenceTimeout.ms(19_000)).isEqualTo(1000);
+    }
+
+    /** A broker that was short of processor time while it started must not delay the next failover. */
+    @Test
+    void theLongerWaitEndsWhenTheTimerHasBeenOnTimeForTwoSeconds() {
+        late(0, 500, 1000);
+
+        assertThat(silenceTimeout.ms(2999)).isEqualTo(5000);
+        assertThat(silenceTimeout.ms(3000)).isEqualTo(1000);
+    }
+
+    @Test
+    void oneMoreLateTimerBringsTheLongerWaitBack() {
+        late(0, 500, 1000, 8000);
+
+        assertThat(silenceTimeout.ms(8000)).isEqualTo(5000);
     }
 }

@@ -62,11 +62,24 @@ class BusyMachineIT {
             SendersPlan plan = new SendersPlan(cluster.bootstrap(), "crowded", 100, 100, 100, 2, 12);
             try (Child producers = Child.program(KeyedProducers.class, plan.arguments())) {
                 useOneProcessor(producers.pid());
+                long began = System.nanoTime();
                 SendersOutput output = SendersOutput.parse(producers.awaitEnd(Duration.ofSeconds(60)));
+                System.out.println("the producers took " + Duration.ofNanos(System.nanoTime() - began)
+                        + ", false deaths on each broker: "
+                        + cluster.nodes().stream()
+                                .map(BusyMachineIT::countDeaths)
+                                .toList());
                 assertThat(output.failed()).as(output.because()).isZero();
                 assertThat(output.acked()).isPositive();
             }
         }
+    }
+
+    private static long countDeaths(Node node) {
+        return node.log()
+                .lines()
+                .filter(line -> line.contains(" counts as dead"))
+                .count();
     }
 
     private static void useOneProcessor(long pid) throws Exception {
