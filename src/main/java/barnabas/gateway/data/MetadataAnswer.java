@@ -28,10 +28,13 @@ import org.jspecify.annotations.Nullable;
 /** Builds the parts of a Metadata response. Thread-safe. */
 public final class MetadataAnswer {
     private static final int NONE = -1;
+    private static final String JAVA = "apache-kafka-java";
+
+    /** Long enough for a client's back-off of 100 ms, and for a new connection to another broker. */
+    private static final int REFERRAL_THROTTLE_MS = 500;
 
     /** Programs with librdkafka can give it any software name (KIP-511) but an empty one. So these are the others. */
-    private static final Set<String> NOT_LIBRDKAFKA =
-            Set.of("", "apache-kafka-java", "barnabas-client", "kgo", "sarama");
+    private static final Set<String> NOT_LIBRDKAFKA = Set.of("", JAVA, "barnabas-client", "kgo", "sarama");
 
     private final Leaders leaders;
 
@@ -106,6 +109,18 @@ public final class MetadataAnswer {
             }
         }
         return !outOfReach.isEmpty() || (lacksLeader && statuses(image).mayBeCutOff());
+    }
+
+    /**
+     * Rule C7: the throttle time for a client that should ask another broker. Java's consumer reconnects to its last
+     * leader at once, and asks for metadata there unless that connection is throttled. A client that still has a leader
+     * is not throttled, because it may need this broker for its records.
+     */
+    static int referralThrottleMs(MetadataResponseData response, String software) {
+        boolean namesLeader = response.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.leaderId() != NONE);
+        return software.equals(JAVA) && !namesLeader ? REFERRAL_THROTTLE_MS : 0;
     }
 
     /** Whether a majority of the replicas is out of reach, but not all: the former leader may be on this side. */

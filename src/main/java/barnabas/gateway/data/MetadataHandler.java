@@ -115,6 +115,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             if (answer.referToOthers(built, metadata.image(), request.listener())) {
                 // Rule C7: Java's clients ask another broker only when they have no connection to this one.
                 reply.closeWhenAnswered("this broker sees no majority, and another one may know the leaders");
+                built.setThrottleTimeMs(MetadataAnswer.referralThrottleMs(built, request.software()));
             }
             return built;
         };

@@ -52,6 +52,7 @@ class MetadataHandlerTest {
     private long waitedNanos;
     private String software = "apache-kafka-java";
     private boolean isClosed;
+    private int throttleMs;
 
     /**
      * If a topic was deleted and created again, its consumers must notice that their old position is beyond the end
@@ -173,6 +174,37 @@ class MetadataHandlerTest {
 
         assertThat(answered).containsExactly(-1, -1);
         assertThat(isClosed).isTrue();
+    }
+
+    /** Java's consumer would reconnect for its next fetch, and then ask here again. */
+    @Test
+    void aBrokerThatIsCutOffThrottlesJavaClientsToWhichItNamesNoLeader() {
+        publishThreeBrokers();
+        leaders.offline(2);
+        ask();
+        assertThat(throttleMs).as("with a majority").isZero();
+
+        leaders.offline(3);
+        ask();
+        assertThat(throttleMs).isEqualTo(500);
+
+        software = "librdkafka";
+        ask();
+        assertThat(throttleMs).as("for another client").isZero();
+    }
+
+    @Test
+    void aBrokerThatIsCutOffDoesNotThrottleAClientThatStillHasALeader() {
+        leaders.offline(2);
+        leaders.offline(3);
+        leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
+        askForPartitionOn(1, 2, 3);
+        answered.clear();
+
+        ask(List.of(new MetadataRequestTopic().setName("orders"), new MetadataRequestTopic().setName("bills")));
+
+        assertThat(answered).containsExactly(1, -1);
+        assertThat(throttleMs).isZero();
     }
 
     @Test
@@ -309,6 +341,7 @@ class MetadataHandlerTest {
     private final class Answers implements Reply<MetadataResponseData> {
         @Override
         public void send(MetadataResponseData response) {
+            throttleMs = response.throttleTimeMs();
             response.brokers().forEach(broker -> brokers.add(broker.nodeId()));
             response.topics()
                     .forEach(topic -> answered.add(topic.partitions().get(0).leaderId()));

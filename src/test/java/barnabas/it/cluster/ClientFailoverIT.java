@@ -35,13 +35,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The Akka Streams client while leaders are killed and paused. Streams continue with every record once and in order.
+ * The Akka Streams client while leaders are killed, paused and cut off. Streams continue with every record once and in order.
  */
 @Tag("cluster")
 class ClientFailoverIT {
     private static final String TOPIC = "failover";
 
-    private final Cluster cluster = Cluster.barnabas();
+    private final Cluster cluster = Cluster.proxied();
     private final ActorSystem system = ActorSystem.create(
             "failover",
             ConfigFactory.parseString("akka.loglevel = WARNING").withFallback(ConfigFactory.load("reference.conf")));
@@ -87,7 +87,7 @@ class ClientFailoverIT {
     }
 
     @Test
-    void recordsStayCompleteAndInOrderWhenLeadersArePausedAndKilled() throws Exception {
+    void recordsStayCompleteAndInOrderWhenLeadersArePausedCutOffAndKilled() throws Exception {
         cluster.start();
         cluster.createTopic(TOPIC, 1, Map.of());
         cluster.awaitInSync(TOPIC, Duration.ofSeconds(30));
@@ -111,6 +111,14 @@ class ClientFailoverIT {
         Duration pauseGap = longestGapDuring(4000);
         paused.resume();
         awaitAcks(1000);
+        cluster.awaitInSync(TOPIC, Duration.ofSeconds(60));
+
+        new Faults(cluster, TOPIC).isolate(cluster.leader(TOPIC, 0), Channel.CLUSTER, Channel.LINK);
+        int writtenAfterCut = sent.get() + 100;
+        await("both streams leave a leader that is cut off")
+                .atMost(Fault.Stall.CUT_OFF.max)
+                .until(() -> read.size() > writtenAfterCut);
+        cluster.network().heal();
         cluster.awaitInSync(TOPIC, Duration.ofSeconds(60));
 
         Node killed = cluster.leader(TOPIC, 0);

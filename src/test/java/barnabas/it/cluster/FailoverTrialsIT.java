@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1800)
 class FailoverTrialsIT {
     private static final int TRIALS = Integer.getInteger("trials", 20);
+    private static final int KAFKA_TRIALS = 3;
     private static final int PARTITIONS = 3;
     private static final String TOPIC = "trials";
     private static final Duration BACK_MAX = Duration.ofSeconds(60);
@@ -33,13 +34,10 @@ class FailoverTrialsIT {
     /** The longest wait for an ack in a second without a fault. */
     private static final int CALM_MS = 50;
 
-    private final Cluster cluster = cluster();
+    private Cluster cluster = cluster();
 
     private static Cluster cluster() {
         try {
-            if (Boolean.getBoolean("trials.kafka")) {
-                return Cluster.kafka(3, Map.of());
-            }
             return Boolean.getBoolean("trials.tls")
                     ? Cluster.encryptedBarnabas(3, "-Xmx384m", List.of())
                     : Cluster.barnabas();
@@ -134,8 +132,26 @@ class FailoverTrialsIT {
 
     @Test
     void aKilledLeaderIsReplacedWithinASecond() throws Exception {
-        assertThat(killed(false, TRIALS).percentile(95)).isLessThanOrEqualTo(1000);
+        Samples ours = killed(false, TRIALS);
         assertClean();
+        System.out.println(killedOnKafka());
+        assertThat(ours.percentile(50)).isLessThanOrEqualTo(250);
+        assertThat(ours.percentile(100)).isLessThanOrEqualTo(800);
+    }
+
+    /** Replaces the cluster with one of Apache Kafka. */
+    private Samples killedOnKafka() throws Exception {
+        close();
+        cluster = Cluster.kafka(3, Map.of());
+        start();
+        Samples all = new Samples("Apache Kafka, leader killed");
+        AckGaps gaps = writer(Workload.DEFAULTS);
+        for (int trial = 0; trial < KAFKA_TRIALS; trial++) {
+            Node victim = leader(false);
+            all.add(gap(gaps, victim, Node::kill));
+            victim.start();
+        }
+        return all;
     }
 
     @Test

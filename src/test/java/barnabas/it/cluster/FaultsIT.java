@@ -73,9 +73,11 @@ class FaultsIT {
             busy.write("default", Workload.DEFAULTS, 150)
                     .write("impatient", Workload.IMPATIENT, 150)
                     .writeEachPartitionAlone(10)
+                    .readEachPartitionAlone()
                     .read("live");
             idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, 2);
             busy.awaitAcks();
+            busy.awaitReads();
             Availability availability = busy.availability();
             Run run = new Run(cluster, busy, availability).beside(idle);
             try (RepeatedRequest ignored = Requests.deleteWhatAllHaveRead(cluster.clients(), idle.history(), emptied)) {

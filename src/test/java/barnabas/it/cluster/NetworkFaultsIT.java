@@ -52,8 +52,10 @@ class NetworkFaultsIT {
         workload = new Workload(cluster, topic, PARTITIONS)
                 .write("default", Workload.DEFAULTS, 60)
                 .writeEachPartitionAlone(20)
+                .readEachPartitionAlone()
                 .read("live");
         workload.awaitAcks();
+        workload.awaitReads();
         availability = workload.availability();
     }
 
@@ -79,6 +81,12 @@ class NetworkFaultsIT {
     @Test
     void clientsLeaveALeaderThatIsCutOffAndItsReturnDownsNobody() throws Exception {
         List<Long> before = restarts();
+        // By chance, a consumer may have an idle connection to another broker, which makes it easy to leave.
+        for (int i = 0; i < 12; i++) {
+            workload.readAlone(0);
+        }
+        workload.awaitReads();
+        availability = workload.availability();
 
         pass(Fault.RETURN_IN_TURN, Duration.ofSeconds(13));
 

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.it.KafkaTools;
 import barnabas.it.ToolSession;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +23,19 @@ class NewerShareConsumerFailoverIT {
 
     @Test
     void itContinuesWithinThreeSecondsWhenItsLeaderIsKilled() throws Exception {
+        assertThat(longestWaitMs(Fault.KILL_LEADER)).isLessThanOrEqualTo(3000);
+    }
+
+    /** Rule C7. */
+    @Test
+    void itContinuesWithinFiveSecondsWhenItsLeaderIsCutOff() throws Exception {
+        assertThat(longestWaitMs(Fault.ISOLATE_LEADER)).isLessThanOrEqualTo(5000);
+    }
+
+    /** The fault is never undone. */
+    private static long longestWaitMs(Fault fault) throws Exception {
         try (ToolSession clients = KafkaTools.session(KafkaTools.jars("4.4.0"));
-                Cluster cluster = Cluster.barnabas().start()) {
+                Cluster cluster = Cluster.proxied().start()) {
             cluster.createTopic(QUEUE, 1, Map.of());
             try (Workload ignored = new Workload(cluster, QUEUE, 1).write("jobs", Workload.DEFAULTS, PER_SECOND)) {
                 FutureTask<ToolSession.Result> consumer = new FutureTask<>(() -> clients.run(
@@ -31,20 +44,24 @@ class NewerShareConsumerFailoverIT {
                         QUEUE,
                         Integer.toString(10 * PER_SECOND)));
                 new Thread(consumer, "share consumer").start();
-                await("the consumer has begun").ignoreExceptions().until(() -> hasOffset(cluster));
-                Thread.sleep(1000);
+                long first = await("the group has a start offset")
+                        .ignoreExceptions()
+                        .until(() -> startOffset(cluster), offset -> offset >= 0);
+                await("the consumer accepts records").until(() -> startOffset(cluster) > first + PER_SECOND);
                 assertThat(consumer).isNotDone();
 
-                cluster.leader(QUEUE, 0).kill();
+                new Faults(cluster, QUEUE)
+                        .begin(fault, new FaultPlan.Step(fault, null, 0, 0, Duration.ZERO, Duration.ZERO));
 
                 String printed = consumer.get(1, TimeUnit.MINUTES).text().strip();
-                System.out.println("longest time between two records, in ms: " + printed);
-                assertThat(Long.parseLong(printed)).isLessThanOrEqualTo(3000);
+                System.out.println(fault + ", longest time between two records, in ms: " + printed);
+                return Long.parseLong(printed);
             }
         }
     }
 
-    private static boolean hasOffset(Cluster cluster) throws Exception {
+    /** Returns -1 if the group has none yet. */
+    private static long startOffset(Cluster cluster) throws Exception {
         return cluster
                 .admin()
                 .listShareGroupOffsets(Map.of(QUEUE, new ListShareGroupOffsetsSpec()))
@@ -52,6 +69,9 @@ class NewerShareConsumerFailoverIT {
                 .get()
                 .values()
                 .stream()
-                .anyMatch(Objects::nonNull);
+                .filter(Objects::nonNull)
+                .mapToLong(SharePartitionOffsetInfo::startOffset)
+                .findAny()
+                .orElse(-1);
     }
 }

@@ -20,7 +20,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
-/** A consumer that reads all partitions of a topic, and reports the records to the history. */
+/** A consumer that reads partitions of a topic, and reports the records to the history. */
 final class Reader implements AutoCloseable {
     static final String RESET = "auto.offset.reset";
 
@@ -63,13 +63,30 @@ final class Reader implements AutoCloseable {
             String topic,
             int partitions,
             Predicate<Consumer<byte[], byte[]>> enough) {
+        this(
+                name,
+                clients,
+                settings,
+                history,
+                IntStream.range(0, partitions)
+                        .mapToObj(partition -> new TopicPartition(topic, partition))
+                        .toList(),
+                enough);
+    }
+
+    /** The same for some partitions of a topic. */
+    Reader(
+            String name,
+            Clients clients,
+            Map<String, Object> settings,
+            ReadHistory history,
+            List<TopicPartition> partitions,
+            Predicate<Consumer<byte[], byte[]>> enough) {
         this.name = name;
         this.history = history;
-        this.partitions = IntStream.range(0, partitions)
-                .mapToObj(partition -> new TopicPartition(topic, partition))
-                .toList();
+        this.partitions = partitions;
         this.enough = enough;
-        this.gaps = new AckGaps(partitions);
+        this.gaps = new AckGaps(partitions.size());
         Map<String, Object> all = new HashMap<>(settings);
         all.putIfAbsent(RESET, "none");
         all.put("client.id", name);
@@ -141,7 +158,7 @@ final class Reader implements AutoCloseable {
                         record.leaderEpoch().orElse(0),
                         record.value());
             }
-            records.partitions().forEach(partition -> gaps.acked(partition.partition(), System.nanoTime()));
+            records.partitions().forEach(partition -> gaps.acked(partitions.indexOf(partition), System.nanoTime()));
             long now = System.nanoTime() / 1_000_000;
             partitions.forEach(partition -> history.polled(name, partition.partition(), now));
             return !records.isEmpty();

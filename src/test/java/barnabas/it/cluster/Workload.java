@@ -64,6 +64,31 @@ public final class Workload implements AutoCloseable {
         return this;
     }
 
+    /** Adds a reader for each partition. */
+    Workload readEachPartitionAlone() {
+        IntStream.range(0, partitions).forEach(this::readAlone);
+        return this;
+    }
+
+    /**
+     * Adds a reader that needs a connection only to this partition's leader. Such readers take turns in using Kafka's
+     * two implementations of the consumer.
+     */
+    void readAlone(int partition) {
+        String protocol = readers.size() % 2 == 0 ? "classic" : "consumer";
+        String name = "only-" + partition + "-" + protocol + "-" + readers.size();
+        List<TopicPartition> only = List.of(new TopicPartition(topic, partition));
+        readers.add(
+                new Reader(name, cluster.clients(), Map.of("group.protocol", protocol), history, only, none -> false));
+    }
+
+    /** Waits until each reader gets records from all its partitions. */
+    void awaitReads() {
+        long now = System.nanoTime();
+        await("each reader gets records").until(() -> readers.stream()
+                .allMatch(reader -> reader.asClient().hasWorkedSince().test(now)));
+    }
+
     /** Watches the writers and readers that have been added so far. */
     Availability availability() {
         return new Availability(
