@@ -91,8 +91,14 @@ public final class LeaderWaits {
         return done;
     }
 
+    /** The announcements of a broker outlast its link, until it counts as dead (rule T4). Clients do not get them. */
+    private boolean hasLeader(PartitionId partition) {
+        Leaders.Leader leader = leaders.leader(partition);
+        return leader != null && leaders.isAlive(leader.broker());
+    }
+
     private void poll(Deque<PartitionId> waiting, long deadline, CompletableFuture<Void> done) {
-        while (!waiting.isEmpty() && leaders.leader(waiting.getFirst()) != null) {
+        while (!waiting.isEmpty() && hasLeader(waiting.getFirst())) {
             waiting.removeFirst();
         }
         if (waiting.isEmpty() || deadline - nanoTime.getAsLong() < POLL_INTERVAL.toNanos()) {

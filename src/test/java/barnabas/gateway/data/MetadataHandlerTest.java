@@ -265,6 +265,21 @@ class MetadataHandlerTest {
         assertThat(Duration.ofNanos(waitedNanos)).hasMillis(250);
     }
 
+    /** The link has ended, but the broker has not refused a new connection yet. Clients ask at just this moment. */
+    @Test
+    void metadataAlsoWaitsWhileTheLostBrokerStillCountsAsTheLeader() {
+        PartitionId bills = new PartitionId("bills", 0, BILLS);
+        leaders.leads(bills, 3, 1, 3, 2, 1);
+        leaders.lost(3);
+        askForPartitionOn(3, 2, 1);
+        assertThat(answered).isEmpty();
+
+        leaders.leads(bills, 2, 2, 2);
+        steps.remove().run();
+
+        assertThat(answered).containsExactly(2);
+    }
+
     @Test
     void metadataDoesNotWaitForAPartitionThatHasLostItsMajority() {
         leaders.lost(3);
