@@ -1,5 +1,7 @@
 package barnabas.it.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -24,6 +26,7 @@ final class Availability {
     /** How long the client of a coordinator may wait after a kill. The next coordinator has to load its state first. */
     static final Duration COORDINATOR_STALL = Duration.ofSeconds(3);
 
+    private static final Duration CALM = Duration.ofSeconds(1);
     private static final Duration POLL = Duration.ofMillis(10);
     private static final String RESTART = " starts again: ";
 
@@ -53,6 +56,28 @@ final class Availability {
         cluster.nodes().forEach(node -> restarts.put(node, countRestarts(node)));
     }
 
+    /**
+     * Waits for a second in which no client needs more than a third of what it may wait in this fault. Brokers and
+     * clients that have just started use up the processors, and that alone can exceed the limit after a kill.
+     */
+    void awaitCalm(Fault fault) {
+        await("clients work without delay before " + fault).until(() -> clients.isEmpty() || isCalm(fault));
+    }
+
+    private boolean isCalm(Fault fault) throws InterruptedException {
+        Watch watch = new Watch(fault);
+        try {
+            Thread.sleep(CALM.toMillis());
+        } finally {
+            watch.stop();
+        }
+        return watch.longestStalls.entrySet().stream()
+                .allMatch(stall -> stall.getValue()
+                                .multipliedBy(3)
+                                .compareTo(stall.getKey().stallMax(fault.stall()))
+                        <= 0);
+    }
+
     /** Watches the clients from now on, until the caller closes the result. */
     Watch watch(Fault fault) {
         return new Watch(fault);
@@ -65,7 +90,7 @@ final class Availability {
         private final Map<Client, Long> waitingSince = new HashMap<>();
         private final Map<Client, Duration> longestStalls = new HashMap<>();
         private final Thread thread = new Thread(this::run, "availability");
-        private volatile boolean isClosed;
+        private volatile boolean isStopped;
 
         private Watch(Fault fault) {
             this.fault = fault;
@@ -73,7 +98,7 @@ final class Availability {
         }
 
         private void run() {
-            while (!isClosed) {
+            while (!isStopped) {
                 clients.forEach(this::sample);
                 LockSupport.parkNanos(POLL.toNanos());
             }
@@ -89,10 +114,14 @@ final class Availability {
             }
         }
 
+        private void stop() throws InterruptedException {
+            isStopped = true;
+            thread.join();
+        }
+
         @Override
         public void close() throws InterruptedException {
-            isClosed = true;
-            thread.join();
+            stop();
             longestStalls.forEach((client, stall) -> judge(client, fault, stall));
             if (!clients.isEmpty()) {
                 Map<String, Long> stallsMs = new TreeMap<>();

@@ -52,6 +52,9 @@ final class Faults {
     void pass(FaultPlan.Step step, Meanwhile meanwhile) throws Exception {
         List<Heal> heals = new ArrayList<>();
         touched.clear();
+        if (step.first().stall() == Fault.Stall.KILLED) {
+            availability.awaitCalm(step.first());
+        }
         try {
             try (Availability.Watch ignored = availability.watch(step.first())) {
                 heals.add(begin(step.first(), step));

@@ -21,8 +21,11 @@ import org.junit.jupiter.api.Timeout;
 class FaultsIT {
     private static final int PARTITIONS = 3;
 
-    /** Two records a second go to these in turn. So some get their first record after each fault of the first minute. */
-    private static final int IDLE_PARTITIONS = 150;
+    /** One record a second goes to these in turn. So some get their first record after each fault of the first minute. */
+    private static final int IDLE_PARTITIONS = 60;
+
+    /** Brokers, proxies and clients must leave some of two processors idle, or the stalls would measure the test. */
+    private static final int RECORDS_PER_SECOND = 50;
 
     private static final int LOG_SHOWN = 12_000;
 
@@ -70,12 +73,12 @@ class FaultsIT {
                 .toList();
         try (Workload busy = new Workload(cluster, "faults", PARTITIONS);
                 Workload idle = new Workload(cluster, "idle", IDLE_PARTITIONS)) {
-            busy.write("default", Workload.DEFAULTS, 150)
-                    .write("impatient", Workload.IMPATIENT, 150)
+            busy.write("default", Workload.DEFAULTS, RECORDS_PER_SECOND)
+                    .write("impatient", Workload.IMPATIENT, RECORDS_PER_SECOND)
                     .writeEachPartitionAlone(10)
                     .readEachPartitionAlone()
                     .read("live");
-            idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, 2);
+            idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, 1);
             busy.awaitAcks();
             busy.awaitReads();
             Availability availability = busy.availability();
