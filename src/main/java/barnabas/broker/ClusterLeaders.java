@@ -5,6 +5,7 @@ import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,11 @@ public final class ClusterLeaders implements Leaders {
             }
         });
         return lost;
+    }
+
+    @Override
+    public CompletionStage<Void> ping(BrokerId broker) {
+        return links.ping(broker);
     }
 
     @Override

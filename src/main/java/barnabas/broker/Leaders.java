@@ -4,6 +4,8 @@ import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The partitions' leaders and the brokers that are online, as far as this broker knows. Thread-safe. */
@@ -48,6 +50,11 @@ public interface Leaders {
     /** The brokers whose links have ended within the last second. Their partitions may be electing leaders. */
     default Set<BrokerId> justLost() {
         return Set.of();
+    }
+
+    /** Completes when a broker has shown that it is alive now, or when it has no link. A silent one takes seconds. */
+    default CompletionStage<Void> ping(BrokerId broker) {
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Whether a broker is online, or has been until a few seconds ago. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,9 @@ public final class LeaderWaits {
 
     /** Short, because later responses on the connection have to wait too. Most elections take a tenth of this. */
     static final Duration ELECTION_MAX = Duration.ofMillis(250);
+
+    /** The longest wait for the echo of a leader's broker. It usually takes one round trip. */
+    static final Duration ECHO_MAX = Duration.ofMillis(100);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
@@ -69,6 +73,41 @@ public final class LeaderWaits {
      * leader (rule C8).
      */
     public CompletionStage<Void> awaitElections(List<TopicImage> topics) {
+        return pingLeaders(topics).thenCompose(pinged -> awaitElectionsAfterLoss(topics));
+    }
+
+    /**
+     * A client asks as soon as its leader's process dies, which can be milliseconds BEFORE this broker notices that. If
+     * it got the dead leader, it would ask again only after its back-off.
+     */
+    private CompletionStage<Void> pingLeaders(List<TopicImage> topics) {
+        CompletableFuture<Void> echoes = CompletableFuture.allOf(leadingBrokers(topics).stream()
+                .map(broker -> leaders.ping(broker).toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+        if (echoes.isDone()) {
+            return echoes;
+        }
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        delay.accept(ECHO_MAX, () -> done.complete(null));
+        // As a task of its own, because the link would wait while the responses are built.
+        echoes.thenRun(() -> delay.accept(Duration.ZERO, () -> done.complete(null)));
+        return done;
+    }
+
+    private Set<BrokerId> leadingBrokers(List<TopicImage> topics) {
+        Set<BrokerId> brokers = new HashSet<>();
+        for (TopicImage topic : topics) {
+            for (PartitionImage partition : topic.partitions()) {
+                Leaders.Leader leader = leaders.leader(topic, partition.partition());
+                if (leader != null) {
+                    brokers.add(leader.broker());
+                }
+            }
+        }
+        return brokers;
+    }
+
+    private CompletionStage<Void> awaitElectionsAfterLoss(List<TopicImage> topics) {
         Set<BrokerId> lost = leaders.justLost();
         Deque<PartitionId> waiting = new ArrayDeque<>();
         for (TopicImage topic : lost.isEmpty() ? List.<TopicImage>of() : topics) {
@@ -91,14 +130,18 @@ public final class LeaderWaits {
         return done;
     }
 
-    /** The announcements of a broker outlast its link, until it counts as dead (rule T4). Clients do not get them. */
-    private boolean hasLeader(PartitionId partition) {
+    /**
+     * A broker that was just lost does not count. Its announcements outlast its link (rule T4), and a third broker
+     * relays them until it notices the loss too.
+     */
+    private boolean hasLeader(PartitionId partition, Set<BrokerId> lost) {
         Leaders.Leader leader = leaders.leader(partition);
-        return leader != null && leaders.isAlive(leader.broker());
+        return leader != null && !lost.contains(leader.broker());
     }
 
     private void poll(Deque<PartitionId> waiting, long deadline, CompletableFuture<Void> done) {
-        while (!waiting.isEmpty() && hasLeader(waiting.getFirst())) {
+        Set<BrokerId> lost = waiting.isEmpty() ? Set.of() : leaders.justLost();
+        while (!waiting.isEmpty() && hasLeader(waiting.getFirst(), lost)) {
             waiting.removeFirst();
         }
         if (waiting.isEmpty() || deadline - nanoTime.getAsLong() < POLL_INTERVAL.toNanos()) {

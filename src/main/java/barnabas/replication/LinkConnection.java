@@ -162,6 +162,8 @@ final class LinkConnection extends AbstractActorWithTimers {
                     refused ? "refuses connections" : "does not answer");
             router.notifyLinkChanged(remote.id());
         }
+        // AFTER the peer knows of the end, so that those who have waited see the broker as lost.
+        session.pendingEcho().onSessionEnded();
     }
 
     @Override
@@ -431,6 +433,7 @@ final class LinkConnection extends AbstractActorWithTimers {
             if (remote.onEcho(session, echo.sentMs(), now)) {
                 router.notifyLeaders(remote.id());
             }
+            session.pendingEcho().onEcho(echo.sentMs());
         } else if (frame instanceof Frame.Credit credit) {
             session.onCredit(credit.doneBytes());
         } else if (frame instanceof Frame.Unreachable unreachable) {

@@ -25,6 +25,7 @@ final class LinkSession {
     private final Consumer<Command> connection;
     private final boolean dialed;
     private final Outbox outbox;
+    private final PendingEcho pendingEcho = new PendingEcho(this::ping);
     private final PendingRequests requests = new PendingRequests();
     private volatile Optional<Frame.Hello> hello = Optional.empty();
     private volatile @Nullable ReceiveWindow window;
@@ -104,6 +105,10 @@ final class LinkSession {
     void pingUnlessSentAfter(long sinceMs) {
         credit(ReceiveWindow::remainingCredit);
         wakeIf(outbox.pingUnlessSentAfter(sinceMs));
+    }
+
+    PendingEcho pendingEcho() {
+        return pendingEcho;
     }
 
     void echo(long sentMs) {

@@ -167,6 +167,11 @@ final class Peer {
         return current != null && watch.receivedWithin(leaseMs, nowMs);
     }
 
+    /** See {@link Links#echoedMs}. */
+    synchronized long echoedMs() {
+        return watch.echoedMs();
+    }
+
     /** The connection for messages; null if there is no session. */
     synchronized @Nullable LinkSession current() {
         return current;

@@ -79,6 +79,12 @@ public interface ReplicationLinks {
     void suspect(BrokerId broker);
 
     /**
+     * Pings a broker. The result completes on the link's thread, with the echo or at the end of the session. It is
+     * complete at once if there is no session, or if the broker has just echoed a ping (rule C8).
+     */
+    CompletionStage<Void> ping(BrokerId broker);
+
+    /**
      * A process of a broker is no member of the cluster any more. Its link ends, and it gets no other. It counts as
      * dead after an election timeout, like any silent broker. The broker's other processes are not affected (rule F9).
      */

@@ -25,6 +25,9 @@ import org.apache.kafka.common.Uuid;
 public final class TcpReplicationLinks implements ReplicationLinks {
     private static final AtomicInteger HUBS = new AtomicInteger();
 
+    /** An echo serves all callers of {@link #ping} for so long. That limits the pings which clients can cause. */
+    private static final long FRESH_ECHO_MS = 10;
+
     private final LinkRouter router;
     private final ActorRef hub;
     private final InetSocketAddress address;
@@ -121,6 +124,16 @@ public final class TcpReplicationLinks implements ReplicationLinks {
             peer.probe();
             hub.tell(LinkHub.Command.DIAL, ActorRef.noSender());
         }
+    }
+
+    @Override
+    public CompletionStage<Void> ping(BrokerId broker) {
+        Peer peer = router.find(broker);
+        long now = router.nowMs();
+        LinkSession session = peer == null || peer.echoedMs() > now - FRESH_ECHO_MS ? null : peer.current();
+        return session == null
+                ? CompletableFuture.completedFuture(null)
+                : session.pendingEcho().await(now);
     }
 
     @Override

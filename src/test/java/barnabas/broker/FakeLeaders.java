@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ public final class FakeLeaders implements Leaders {
     private final Set<BrokerId> lost = ConcurrentHashMap.newKeySet();
     private final Set<BrokerId> relayed = ConcurrentHashMap.newKeySet();
 
+    private final Map<BrokerId, CompletableFuture<Void>> echoes = new ConcurrentHashMap<>();
     private final AtomicInteger lookups = new AtomicInteger();
 
     public FakeLeaders(BrokerId self, ReplicaDirectory replicas) {
@@ -61,6 +64,11 @@ public final class FakeLeaders implements Leaders {
         Arrays.stream(brokers).map(BrokerId::new).forEach(relayed::add);
     }
 
+    /** A ping of this broker ends only when the test completes the result. */
+    public CompletableFuture<Void> holdEcho(int broker) {
+        return echoes.computeIfAbsent(new BrokerId(broker), id -> new CompletableFuture<>());
+    }
+
     public void online(int broker) {
         offline.remove(new BrokerId(broker));
     }
@@ -71,6 +79,7 @@ public final class FakeLeaders implements Leaders {
         inSyncLast.clear();
         offline.clear();
         lost.clear();
+        echoes.clear();
         relayed.clear();
     }
 
@@ -100,6 +109,11 @@ public final class FakeLeaders implements Leaders {
     @Override
     public Set<BrokerId> justLost() {
         return Set.copyOf(lost);
+    }
+
+    @Override
+    public CompletionStage<Void> ping(BrokerId broker) {
+        return echoes.getOrDefault(broker, CompletableFuture.completedFuture(null));
     }
 
     @Override

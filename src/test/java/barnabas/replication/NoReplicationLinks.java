@@ -51,6 +51,11 @@ public class NoReplicationLinks implements ReplicationLinks {
     }
 
     @Override
+    public CompletionStage<Void> ping(BrokerId broker) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public void suspect(BrokerId broker) {
         throw new UnsupportedOperationException("suspect");
     }

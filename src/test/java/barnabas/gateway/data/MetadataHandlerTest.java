@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -278,6 +279,37 @@ class MetadataHandlerTest {
         steps.remove().run();
 
         assertThat(answered).containsExactly(2);
+    }
+
+    @Test
+    void aClientThatNoticesADeathBeforeThisBrokerGetsTheNextLeader() {
+        PartitionId bills = new PartitionId("bills", 0, BILLS);
+        leaders.leads(bills, 3, 1, 3, 2, 1);
+        CompletableFuture<Void> ping = leaders.holdEcho(3);
+        askForPartitionOn(3, 2, 1);
+        steps.clear(); // the time limit of the ping
+
+        leaders.lost(3);
+        ping.complete(null);
+        steps.remove().run();
+        assertThat(answered).isEmpty();
+
+        leaders.leads(bills, 2, 2, 2);
+        steps.remove().run();
+        assertThat(answered).containsExactly(2);
+    }
+
+    @Test
+    void metadataNamesASilentLeaderAfterATenthOfASecond() {
+        leaders.leads(new PartitionId("bills", 0, BILLS), 3, 1, 3, 2, 1);
+        CompletableFuture<Void> ping = leaders.holdEcho(3);
+        askForPartitionOn(3, 2, 1);
+
+        steps.remove().run();
+
+        assertThat(ping).isNotDone();
+        assertThat(answered).containsExactly(3);
+        assertThat(waitedNanos).isEqualTo(100_000_000);
     }
 
     @Test
