@@ -52,7 +52,7 @@ public interface Leaders {
         return Set.of();
     }
 
-    /** Completes when a broker has shown that it is alive now, or when it has no link. A silent one takes seconds. */
+    /** Completes when a broker has echoed a recent ping, or has no link. That takes seconds if it is silent. */
     default CompletionStage<Void> ping(BrokerId broker) {
         return CompletableFuture.completedFuture(null);
     }

@@ -352,7 +352,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         }
     }
 
-    /** Handles no request for this time, because the client has exceeded a quota. */
+    /** Handles no request for this time, because the client is throttled by a quota or by rule C7. */
     private void pause(long millis) {
         shared.meters().throttled(millis);
         ActorSystem system = getContext().getSystem();

@@ -89,7 +89,7 @@ public final class LeaderWaits {
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
         delay.accept(ECHO_MAX, () -> done.complete(null));
-        // As a task of its own, because the link would wait while the responses are built.
+        // Another task builds the response. Otherwise the link's actor would do that.
         echoes.thenRun(() -> delay.accept(Duration.ZERO, () -> done.complete(null)));
         return done;
     }

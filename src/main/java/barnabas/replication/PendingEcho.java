@@ -18,7 +18,7 @@ final class PendingEcho {
     }
 
     /** The result completes with the echo, or at the end of the session. */
-    synchronized CompletionStage<Void> await(long nowMs) {
+    synchronized CompletionStage<Void> request(long nowMs) {
         if (echoed.isDone() && !ended) {
             echoed = new CompletableFuture<>();
             pingedMs = nowMs;
@@ -27,7 +27,7 @@ final class PendingEcho {
         return echoed;
     }
 
-    /** The echo of an earlier ping proves nothing: the other process may have died since it sent that. */
+    /** Ignores the echoes of earlier pings, which may have waited in the socket while their sender died. */
     void onEcho(long sentMs) {
         CompletableFuture<Void> waiting;
         synchronized (this) {

@@ -133,7 +133,7 @@ public final class TcpReplicationLinks implements ReplicationLinks {
         LinkSession session = peer == null || peer.echoedMs() > now - FRESH_ECHO_MS ? null : peer.current();
         return session == null
                 ? CompletableFuture.completedFuture(null)
-                : session.pendingEcho().await(now);
+                : session.pendingEcho().request(now);
     }
 
     @Override

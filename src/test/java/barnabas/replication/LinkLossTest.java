@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.consensus.Links;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +78,38 @@ class LinkLossTest {
                 atTwo = two.member(0, ONE);
             }
         }
+    }
+
+    /** Rule C8. */
+    @Test
+    void aPingEndsWithItsEcho() {
+        CompletableFuture<Void> ping = pingThroughFrozenProxy();
+
+        proxy.thaw();
+
+        quickly().until(ping::isDone);
+    }
+
+    /** Rule C8. */
+    @Test
+    void aPingWithoutAnEchoEndsWhenTheBrokerIsLost() {
+        CompletableFuture<Boolean> isConnectedAfterwards =
+                pingThroughFrozenProxy().thenApply(done -> one.connectedTo(two));
+
+        quickly().until(isConnectedAfterwards::isDone);
+
+        assertThat(isConnectedAfterwards).isCompletedWithValue(false);
+    }
+
+    /** No echo is under way or recent when the ping leaves. */
+    private CompletableFuture<Void> pingThroughFrozenProxy() {
+        connectThroughProxy();
+        proxy.freeze();
+        long frozenMs = one.links.nowMs();
+        quickly().until(() -> one.links.nowMs() > frozenMs + 20);
+        CompletableFuture<Void> ping = one.links.ping(TWO).toCompletableFuture();
+        assertThat(ping).isNotDone();
+        return ping;
     }
 
     @Test

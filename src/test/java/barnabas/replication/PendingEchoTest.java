@@ -11,7 +11,7 @@ class PendingEchoTest {
 
     @Test
     void onlyTheEchoOfANewPingEndsTheWait() {
-        CompletionStage<Void> wait = echo.await(100);
+        CompletionStage<Void> wait = echo.request(100);
 
         echo.onEcho(99);
         assertThat(wait).isNotDone();
@@ -22,24 +22,24 @@ class PendingEchoTest {
 
     @Test
     void callersShareAPingUntilItsEcho() {
-        echo.await(100);
-        CompletionStage<Void> second = echo.await(101);
+        echo.request(100);
+        CompletionStage<Void> second = echo.request(101);
         assertThat(pings).isOne();
 
         echo.onEcho(100);
 
         assertThat(second).isCompleted();
-        assertThat(echo.await(102)).isNotDone();
+        assertThat(echo.request(102)).isNotDone();
         assertThat(pings).isEqualTo(2);
     }
 
     @Test
     void nobodyWaitsForASessionThatHasEnded() {
-        CompletionStage<Void> wait = echo.await(100);
+        CompletionStage<Void> wait = echo.request(100);
 
         echo.onSessionEnded();
 
         assertThat(wait).isCompleted();
-        assertThat(echo.await(101)).isCompleted();
+        assertThat(echo.request(101)).isCompleted();
     }
 }

@@ -113,14 +113,14 @@ public final class MetadataAnswer {
 
     /**
      * Rule C7: the throttle time for a client that should ask another broker. Java's consumer reconnects to its last
-     * leader at once, and asks for metadata there unless that connection is throttled. A client that still has a leader
-     * is not throttled, because it may need this broker for its records.
+     * leader at once, and asks for metadata there unless that connection is throttled. The client may need this broker for
+     * other records if the broker has a majority, or if the response names a leader.
      */
-    static int referralThrottleMs(MetadataResponseData response, String software) {
+    int referralThrottleMs(MetadataResponseData response, MetadataImage image, String software) {
         boolean namesLeader = response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition -> partition.leaderId() != NONE);
-        return software.equals(JAVA) && !namesLeader ? REFERRAL_THROTTLE_MS : 0;
+        return software.equals(JAVA) && !namesLeader && statuses(image).mayBeCutOff() ? REFERRAL_THROTTLE_MS : 0;
     }
 
     /** Whether a majority of the replicas is out of reach, but not all: the former leader may be on this side. */

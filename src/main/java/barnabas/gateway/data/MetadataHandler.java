@@ -92,17 +92,22 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             answerWhenLeadersKnown(image, request, reply);
             return;
         }
-        controller
+        CompletionStage<?> known = controller
                 .createTopics(missing, false, CREATE_TIMEOUT)
                 .thenApply(quota::onOutcome)
-                .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT))
-                .whenComplete((created, failure) -> {
-                    if (failure == null) {
-                        sendNamed(request, reply);
-                    } else {
-                        reply.fail(failure);
-                    }
-                });
+                .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT));
+        sendNamedAfter(known, request, reply);
+    }
+
+    private void sendNamedAfter(
+            CompletionStage<?> wait, ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
+        wait.whenComplete((result, failure) -> {
+            if (failure == null) {
+                sendNamed(request, reply);
+            } else {
+                reply.fail(failure);
+            }
+        });
     }
 
     private void send(
@@ -115,7 +120,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             if (answer.referToOthers(built, metadata.image(), request.listener())) {
                 // Rule C7: Java's clients ask another broker only when they have no connection to this one.
                 reply.closeWhenAnswered("this broker sees no majority, and another one may know the leaders");
-                built.setThrottleTimeMs(MetadataAnswer.referralThrottleMs(built, request.software()));
+                built.setThrottleTimeMs(answer.referralThrottleMs(built, metadata.image(), request.software()));
             }
             return built;
         };
@@ -200,7 +205,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         CompletionStage<?> known = newTopics.isEmpty() && partitions <= PARTITIONS_INLINE_MAX
                 ? leaderWaits.awaitElections(otherTopics)
                 : leaderWaits.await(newTopics, FIRST_LEADER_TIMEOUT);
-        known.thenRun(() -> sendNamed(request, reply));
+        sendNamedAfter(known, request, reply);
     }
 
     private static List<NewTopic> topicsToCreate(

@@ -235,6 +235,9 @@ class MetadataHandlerTest {
 
         assertThat(brokers).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
         assertThat(isClosed).isTrue();
+        assertThat(throttleMs)
+                .as("the broker may lead other topics of the client")
+                .isZero();
     }
 
     private void askForPartitionOn(Integer... replicas) {

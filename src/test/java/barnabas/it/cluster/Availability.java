@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BinaryOperator;
 import java.util.function.LongPredicate;
@@ -57,25 +58,29 @@ final class Availability {
     }
 
     /**
-     * Waits for a second in which no client needs more than a third of what it may wait in this fault. Brokers and
+     * Waits for a second in which the clients that have the limit of this fault need a third of it at most. Brokers and
      * clients that have just started use up the processors, and that alone can exceed the limit after a kill.
      */
     void awaitCalm(Fault fault) {
-        await("clients work without delay before " + fault).until(() -> clients.isEmpty() || isCalm(fault));
+        List<Client> limited = clients.stream()
+                .filter(client -> client.stallMax(fault.stall()).equals(fault.stall().max))
+                .toList();
+        if (!limited.isEmpty()) {
+            await("clients work without delay before " + fault).until(() -> areCalm(limited, fault));
+        }
     }
 
-    private boolean isCalm(Fault fault) throws InterruptedException {
+    private boolean areCalm(List<Client> limited, Fault fault) throws InterruptedException {
         Watch watch = new Watch(fault);
         try {
             Thread.sleep(CALM.toMillis());
         } finally {
             watch.stop();
         }
-        return watch.longestStalls.entrySet().stream()
-                .allMatch(stall -> stall.getValue()
-                                .multipliedBy(3)
-                                .compareTo(stall.getKey().stallMax(fault.stall()))
-                        <= 0);
+        Duration calmMax = fault.stall().max.dividedBy(3);
+        return limited.stream()
+                .allMatch(client ->
+                        watch.longestStalls.getOrDefault(client, Duration.ZERO).compareTo(calmMax) <= 0);
     }
 
     /** Watches the clients from now on, until the caller closes the result. */
@@ -89,12 +94,12 @@ final class Availability {
         private final long beganNanos = System.nanoTime();
         private final Map<Client, Long> waitingSince = new HashMap<>();
         private final Map<Client, Duration> longestStalls = new HashMap<>();
-        private final Thread thread = new Thread(this::run, "availability");
+        private final CompletableFuture<Void> sampling;
         private volatile boolean isStopped;
 
         private Watch(Fault fault) {
             this.fault = fault;
-            thread.start();
+            this.sampling = CompletableFuture.runAsync(this::run, task -> new Thread(task, "availability").start());
         }
 
         private void run() {
@@ -114,13 +119,13 @@ final class Availability {
             }
         }
 
-        private void stop() throws InterruptedException {
+        private void stop() {
             isStopped = true;
-            thread.join();
+            sampling.join();
         }
 
         @Override
-        public void close() throws InterruptedException {
+        public void close() {
             stop();
             longestStalls.forEach((client, stall) -> judge(client, fault, stall));
             if (!clients.isEmpty()) {
@@ -157,6 +162,11 @@ final class Availability {
     /** How often the broker has started again within its process (rule F3). */
     static long countRestarts(Node node) {
         return node.log().lines().filter(line -> line.contains(RESTART)).count();
+    }
+
+    /** A run should add no faults after an anomaly, because they can wipe the events that explain it. */
+    boolean isClean() {
+        return anomalies().isEmpty();
     }
 
     List<String> anomalies() {

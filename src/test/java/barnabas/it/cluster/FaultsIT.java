@@ -21,11 +21,25 @@ import org.junit.jupiter.api.Timeout;
 class FaultsIT {
     private static final int PARTITIONS = 3;
 
-    /** One record a second goes to these in turn. So some get their first record after each fault of the first minute. */
-    private static final int IDLE_PARTITIONS = 60;
+    private enum Load {
+        /** Leaves some of two processors idle. Otherwise the clients' stalls would measure the test. */
+        LIGHT(50, 60, 1),
+        /** More appends are under way in each fault, and kills hit brokers that still recover. Stalls have no limit. */
+        HEAVY(150, 150, 2);
 
-    /** Brokers, proxies and clients must leave some of two processors idle, or the stalls would measure the test. */
-    private static final int RECORDS_PER_SECOND = 50;
+        final int busyRecordsPerSecond;
+
+        /** They get records in turn. So some get their first one after each fault of the first minute. */
+        final int idlePartitions;
+
+        final int idleRecordsPerSecond;
+
+        Load(int busyRecordsPerSecond, int idlePartitions, int idleRecordsPerSecond) {
+            this.busyRecordsPerSecond = busyRecordsPerSecond;
+            this.idlePartitions = idlePartitions;
+            this.idleRecordsPerSecond = idleRecordsPerSecond;
+        }
+    }
 
     private static final int LOG_SHOWN = 12_000;
 
@@ -34,7 +48,7 @@ class FaultsIT {
     void aMinuteOfFaultsCausesNoAnomalies() throws Exception {
         Set<Fault> kinds = FaultPlan.all(true);
         kinds.remove(Fault.STOP_IN_TURN);
-        underFaults(kinds, Duration.ofSeconds(4), Duration.ofSeconds(1), Duration.ofMinutes(1));
+        underFaults(Load.LIGHT, kinds, Duration.ofSeconds(4), Duration.ofSeconds(1), Duration.ofMinutes(1));
     }
 
     /**
@@ -45,10 +59,27 @@ class FaultsIT {
     @Tag("soak")
     @Timeout(10_800)
     void longFaultsCauseNoAnomalies() throws Exception {
-        underFaults(FaultPlan.selected(), FaultPlan.LONGEST_IN_SOAK, Duration.ofSeconds(4), FaultPlan.soakLength());
+        underFaults(
+                Load.LIGHT,
+                FaultPlan.selected(),
+                FaultPlan.LONGEST_IN_SOAK,
+                Duration.ofSeconds(4),
+                FaultPlan.soakLength());
     }
 
-    private static void underFaults(Set<Fault> kinds, Duration longest, Duration calm, Duration length)
+    @Test
+    @Tag("soak")
+    @Timeout(10_800)
+    void longFaultsUnderHeavyLoadLoseNothing() throws Exception {
+        underFaults(
+                Load.HEAVY,
+                FaultPlan.selected(),
+                FaultPlan.LONGEST_IN_SOAK,
+                Duration.ofSeconds(4),
+                FaultPlan.soakLength());
+    }
+
+    private static void underFaults(Load load, Set<Fault> kinds, Duration longest, Duration calm, Duration length)
             throws Exception {
         long seed = Long.getLong("faults.seed", 1);
         System.out.println("faults.seed=" + seed);
@@ -58,8 +89,8 @@ class FaultsIT {
             try {
                 cluster.start();
                 cluster.createTopic("faults", PARTITIONS, Map.of("segment.bytes", "4194304"));
-                cluster.createTopic("idle", IDLE_PARTITIONS, Map.of());
-                underFaults(cluster, plan, length);
+                cluster.createTopic("idle", load.idlePartitions, Map.of());
+                underFaults(cluster, load, plan, length);
             } catch (Exception | AssertionError failed) {
                 System.err.println("seed=" + seed + System.lineSeparator() + cluster.logs(LOG_SHOWN));
                 throw failed;
@@ -67,21 +98,21 @@ class FaultsIT {
         }
     }
 
-    private static void underFaults(Cluster cluster, FaultPlan plan, Duration length) throws Exception {
-        List<TopicPartition> emptied = IntStream.range(0, IDLE_PARTITIONS / 2)
+    private static void underFaults(Cluster cluster, Load load, FaultPlan plan, Duration length) throws Exception {
+        List<TopicPartition> emptied = IntStream.range(0, load.idlePartitions / 2)
                 .mapToObj(half -> new TopicPartition("idle", 2 * half))
                 .toList();
         try (Workload busy = new Workload(cluster, "faults", PARTITIONS);
-                Workload idle = new Workload(cluster, "idle", IDLE_PARTITIONS)) {
-            busy.write("default", Workload.DEFAULTS, RECORDS_PER_SECOND)
-                    .write("impatient", Workload.IMPATIENT, RECORDS_PER_SECOND)
+                Workload idle = new Workload(cluster, "idle", load.idlePartitions)) {
+            busy.write("default", Workload.DEFAULTS, load.busyRecordsPerSecond)
+                    .write("impatient", Workload.IMPATIENT, load.busyRecordsPerSecond)
                     .writeEachPartitionAlone(10)
                     .readEachPartitionAlone()
                     .read("live");
-            idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, 1);
+            idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, load.idleRecordsPerSecond);
             busy.awaitAcks();
             busy.awaitReads();
-            Availability availability = busy.availability();
+            Availability availability = load == Load.LIGHT ? busy.availability() : new Availability(cluster, List.of());
             Run run = new Run(cluster, busy, availability).beside(idle);
             try (RepeatedRequest ignored = Requests.deleteWhatAllHaveRead(cluster.clients(), idle.history(), emptied)) {
                 run.faults(plan, length);

@@ -77,24 +77,24 @@ class GroupFaultsIT {
     private static void underFaults(Cluster cluster, FaultPlan plan, Duration length) throws Exception {
         try (CommittingGroup classic = CommittingGroup.impatient(cluster, "classic", TOPIC, PARTITIONS);
                 CommittingGroup consumer = CommittingGroup.impatient(cluster, "consumer", TOPIC, PARTITIONS);
-                CommittingGroup steadyClassic = CommittingGroup.patient(cluster, "classic", TOPIC, PARTITIONS);
-                CommittingGroup steadyConsumer = CommittingGroup.patient(cluster, "consumer", TOPIC, PARTITIONS)) {
-            List<CommittingGroup> groups = List.of(classic, consumer, steadyClassic, steadyConsumer);
+                CommittingGroup patientClassic = CommittingGroup.patient(cluster, "classic", TOPIC, PARTITIONS);
+                CommittingGroup patientConsumer = CommittingGroup.patient(cluster, "consumer", TOPIC, PARTITIONS)) {
+            List<CommittingGroup> groups = List.of(classic, consumer, patientClassic, patientConsumer);
             classic.join(MEMBERS);
             consumer.join(MEMBERS);
-            steadyClassic.join(1);
-            steadyConsumer.join(1);
+            patientClassic.join(1);
+            patientConsumer.join(1);
             awaitCommits(groups, "all members have joined", GOES_ON_MAX);
             Availability availability = new Availability(
                     cluster,
                     List.of(
                             classic.asClient(CommittingGroup.LOST_MEMBER_STALL),
                             consumer.asClient(CommittingGroup.LOST_MEMBER_STALL),
-                            steadyClassic.asClient(Availability.COORDINATOR_STALL),
-                            steadyConsumer.asClient(Availability.COORDINATOR_STALL)));
+                            patientClassic.asClient(Availability.COORDINATOR_STALL),
+                            patientConsumer.asClient(Availability.COORDINATOR_STALL)));
             Faults faults = new Faults(cluster, "__consumer_offsets", availability);
             long end = System.nanoTime() + length.toNanos();
-            while (System.nanoTime() - end < 0) {
+            while (System.nanoTime() - end < 0 && availability.isClean()) {
                 FaultPlan.Step step = plan.next();
                 faults.pass(step, () -> {
                     classic.replaceOne();

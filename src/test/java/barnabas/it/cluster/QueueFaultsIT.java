@@ -128,7 +128,7 @@ class QueueFaultsIT {
         List<WorkingGroup> changing =
                 groups.stream().filter(group -> !group.isCalm()).toList();
         long begun = System.nanoTime();
-        for (int i = 0; System.nanoTime() - begun < length.toNanos(); i++) {
+        for (int i = 0; System.nanoTime() - begun < length.toNanos() && availability.isClean(); i++) {
             FaultPlan.Step step = plans.get(i % 2).next();
             new Faults(cluster, targets.get(i % 2), availability).pass(step, () -> {
                 if (System.nanoTime() - begun > length.toNanos() / 2) {

@@ -50,6 +50,7 @@ final class Run {
     private final Cluster cluster;
     private final Workload workload;
     private final List<Workload> all = new ArrayList<>();
+    private final Availability availability;
     private final Faults faults;
     private final List<Recovery> recoveries = new ArrayList<>();
     private final long begun = System.nanoTime();
@@ -61,6 +62,7 @@ final class Run {
     Run(Cluster cluster, Workload workload, Availability availability) {
         this.cluster = cluster;
         this.workload = workload;
+        this.availability = availability;
         this.faults = new Faults(cluster, workload.topic(), availability);
         all.add(workload);
     }
@@ -71,10 +73,10 @@ final class Run {
         return this;
     }
 
-    /** Runs one fault after the other for this time. */
+    /** Runs one fault after the other for this time, or until a client has waited too long. */
     Run faults(FaultPlan plan, Duration length) throws Exception {
         long end = System.nanoTime() + length.toNanos();
-        while (System.nanoTime() - end < 0) {
+        while (System.nanoTime() - end < 0 && availability.isClean()) {
             step(plan.next());
         }
         return this;

@@ -97,7 +97,7 @@ class TransactionFaultsIT {
             Availability availability = workload.availability();
             long end = System.nanoTime() + length.toNanos();
             int faults = 0;
-            for (; faults < OPENING.size() || System.nanoTime() - end < 0; faults++) {
+            for (; faults < OPENING.size() || (System.nanoTime() - end < 0 && availability.isClean()); faults++) {
                 String target = TARGETS.get(faults % TARGETS.size());
                 pass(new Faults(cluster, target, availability), workload, target, plan.next());
             }
