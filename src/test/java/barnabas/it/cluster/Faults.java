@@ -52,12 +52,8 @@ final class Faults {
     void pass(FaultPlan.Step step, Meanwhile meanwhile) throws Exception {
         List<Heal> heals = new ArrayList<>();
         touched.clear();
-        if (step.first().stall() == Fault.Stall.KILLED) {
-            availability.awaitCalm(step.first());
-        }
         try {
-            try (Availability.Watch ignored = availability.watch(step.first())) {
-                heals.add(begin(step.first(), step));
+            try (Availability.Watch ignored = beginWatched(step, heals)) {
                 meanwhile.run();
                 Thread.sleep(step.lasts().toMillis() / (step.second() == null ? 1 : 2));
             }
@@ -94,6 +90,27 @@ final class Faults {
             awaitInSync(topics);
         }
         Thread.sleep(step.calm().toMillis());
+    }
+
+    /** Begins the first fault of a step, and adds what undoes it to {@code heals}. */
+    private Availability.Watch beginWatched(FaultPlan.Step step, List<Heal> heals)
+            throws IOException, InterruptedException {
+        Fault fault = step.first();
+        if (fault.stall() == Fault.Stall.KILLED) {
+            availability.awaitCalm(fault);
+            // A kill counts from the end of the process. Until then its sockets are open, and nobody can notice it.
+            heals.add(begin(fault, step));
+            return availability.watch(fault);
+        }
+        // Resets and restarts in turn are over when begin returns.
+        Availability.Watch watch = availability.watch(fault);
+        try {
+            heals.add(begin(fault, step));
+            return watch;
+        } catch (IOException | InterruptedException | RuntimeException | AssertionError failed) {
+            watch.close();
+            throw failed;
+        }
     }
 
     private void awaitInSync(List<String> topics) {
