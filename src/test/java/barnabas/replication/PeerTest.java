@@ -265,18 +265,30 @@ class PeerTest {
 
     @Test
     void aBrokerWithTooLittleProcessorTimeWaitsLongerForOthers() {
+        long lateTickMs = 500;
+
+        // The first late tick also excuses the silence before it.
+        assertThat(silenceAfterOverloadMs(lateTickMs)).isEqualTo(lateTickMs + 5000);
+    }
+
+    @Test
+    void aBrokerWhoseTimerIsOnTimeAgainWaitsForTwoSeconds() {
+        assertThat(silenceAfterOverloadMs(LinkRouter.TICK_MS)).isEqualTo(2000);
+    }
+
+    /** After three late ticks, the time until a silent broker counts as dead if the ticks go on at this interval. */
+    private long silenceAfterOverloadMs(long tickMs) {
         router.tick();
         for (int i = 0; i < 3; i++) {
             nowMs += LinkRouter.TICK_MS + LinkRouter.LATE_MS + 1;
             router.tick();
         }
         session(lower, ONE, 1);
-        for (int i = 0; i < 99; i++) {
-            nowMs += LinkRouter.TICK_MS;
-            assertThat(lower.checkSilence(router.tick())).isFalse();
-        }
-        nowMs += LinkRouter.TICK_MS;
-        assertThat(lower.checkSilence(router.tick())).isTrue();
+        long silentSinceMs = nowMs;
+        do {
+            nowMs += tickMs;
+        } while (!lower.checkSilence(router.tick()) && nowMs - silentSinceMs < 60_000);
+        return nowMs - silentSinceMs;
     }
 
     @Test
