@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -69,6 +70,13 @@ final class Candidate extends Role {
             replies.put(reply.from(), reply);
         }
         return this;
+    }
+
+    /** If two candidates granted each other's pre-votes and both went on, each would vote for itself. */
+    @Override
+    boolean yieldsTo(ReplicaId candidate) {
+        List<ReplicaId> voters = state.membership().voters();
+        return preVote && voters.contains(candidate) && voters.indexOf(candidate) < voters.indexOf(state.self);
     }
 
     /**

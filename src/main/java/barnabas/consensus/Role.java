@@ -64,6 +64,11 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
      */
     void skipTurnOf(ReplicaId refused) {}
 
+    /** T5: whether this replica gives up its own pre-vote when it grants that of the given candidate. */
+    boolean yieldsTo(ReplicaId candidate) {
+        return false;
+    }
+
     /** T5: delays this replica's next attempt, so that the given candidate can win first. */
     void deferElectionFor(ReplicaId candidate) {}
 

@@ -43,6 +43,8 @@ final class Voting {
         boolean granted = upToDate && canVoteFor(request);
         if (granted && !request.preVote()) {
             state.ballot.voteFor(request.from());
+        }
+        if (granted && (!request.preVote() || next.yieldsTo(request.from()))) {
             // A candidate in an election has voted for itself. So this one is still in its pre-vote, and gives it up.
             next = next.kind() == RaftNode.Kind.CANDIDATE ? next.toFollower() : next;
             next.deferElectionFor(request.from());

@@ -235,6 +235,40 @@ class FollowerTest {
         assertThat(bench.sent(Message.VoteRequest.class)).hasSize(2);
     }
 
+    /** Replicas 1 and 2 ask each other for a pre-vote at the same time, and both grant it. */
+    private static Bench afterCrossedPreVotes(ReplicaId... voters) {
+        Bench bench = Bench.open(new Membership(List.of(voters)), LogIntegrity.SOUND, 0, 1);
+        bench.links.alive.add(TWO.broker());
+        bench.on(new Input.Tick());
+        bench.nowMs += 1000;
+        bench.on(new Input.Tick());
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.CANDIDATE);
+
+        bench.receive(new Message.VoteRequest(TWO, ONE, 2, true, new Position(1, 10), Message.NOT_HANDED_OVER));
+        assertThat(bench.sent(Message.VoteReply.class).get(0).granted()).isTrue();
+        bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, true, true, 0));
+        return bench;
+    }
+
+    @Test
+    void theLaterVoterKeepsItsVoteForTheOtherIfPreVotesCross() {
+        Bench bench = afterCrossedPreVotes(TWO, ONE, THREE);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.FOLLOWER);
+
+        bench.receive(new Message.VoteRequest(TWO, ONE, 2, false, new Position(1, 10), Message.NOT_HANDED_OVER));
+        bench.stored();
+
+        assertThat(bench.sent(Message.VoteReply.class).get(0).granted()).isTrue();
+    }
+
+    @Test
+    void theEarlierVoterBeginsItsElectionIfPreVotesCross() {
+        Bench bench = afterCrossedPreVotes(ONE, TWO, THREE);
+        bench.stored();
+
+        assertThat(bench.sent(Message.VoteRequest.class)).hasSize(2).noneMatch(Message.VoteRequest::preVote);
+    }
+
     @Test
     void givesUpASplitElectionThatOnlyADeadBrokerCouldDecide() {
         Bench bench = Bench.follower(0, 1);
