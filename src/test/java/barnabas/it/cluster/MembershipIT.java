@@ -76,10 +76,10 @@ class MembershipIT {
         leader.pause();
         try {
             members.awaitUnreachable(other, address);
+            awaitElection(SILENT, "is unreachable");
         } finally {
             leader.resume();
         }
-        awaitElection(SILENT, "is unreachable");
     }
 
     @Test

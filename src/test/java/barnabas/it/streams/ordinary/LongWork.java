@@ -103,8 +103,7 @@ final class LongWork extends Programs {
                 .map(number -> work(Duration.ofMillis(50), output.record(number)))
                 .runWith(Producer.plainSink(producer()), system());
 
-        output.awaitAnyValue();
-        assertThat(output.values()).as("what is written at first").hasSizeLessThan(count);
+        assertThat(output.awaitAnyValue()).as("what is written at first").hasSizeLessThan(count);
         done.toCompletableFuture().get(3, TimeUnit.MINUTES);
         assertThat(output.values()).isEqualTo(numbers(0, count));
     }

@@ -8,9 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** All cases, with short timeouts in place of long waits. */
+/** All cases, with short timeouts in place of long waits. Beside other classes, the first cases would exceed them. */
 @Tag("cluster")
-@Tag("side-by-side")
 class OrdinaryProgramsIT {
     /** Enough to overlap the waits. With more, two processors would be too slow for the short timeouts. */
     private static final int AT_ONCE = 12;

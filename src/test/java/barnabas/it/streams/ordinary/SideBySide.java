@@ -65,8 +65,9 @@ final class SideBySide {
                 if (failed.getCause() instanceof TestAbortedException skipped) {
                     throw skipped;
                 }
-                // Reports have only the index of a dynamic test.
-                throw new AssertionError("case=" + method.getName() + " has failed", failed.getCause());
+                // Reports have only the index of a dynamic test, and Maven's summary leaves out causes.
+                throw new AssertionError(
+                        "case=" + method.getName() + " has failed: " + failed.getCause(), failed.getCause());
             }
         });
     }

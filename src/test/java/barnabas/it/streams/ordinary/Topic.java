@@ -73,7 +73,8 @@ record Topic(String name, Clients clients) {
                 .untilAsserted(() -> assertThat(values()).isEqualTo(expected));
     }
 
-    void awaitAnyValue() {
-        await("a record is written").pollInterval(BETWEEN_READS).until(() -> !values().isEmpty());
+    /** Returns the values of the first read that finds any. */
+    List<String> awaitAnyValue() {
+        return await("a record is written").pollInterval(BETWEEN_READS).until(this::values, read -> !read.isEmpty());
     }
 }
