@@ -57,6 +57,10 @@ final class Availability {
         cluster.nodes().forEach(node -> restarts.put(node, countRestarts(node)));
     }
 
+    static Duration requestTimeout(Map<String, ?> clientSettings) {
+        return clientSettings.get("request.timeout.ms") instanceof Integer ms ? Duration.ofMillis(ms) : DEFAULT_TIMEOUT;
+    }
+
     /**
      * Waits for a second in which the clients that have the limit of this fault need a third of it at most. Brokers and
      * clients that have just started use up the processors, and that alone can exceed the limit after a kill.

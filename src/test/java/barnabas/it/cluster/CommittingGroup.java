@@ -33,8 +33,6 @@ final class CommittingGroup extends ChangingGroup {
     /** The partitions of a member whose request to leave was lost wait for its session. */
     static final Duration LOST_MEMBER_STALL = SESSION_TIMEOUT.plusSeconds(3);
 
-    private static final String REQUEST_TIMEOUT = "request.timeout.ms";
-
     private record Claim(int generation, int partition) {}
 
     private final Cluster cluster;
@@ -68,7 +66,7 @@ final class CommittingGroup extends ChangingGroup {
     /** Its members have short timeouts and sessions. */
     static CommittingGroup impatient(Cluster cluster, String protocol, String topic, int partitions) {
         CommittingGroup group = new CommittingGroup(cluster, "impatient", protocol, topic, partitions);
-        group.settings.put(REQUEST_TIMEOUT, 2000);
+        group.settings.put("request.timeout.ms", 2000);
         group.settings.put("default.api.timeout.ms", 4000);
         group.settings.put("retry.backoff.ms", 50);
         group.settings.put("retry.backoff.max.ms", 100);
@@ -147,10 +145,7 @@ final class CommittingGroup extends ChangingGroup {
     }
 
     Availability.Client asClient(Duration stallMin) {
-        Duration timeout = settings.get(REQUEST_TIMEOUT) instanceof Integer ms
-                ? Duration.ofMillis(ms)
-                : Availability.DEFAULT_TIMEOUT;
-        return new Availability.Client(group, timeout, stallMin, gaps::allAckedSince);
+        return new Availability.Client(group, Availability.requestTimeout(settings), stallMin, gaps::allAckedSince);
     }
 
     /** The oldest member ends without a word to its coordinator. */

@@ -49,7 +49,7 @@ class CutTrialsIT {
                 try (Workload workload = new Workload(cluster, TOPIC, 1).writeEachPartitionAlone(100)) {
                     workload.awaitAcks();
                     workload.longestGapMs();
-                    new Faults(cluster, TOPIC).pass(step(fault, lasts), () -> {});
+                    new Faults(cluster, TOPIC).pass(FaultPlan.Step.of(fault, lasts), () -> {});
                     workload.awaitAcks();
                     gaps.add(workload.longestGapMs());
                 }
@@ -58,10 +58,6 @@ class CutTrialsIT {
             assertThat(cluster.nodes()).allMatch(node -> Availability.countRestarts(node) == 0);
         }
         return gaps;
-    }
-
-    private static FaultPlan.Step step(Fault fault, Duration lasts) {
-        return new FaultPlan.Step(fault, null, 0, 0, lasts, Duration.ZERO);
     }
 
     /** A member of the classic protocol, because Kafka's consumer of the other one always says that it leaves. */
@@ -77,7 +73,8 @@ class CutTrialsIT {
                     group.awaitCommits("the trial before", BACK_MAX);
                     Thread.sleep(SETTLE.toMillis());
                     group.longestGapMs();
-                    new Faults(cluster, OFFSETS).pass(step(Fault.PAUSE_LEADER, Duration.ofSeconds(2)), group::loseOne);
+                    new Faults(cluster, OFFSETS)
+                            .pass(FaultPlan.Step.of(Fault.PAUSE_LEADER, Duration.ofSeconds(2)), group::loseOne);
                     group.awaitCommits("the pause", BACK_MAX);
                     gaps.add(group.longestGapMs());
                     group.join(1);

@@ -20,6 +20,11 @@ final class FaultPlan {
      * @param calm the pause after the fault
      */
     record Step(Fault first, Fault second, int partition, int choice, Duration lasts, Duration calm) {
+        /** A single fault of partition 0, without a pause after it. */
+        static Step of(Fault fault, Duration lasts) {
+            return new Step(fault, null, 0, 0, lasts, Duration.ZERO);
+        }
+
         @Override
         public String toString() {
             return first + (second == null ? "" : "+" + second) + " partition=" + partition + " choice=" + choice

@@ -73,7 +73,7 @@ class NetworkFaultsIT {
     }
 
     private void pass(Fault fault, Duration lasts) throws Exception {
-        FaultPlan.Step step = new FaultPlan.Step(fault, null, 0, 0, lasts, Duration.ZERO);
+        FaultPlan.Step step = FaultPlan.Step.of(fault, lasts);
         new Faults(cluster, workload.topic(), availability).pass(step, () -> {});
     }
 

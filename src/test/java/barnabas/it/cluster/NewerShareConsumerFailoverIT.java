@@ -50,8 +50,7 @@ class NewerShareConsumerFailoverIT {
                 await("the consumer accepts records").until(() -> startOffset(cluster) > first + PER_SECOND);
                 assertThat(consumer).isNotDone();
 
-                new Faults(cluster, QUEUE)
-                        .begin(fault, new FaultPlan.Step(fault, null, 0, 0, Duration.ZERO, Duration.ZERO));
+                new Faults(cluster, QUEUE).begin(fault, FaultPlan.Step.of(fault, Duration.ZERO));
 
                 String printed = consumer.get(1, TimeUnit.MINUTES).text().strip();
                 System.out.println(fault + ", longest time between two records, in ms: " + printed);

@@ -55,9 +55,7 @@ final class Writer implements AutoCloseable {
         this.topic = topic;
         this.partitions = partitions.clone();
         this.sequences = new int[partitions.length];
-        this.requestTimeout = settings.get("request.timeout.ms") instanceof Integer ms
-                ? Duration.ofMillis(ms)
-                : Availability.DEFAULT_TIMEOUT;
+        this.requestTimeout = Availability.requestTimeout(settings);
         this.everyNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
         this.producer = clients.producer(settings);
         this.gaps = new AckGaps(partitions.length);
