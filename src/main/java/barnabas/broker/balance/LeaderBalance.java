@@ -88,7 +88,7 @@ public final class LeaderBalance {
 
     private Behavior<Command> check(TimerScheduler<Command> timers) {
         long nowMs = Duration.ofNanos(System.nanoTime()).toMillis();
-        List<Move> due = new ArrayList<>(preferred.decide(metadata.image(), leaders, led(), nowMs));
+        List<Move> due = new ArrayList<>(preferred.decide(metadata.image(), leaders, hosted(), nowMs));
         controllerReach.decide(metadata.image(), leaders, nowMs).ifPresent(move -> {
             context.getLog().info("the controller lacks a link to a broker, and hands over to broker={}", move.to());
             due.add(move);
@@ -102,9 +102,8 @@ public final class LeaderBalance {
         return Behaviors.same();
     }
 
-    private List<PartitionId> led() {
+    private List<PartitionId> hosted() {
         return replicas.all().stream()
-                .filter(replica -> replica.snapshot().leading() || replica.lacksLease())
                 .map(replica -> new PartitionId(
                         replica.topicPartition().topic(),
                         replica.topicPartition().partition(),

@@ -18,10 +18,12 @@ import java.util.function.ToIntFunction;
 
 /**
  * Decides which leaderships this broker gives back to the partitions' preferred leaders. It gives one back if the
- * preferred replica lost the partition's first election, or restarted or was out of sync while this broker led, and has
+ * preferred replica lost the partition's first election, or restarted or was out of sync while another one led, and has
  * been in sync for some time. Otherwise the leadership was moved on purpose, by a transfer, and it stays where it
  * is. A broker that may not lead (rule W9) counts as out of sync. A new coordinator of groups keeps its partition
  * for a minute (rule W7).
+ *
+ * <p>Followers keep track too, because in a rolling restart the leader stops before it has given the leadership back.
  *
  * <p>No actor or clock: one thread calls it about once a second.
  */
@@ -35,8 +37,11 @@ final class PreferredLeaders {
     /** A broker that has been in sync for this long is considered stable. */
     static final long STEADY_MS = 5_000;
 
+    /** A leader that has kept a leadership for this long after the preferred replica's return did not miss it. */
+    static final long RETURN_MAX_MS = 120_000;
+
     /**
-     * The state of a partition's preferred replica since this broker became the leader.
+     * The state of a partition's preferred replica while another one leads.
      *
      * @param keptUntilMs this broker does not give the leadership back before
      * @param incarnation of its broker. A broker that was downed can be back too soon to be seen out of sync (rule F9)
@@ -52,6 +57,11 @@ final class PreferredLeaders {
             boolean missedNow = missed || (!inSyncNow && !inSync && nowMs - sinceMs >= AWAY_MIN_MS);
             return new SyncState(
                     epoch, keptUntilMs, incarnation, missedNow, inSyncNow, inSyncNow == inSync ? sinceMs : nowMs);
+        }
+
+        /** Whether the leader of this epoch is about to give the leadership back, or waits to do so. */
+        boolean isReturnPending(long nowMs) {
+            return missed && (!inSync || nowMs - sinceMs < RETURN_MAX_MS);
         }
 
         boolean due(long nowMs) {
@@ -73,27 +83,33 @@ final class PreferredLeaders {
      * The leaderships to return now. Call this again only when the outcome of these is known. One that failed is due
      * again after another {@link #STEADY_MS}.
      *
-     * @param led the partitions whose replicas on this broker lead
+     * @param hosted the partitions that have a replica on this broker
      */
-    List<Move> decide(MetadataImage image, Leaders leaders, Collection<PartitionId> led, long nowMs) {
+    List<Move> decide(MetadataImage image, Leaders leaders, Collection<PartitionId> hosted, long nowMs) {
         if (image.brokers().size() < 2) {
             return List.of(); // no other broker could be a preferred leader, so the partitions need no check
         }
         BalancePolicy policy = BalancePolicy.of(image);
         Map<PartitionId, SyncState> now = new HashMap<>();
         List<Move> moves = new ArrayList<>();
-        for (PartitionId id : led) {
+        for (PartitionId id : hosted) {
             PartitionImage partition = image.partition(id.topicId(), id.partition());
             BrokerId preferred = partition == null ? self : partition.replicas().get(0);
-            Leaders.Leader leader = preferred.equals(self) ? null : leaders.leader(id);
-            if (leader == null || !leader.broker().equals(self)) {
+            if (preferred.equals(self)) {
+                continue;
+            }
+            Leaders.Leader leader = leaders.leader(id);
+            if (leader == null && syncStates.containsKey(id)) {
+                now.put(id, syncStates.get(id)); // for the winner of the election
+            }
+            if (leader == null || leader.broker().equals(preferred)) {
                 continue;
             }
             boolean ready =
                     leader.inSync().contains(preferred) && leaders.isAlive(preferred) && policy.mayLead(preferred);
             BrokerImage registered = image.brokers().get(preferred);
-            SyncState next = next(id, leader.epoch(), registered == null ? 0 : registered.incarnation(), ready, nowMs);
-            if (next.due(nowMs) && moves.size() < MOVES_MAX) {
+            SyncState next = next(id, leader, registered == null ? 0 : registered.incarnation(), ready, nowMs);
+            if (leader.broker().equals(self) && next.due(nowMs) && moves.size() < MOVES_MAX) {
                 moves.add(new Move(id, preferred));
                 next = new SyncState(next.epoch(), next.keptUntilMs(), next.incarnation(), true, true, nowMs);
             }
@@ -103,12 +119,16 @@ final class PreferredLeaders {
         return moves;
     }
 
-    private SyncState next(PartitionId id, int epoch, long incarnation, boolean inSync, long nowMs) {
+    private SyncState next(PartitionId id, Leaders.Leader leader, long incarnation, boolean inSync, long nowMs) {
+        int epoch = leader.epoch();
         SyncState before = syncStates.get(id);
         if (before != null && before.epoch() == epoch) {
             return before.next(incarnation, inSync, nowMs);
         }
         long keptUntilMs = nowMs + Balancing.leaderStays(id).toMillis();
-        return new SyncState(epoch, keptUntilMs, incarnation, epoch == firstLeaderEpochs.applyAsInt(id), inSync, nowMs);
+        // In an epoch between the two, the preferred replica may have led.
+        boolean inherited = before != null && before.epoch() + 1 == epoch && before.isReturnPending(nowMs);
+        boolean missed = inherited || (leader.broker().equals(self) && epoch == firstLeaderEpochs.applyAsInt(id));
+        return new SyncState(epoch, keptUntilMs, incarnation, missed, inSync, nowMs);
     }
 }

@@ -126,14 +126,46 @@ class PreferredLeadersTest {
         assertThat(decide(20_000 + PreferredLeaders.STEADY_MS)).containsExactly(BACK);
     }
 
-    @Test
-    void partitionsOfOtherLeadersAreIgnored() {
-        leaders.leads(ORDERS, 3, 5, 3);
+    /** Broker 2 is away while broker 3 leads in epoch 5, and is in sync again after 10 s. */
+    private void returnUnderAnotherLeader() {
+        leaders.leads(ORDERS, 3, 5, 1, 3);
         decide(0);
         decide(PreferredLeaders.AWAY_MIN_MS);
-        leaders.leads(ORDERS, 3, 5, 2, 3);
+        leaders.leads(ORDERS, 3, 5, 1, 2, 3);
         decide(10_000);
+    }
 
+    @Test
+    void aFollowerGivesNothingBack() {
+        returnUnderAnotherLeader();
+
+        assertThat(decide(1_000_000)).isEmpty();
+    }
+
+    @Test
+    void inARollingRestartTheNextLeaderGivesTheLeadershipBack() {
+        returnUnderAnotherLeader();
+        leaders.leads(ORDERS, 1, 6, 1, 2);
+
+        assertThat(decide(11_000)).isEmpty();
+        assertThat(decide(11_000 + PreferredLeaders.STEADY_MS)).containsExactly(BACK);
+    }
+
+    @Test
+    void aTransferStaysIfThePreferredReplicaMayHaveLedMeanwhile() {
+        returnUnderAnotherLeader();
+        leaders.leads(ORDERS, 1, 7, 1, 2, 3);
+
+        assertThat(decide(11_000)).isEmpty();
+        assertThat(decide(1_000_000)).isEmpty();
+    }
+
+    @Test
+    void aTransferStaysIfTheFormerLeaderHasKeptTheLeadershipForLong() {
+        returnUnderAnotherLeader();
+        leaders.leads(ORDERS, 1, 6, 1, 2, 3);
+
+        assertThat(decide(10_000 + PreferredLeaders.RETURN_MAX_MS)).isEmpty();
         assertThat(decide(1_000_000)).isEmpty();
     }
 
@@ -170,7 +202,7 @@ class PreferredLeadersTest {
     }
 
     @Test
-    void onlyThePartitionsThatThisBrokerLeadsAreLookedAt() {
+    void onlyThePartitionsThatThisBrokerHostsAreLookedAt() {
         leaders.leads(ORDERS, 1, 2, 1, 2);
 
         preferred.decide(image(1000), leaders, List.of(ORDERS), 0);
