@@ -27,7 +27,7 @@ final class Follower extends Role {
     private long resetBelow;
     private long electionAtMs = NOT_SET;
     private long reportAtMs = Long.MIN_VALUE;
-    /** The candidate that this replica voted for and waits for. The wait ends if that candidate's broker dies. */
+    /** The candidate that got this replica's vote or pre-vote. The wait for it ends if its broker dies. */
     private @Nullable ReplicaId votedFor;
 
     /** The candidates that this replica has refused for their logs since it lost its leader. */

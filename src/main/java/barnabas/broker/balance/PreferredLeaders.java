@@ -37,7 +37,7 @@ final class PreferredLeaders {
     /** A broker that has been in sync for this long is considered stable. */
     static final long STEADY_MS = 5_000;
 
-    /** A leader that has kept a leadership for this long after the preferred replica's return did not miss it. */
+    /** Twice the time for which a coordinator stays. A leader that keeps a leadership longer will not give it back. */
     static final long RETURN_MAX_MS = 120_000;
 
     /**

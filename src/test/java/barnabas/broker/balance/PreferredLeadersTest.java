@@ -145,6 +145,8 @@ class PreferredLeadersTest {
     @Test
     void inARollingRestartTheNextLeaderGivesTheLeadershipBack() {
         returnUnderAnotherLeader();
+        leaders.leaderless(ORDERS);
+        assertThat(decide(10_500)).isEmpty();
         leaders.leads(ORDERS, 1, 6, 1, 2);
 
         assertThat(decide(11_000)).isEmpty();

@@ -105,10 +105,15 @@ class FailoverTrialsIT {
         void strike(Node node) throws Exception;
     }
 
-    /** The longest gap between acks around one fault. */
-    private long gap(AckGaps gaps, Node victim, Fault fault) throws Exception {
+    /** Chooses AFTER the wait, during which leaderships return to the broker of the trial before. */
+    private Node leaderWhenCalm(AckGaps gaps, boolean controller) throws Exception {
         cluster.awaitInSync(TOPIC, BACK_MAX);
         awaitCalm(gaps);
+        return leader(controller);
+    }
+
+    /** The longest gap between acks around one fault. */
+    private long gap(AckGaps gaps, Node victim, Fault fault) throws Exception {
         fault.strike(victim);
         awaitAcks(gaps);
         return gaps.longest().millis();
@@ -118,8 +123,8 @@ class FailoverTrialsIT {
         Samples all = new Samples(controllers ? "leader and controller killed" : "leader killed");
         AckGaps gaps = writer(Workload.DEFAULTS);
         for (int trial = 0; trial < trials; trial++) {
-            Node victim = leader(controllers);
-            boolean asWanted = (victim == cluster.controller()) == controllers;
+            Node victim = leaderWhenCalm(gaps, controllers);
+            boolean asWanted = !controllers || victim == cluster.controller();
             long gap = gap(gaps, victim, Node::kill);
             if (asWanted) {
                 all.add(gap);
@@ -147,7 +152,7 @@ class FailoverTrialsIT {
         Samples all = new Samples("Apache Kafka, leader killed");
         AckGaps gaps = writer(Workload.DEFAULTS);
         for (int trial = 0; trial < KAFKA_TRIALS; trial++) {
-            Node victim = leader(false);
+            Node victim = leaderWhenCalm(gaps, false);
             all.add(gap(gaps, victim, Node::kill));
             victim.start();
         }
@@ -165,7 +170,7 @@ class FailoverTrialsIT {
         Samples all = new Samples("controlled shutdown");
         AckGaps gaps = writer(Workload.DEFAULTS);
         for (int trial = 0; trial < TRIALS; trial++) {
-            Node victim = leader(trial % 2 == 0);
+            Node victim = leaderWhenCalm(gaps, trial % 2 == 0);
             all.add(gap(gaps, victim, node -> assertThat(node.terminate()).isZero()));
             victim.start();
         }
@@ -179,7 +184,7 @@ class FailoverTrialsIT {
         Samples all = new Samples("leader paused, request.timeout.ms=1000");
         AckGaps gaps = writer(Map.of("acks", "all", "request.timeout.ms", 1000));
         for (int trial = 0; trial < TRIALS; trial++) {
-            Node victim = leader(trial % 2 == 0);
+            Node victim = leaderWhenCalm(gaps, trial % 2 == 0);
             try {
                 all.add(gap(gaps, victim, Node::pause));
             } finally {
