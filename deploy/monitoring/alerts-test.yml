@@ -241,6 +241,20 @@ tests:
             exp_annotations: { summary: "Records in mails were deleted before share group idle had finished them." }
   - interval: 1m
     input_series:
+      - series: barnabas_share_outcomes_total{job="barnabas",instance="one",group="mailers",topic="mails",outcome="dropped"}
+        values: "0 0 50x30"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: BarnabasQueueRecordsDropped
+      - eval_time: 3m
+        alertname: BarnabasQueueRecordsDropped
+        exp_alerts:
+          - exp_labels: { severity: warning, group: mailers, topic: mails }
+            exp_annotations: { summary: "Share group mailers has dropped records of mails without dead letters." }
+      - eval_time: 25m
+        alertname: BarnabasQueueRecordsDropped
+  - interval: 1m
+    input_series:
       - series: barnabas_balance_gone_brokers{job="barnabas",instance="one"}
         values: "0 0 1x20"
       - series: barnabas_balance_stuck{job="barnabas",instance="one",reason="broker-gone"}

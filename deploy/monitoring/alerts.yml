@@ -105,6 +105,16 @@ groups:
         annotations:
           summary: "Records in {{ $labels.topic }} were deleted before share group {{ $labels.group }} had finished them."
 
+      - alert: BarnabasQueueRecordsDropped
+        expr: >-
+          sum by (group, topic) (
+            increase(barnabas_share_outcomes_total{job="barnabas", outcome="dropped"}[15m]) > 0
+            or (barnabas_share_outcomes_total{job="barnabas", outcome="dropped"} > 0
+              unless last_over_time(barnabas_share_outcomes_total{job="barnabas", outcome="dropped"}[1h] offset 15m)))
+        labels: { severity: warning }
+        annotations:
+          summary: "Share group {{ $labels.group }} has dropped records of {{ $labels.topic }} without dead letters."
+
       - alert: BarnabasQueueFull
         expr: max by (group, topic) (barnabas_share_partitions_full{job="barnabas"}) > 0
         for: 5m

@@ -8,10 +8,14 @@ import barnabas.architecture.SourceRules;
 import barnabas.architecture.SourceTree;
 import barnabas.architecture.SourceTree.Source;
 import barnabas.consensus.Input;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,5 +116,27 @@ class ArchitectureTest {
     void scalaTestIsNotOnTheClassPath() {
         assertThat(getClass().getResource("/org/junit/jupiter/api/Test.class")).isNotNull();
         assertThat(getClass().getResource("/org/scalatest/Suite.class")).isNull();
+    }
+
+    @Test
+    void theClassesOfTheQueuesHaveNoCycles() {
+        SliceAssignment byTopLevelClass = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass item) {
+                return item.getPackageName().endsWith(".queue")
+                        ? SliceIdentifier.of(item.getName().replaceFirst("\\$.*", ""))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the classes of the queues";
+            }
+        };
+        SlicesRuleDefinition.slices()
+                .assignedFrom(byTopLevelClass)
+                .should()
+                .beFreeOfCycles()
+                .check(classes);
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.broker;
 
 import barnabas.model.BrokerId;
+import barnabas.replication.RequestKind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ public final class LinkCalls {
     public <R> CompletionStage<R> send(
             BrokerId to,
             Supplier<CompletionStage<R>> here,
-            byte kind,
+            RequestKind kind,
             Supplier<ByteBuffer> body,
             Function<ByteBuffer, R> decode,
             R unreachable) {
@@ -48,7 +49,7 @@ public final class LinkCalls {
         try {
             result = to.equals(self)
                     ? direct.limit(here.get())
-                    : sender.ask(to, kind, body.get(), timeout).thenApply(decode);
+                    : sender.ask(to, kind.number(), body.get(), timeout).thenApply(decode);
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }

@@ -108,6 +108,12 @@ public enum EventKind {
     SHARE_PARTITION_FULL(true),
     /** The dead letters of a share partition cannot be written (rule Q30). */
     DEAD_LETTERS_BLOCKED(true),
+    /** Dead records were finished without dead letters. Their leader gathers them, so each is counted (rule Q40). */
+    SHARE_RECORDS_DROPPED,
+    /** The delay in a record's header is unreadable, implausible, or beyond the retention (rule Q25). */
+    SHARE_DELAY_SUSPECT(true),
+    /** A dead letter lacks the copy that its group has asked for (rule Q29). */
+    DEAD_LETTER_COPY_OMITTED(true),
     /** A new replica copies the log no faster than its throttle allows (KIP-73). */
     THROTTLED(true),
     /** A request of a client was refused. */

@@ -29,10 +29,6 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
     private static final String GROUP_VERSION = "group.version";
     private static final short CONSUMER_GROUPS = 1;
 
-    private static final String SHARE_VERSION = "share.version";
-    /** Share groups with dead letters (KIP-1191). */
-    private static final short DEAD_LETTERS = 2;
-
     private static final String TRANSACTION_VERSION = "transaction.version";
 
     private static final String METADATA_VERSION = "metadata.version";
@@ -84,7 +80,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         addFeature(response, GROUP_VERSION, CONSUMER_GROUPS, CONSUMER_GROUPS, CONSUMER_GROUPS);
         addFeature(response, METADATA_VERSION, KAFKA_4_0, KAFKA_4_0, KAFKA_4_0);
         addFeature(response, TRANSACTION_VERSION, 0, Features.NEWEST_TRANSACTIONS, now.transactionVersion());
-        addFeature(response, SHARE_VERSION, 0, DEAD_LETTERS, now.hasShareGroups() ? DEAD_LETTERS : 0);
+        addFeature(response, Features.SHARE_VERSION, 0, Features.NEWEST_SHARE_VERSION, now.shareVersion());
         addFeature(response, FeatureLevel.NAME, FeatureLevel.FIRST, FeatureLevel.NEWEST, level);
         // Clients keep the features with the highest epoch that they have seen (rule X1). The level never decreases,
         // and the finalized features change only with it, so it is the epoch.

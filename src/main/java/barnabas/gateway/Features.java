@@ -15,6 +15,10 @@ public record Features(int level, int transactions, boolean twoPhaseCommit) {
 
     static final int NEWEST_TRANSACTIONS = 2;
 
+    public static final String SHARE_VERSION = "share.version";
+    /** Share groups with dead letters (KIP-1191). */
+    static final int NEWEST_SHARE_VERSION = 2;
+
     /** With the features of a level that are on by default. */
     public static Features of(int level) {
         return new Features(level, NEWEST_TRANSACTIONS, false);
@@ -23,6 +27,11 @@ public record Features(int level, int transactions, boolean twoPhaseCommit) {
     /** Kafka's {@code transaction.version}. */
     int transactionVersion() {
         return level < TRANSACTIONS_SINCE ? 0 : transactions;
+    }
+
+    /** Kafka's {@code share.version}. */
+    public int shareVersion() {
+        return hasShareGroups() ? NEWEST_SHARE_VERSION : 0;
     }
 
     boolean hasShareGroups() {

@@ -1,5 +1,7 @@
 package barnabas.group;
 
+import barnabas.model.ShareState;
+import barnabas.model.TopicIdPartition;
 import barnabas.model.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,6 +46,8 @@ final class Group {
     /** Empty unless this is a share group. */
     final ShareStates shares;
 
+    final InitialPartitionCounts partitionCounts;
+
     /** The number of writes that are under way, without those of the leaders of share partitions. */
     int writes;
     /** Whether one of them excludes other writes. */
@@ -68,6 +72,7 @@ final class Group {
     Group(String id, ClassicGroup classic, Function<GroupType, ConsumerSettings> consumerSettings) {
         this.id = id;
         this.shares = new ShareStates(id);
+        this.partitionCounts = new InitialPartitionCounts(id);
         this.consumerSettings = consumerSettings;
         this.classic = classic;
     }
@@ -80,6 +85,24 @@ final class Group {
     /** Null unless this is a share group. */
     @Nullable ConsumerGroup shareMembers() {
         return consumer != null && consumer.type == GroupType.SHARE ? consumer : null;
+    }
+
+    /** The committed share partitions. An added partition is at its start until it is opened (rule Q41). */
+    Map<TopicIdPartition, ShareState> shareStates(Topics topics) {
+        Map<TopicIdPartition, ShareState> states = new HashMap<>(shares.committed(topics));
+        partitionCounts.addedPartitions(topics).forEach(added -> states.putIfAbsent(added, ShareState.at(0, 0)));
+        return states;
+    }
+
+    /** Writes the counts that a share group lacks (rule Q41). Call this again when the writes under way have ended. */
+    void storePartitionCounts(Topics topics, StepBuilder out) {
+        ConsumerGroup members = shareMembers();
+        List<GroupRecord> records = members == null || writes > 0
+                ? List.of()
+                : partitionCounts.missingRecords(members.state().topics(), shares.partitions(), topics);
+        if (!records.isEmpty()) {
+            out.write(new Write(id, true, records, List.of()));
+        }
     }
 
     /** Whether a request has to wait for writes that are under way. */

@@ -15,6 +15,7 @@ public sealed interface GroupRecord
                 GroupRecord.ClassicGroupStored,
                 GroupRecord.ClassicGroupForgotten,
                 ConsumerGroupRecord,
+                PartitionCountRecord,
                 ShareMembership,
                 ShareStateRecord {
     String group();

@@ -67,7 +67,7 @@ public record GroupView(
                 consumer.state().epoch(),
                 ConsumerDescriptions.asClassic(consumer, group.settings().consumer(), topics),
                 group.offsets,
-                group.shares.committed(topics),
+                group.shareStates(topics),
                 consumer.rebalances.all());
     }
 }

@@ -5,6 +5,7 @@ import barnabas.group.GroupRecord.ClassicGroupForgotten;
 import barnabas.group.GroupRecord.ClassicGroupStored;
 import barnabas.group.GroupRecord.OffsetCommitted;
 import barnabas.group.GroupRecord.OffsetForgotten;
+import barnabas.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,6 +45,8 @@ public final class Groups {
 
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>((one, other) -> Long.compare(one.dueMs(), other.dueMs()));
+
+    private boolean storesPartitionCounts;
 
     /**
      * @param consumerSettings the current settings of a single consumer group or share group, by its type and id
@@ -113,6 +116,8 @@ public final class Groups {
         if (record instanceof OffsetCommitted committed) {
             getOrCreate(committed.group(), committed.offset().committedMs())
                     .applyCommittedOffset(committed.partition(), committed.offset());
+        } else if (record instanceof PartitionCountRecord count) {
+            getOrCreate(count.group(), 0).partitionCounts.apply(count);
         } else if (record instanceof OffsetForgotten forgotten) {
             Group group = groups.get(forgotten.group());
             if (group != null) {
@@ -173,6 +178,20 @@ public final class Groups {
             group.expiryMs = nowMs;
             scheduleTimers(group, nowMs);
         }
+    }
+
+    /** Called AFTER {@link #serve}, and again when the cluster's level has risen. */
+    public Step onFeatureLevel(int level) {
+        storesPartitionCounts |= level >= FeatureLevel.SHARE_PARTITION_COUNTS;
+        return storePartitionCounts(groups.values());
+    }
+
+    private Step storePartitionCounts(Collection<Group> of) {
+        StepBuilder out = new StepBuilder();
+        if (storesPartitionCounts) {
+            of.forEach(group -> group.storePartitionCounts(topics.get(), out));
+        }
+        return finishStep(out);
     }
 
     // Requests
@@ -257,6 +276,7 @@ public final class Groups {
         for (Group group : List.copyOf(groups.values())) {
             boolean concerned = group.writes > 0
                     || !group.shares.partitionsOf(topicId).isEmpty()
+                    || group.partitionCounts.topicIds().contains(topicId)
                     || group.partitions().stream().flatMap(group::offsetsOf).anyMatch(offset -> offset.topicId()
                             .equals(topicId));
             if (concerned) {
@@ -310,7 +330,8 @@ public final class Groups {
         if (group != null && group.consumer != null) {
             group.consumer.onReplayed(nowMs, out);
         }
-        return afterWrite(write, group != null ? group : groups.get(write.group()), nowMs, out);
+        Step step = afterWrite(write, group != null ? group : groups.get(write.group()), nowMs, out);
+        return group == null || group.shareMembers() == null ? step : step.and(storePartitionCounts(List.of(group)));
     }
 
     /** Applies the result of a write to the share partitions. Returns whether nothing else follows from it. */
@@ -446,7 +467,8 @@ public final class Groups {
                 OffsetExpiry.expire(group, topics.get(), nowMs, out);
             }
         }
-        Step step = finishStep(out);
+        // This repeats a write of the counts that has failed.
+        Step step = finishStep(out).and(storePartitionCounts(List.of(group)));
         if (group.fetches.dueMs() <= nowMs) {
             step = step.and(fetchAgain(group, nowMs));
         }

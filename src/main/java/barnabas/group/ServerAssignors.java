@@ -81,6 +81,8 @@ final class ServerAssignors {
         // would separate them.
         if (assignor.equals(UNIFORM)) {
             RackSwaps.improve(state, topics, targets);
+        } else if (assignor.equals(SIMPLE)) {
+            SecondMembers.addTo(targets, state, topics);
         }
         return targets;
     }

@@ -85,7 +85,12 @@ final class ShareDecision {
         } else if (request instanceof ShareStateRequest.Open open) {
             Errors error = group.shares.has(open.partition()) ? Errors.NONE : mayBegin(members, open, topics.get());
             if (error == Errors.NONE) {
-                group.shares.open(ticket, open, tokens.getAsLong(), out);
+                long start = group.partitionCounts.wasAdded(open.partition()) ? 0 : open.initialOffset();
+                group.shares.open(
+                        ticket,
+                        new ShareStateRequest.Open(open.group(), open.partition(), start),
+                        tokens.getAsLong(),
+                        out);
             } else {
                 out.answer(ticket, open.refused(error));
             }

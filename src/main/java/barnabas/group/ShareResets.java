@@ -104,7 +104,9 @@ final class ShareResets {
             DeleteShareGroupOffsetsResponseTopic answer = new DeleteShareGroupOffsetsResponseTopic()
                     .setTopicName(asked.topicName())
                     .setTopicId(topic == null ? Uuid.ZERO_UUID : topic.id());
-            if (stored.isEmpty()) {
+            List<GroupRecord> count = topic == null ? List.of() : group.partitionCounts.tombstone(topic.id());
+            records.addAll(count);
+            if (stored.isEmpty() && count.isEmpty()) {
                 answer.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
                         .setErrorMessage(
                                 topic == null
@@ -121,6 +123,7 @@ final class ShareResets {
     void deleteGroup(GroupRequest.Delete request) {
         if (!refusedForMembers(request)) {
             forget(group.shares.partitions());
+            group.partitionCounts.topicIds().forEach(id -> records.addAll(group.partitionCounts.tombstone(id)));
             records.addAll(group.tombstones(topics, nowMs));
             write(request.refused(Errors.NONE));
         }
@@ -129,6 +132,7 @@ final class ShareResets {
     /** The leaders need no notice, because their replicas of the topic are deleted. */
     void forgetTopic(Uuid topicId) {
         forget(group.shares.partitionsOf(topicId));
+        records.addAll(group.partitionCounts.tombstone(topicId));
         if (!records.isEmpty()) {
             out.write(new Write(group.id, true, records, List.of()));
         }

@@ -9,7 +9,7 @@ import java.util.Optional;
  * level brings, and how to add to it.
  */
 public final class FeatureLevel {
-    /** The name of the feature in Kafka's protocol: {@code kafka-features upgrade --feature barnabas.level=3}. */
+    /** The name of the feature in Kafka's protocol: {@code kafka-features upgrade --feature barnabas.level=4}. */
     public static final String NAME = "barnabas.level";
 
     /** What the first release reads and writes. */
@@ -27,8 +27,14 @@ public final class FeatureLevel {
     /** From this level on, brokers fence a process whose member is down, and tell it so (rule F9). */
     public static final int FENCES = 3;
 
+    /** From this level on, share groups store how many partitions their topics had at first (rule Q41). */
+    public static final int SHARE_PARTITION_COUNTS = 4;
+
+    /** From this level on, leaders report to coordinators what the records of a share group wait for (rule Q37). */
+    public static final int SHARE_WAITS = 4;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
 
     private FeatureLevel() {}
 

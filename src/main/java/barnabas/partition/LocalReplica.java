@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -147,6 +148,19 @@ final class LocalReplica implements Replica {
                 now.earliestOffset(),
                 now.latestOffset(),
                 now.latestStableOffset());
+    }
+
+    @Override
+    public TopicSettings settings() {
+        return published.settings();
+    }
+
+    @Override
+    public void forEachHeader(long fromOffset, Predicate<BatchHeader> wantsMore) throws IOException {
+        Published now = published;
+        now.log()
+                .forEachHeader(
+                        fromOffset, header -> header.baseOffset() < now.highWatermark() && wantsMore.test(header));
     }
 
     @Override

@@ -1,15 +1,19 @@
 package barnabas.partition;
 
+import barnabas.config.TopicSettings;
 import barnabas.log.LogScrub;
 import barnabas.log.producer.ProducerStates;
 import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
+import barnabas.records.BatchHeader;
 import barnabas.transaction.EndRequest;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -51,6 +55,14 @@ public interface Replica {
     Uuid topicId();
 
     Snapshot snapshot();
+
+    TopicSettings settings();
+
+    /**
+     * Passes the headers of the committed batches from an offset on to {@code wantsMore}, until that returns false.
+     * Reads no records. Blocks.
+     */
+    void forEachHeader(long fromOffset, Predicate<BatchHeader> wantsMore) throws IOException;
 
     /** When a producer last sent a batch, in milliseconds of the broker's clock; 0 if none has. */
     long producedMs();

@@ -71,4 +71,12 @@ public record Acknowledgement(long first, long last, Type type) {
         }
         return all;
     }
+
+    /** Leaves out the offsets below the start offset, which are finished already (rule Q16). */
+    static List<Acknowledgement> skipBelow(long startOffset, List<Acknowledgement> all) {
+        return all.stream()
+                .filter(each -> each.last >= startOffset)
+                .map(each -> new Acknowledgement(Math.max(each.first, startOffset), each.last, each.type))
+                .toList();
+    }
 }

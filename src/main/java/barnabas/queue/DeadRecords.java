@@ -6,22 +6,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Has the dead letters of one share partition written, one batch at a time, and then finishes them (rule Q30). */
+/**
+ * Finishes the dead records of one share partition, AFTER they have left a trace: their dead letters (rule Q30), or else
+ * an event (rule Q40).
+ */
 final class DeadRecords {
     private static final int BATCH_MAX = 500;
+    private static final Duration DROP_PAUSE_MAX = Duration.ofSeconds(5);
 
-    private final GroupContext group;
-    private final SharePartition owner;
+    private final GroupContext context;
+    private final SharePartitionRef partition;
     private final OpenRecords records;
     private final Saves saves;
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
+    private final Backoff dropPauses = new Backoff(Duration.ofMillis(100), DROP_PAUSE_MAX);
+    private long nextDropMs = Long.MIN_VALUE;
     private boolean writing;
     private long pausedUntilMs = Long.MIN_VALUE;
     private @Nullable String failure;
 
-    DeadRecords(GroupContext group, SharePartition owner, OpenRecords records, Saves saves) {
-        this.group = group;
-        this.owner = owner;
+    DeadRecords(GroupContext context, SharePartitionRef partition, OpenRecords records, Saves saves) {
+        this.context = context;
+        this.partition = partition;
         this.records = records;
         this.saves = saves;
     }
@@ -31,44 +37,71 @@ final class DeadRecords {
         return records.dead().isEmpty() ? null : failure;
     }
 
-    void writeNext() {
+    void writeOrDropNext() {
         if (writing || records.dead().isEmpty()) {
             return;
         }
-        if (!owner.hasDeadLetters()) {
-            List.copyOf(records.dead()).forEach(run -> records.finish(run, saves.change()));
-        } else if (group.hasCome(pausedUntilMs)) {
-            List<DeadRecord> batch = nextBatch();
+        String topic = context.settings().deadLetterTopic();
+        // A dead letter must not cause another (rule Q28).
+        if (topic == null || topic.equals(partition.id().topic())) {
+            failure = null;
+            dropIfDue();
+        } else if (context.isDueElseSetTimer(pausedUntilMs)) {
+            List<DeadRecord> batch = savedAsDead(BATCH_MAX);
             writing = !batch.isEmpty();
             if (writing) {
-                group.step.letters().add(new QueueStep.Letters(owner, batch, group.settings));
+                context.step().letters().add(new QueueStep.Letters(partition, batch, context.settings()));
             }
         }
     }
 
+    /** The pause grows while records keep dying, so that they share events. It ends before they fill the partition. */
+    private void dropIfDue() {
+        int openMax = context.host().hasMemory()
+                ? context.limits().openMax()
+                : context.limits().openMin();
+        boolean isDue = records.count(Run.State.DEAD) >= openMax / 2 || context.isDueElseSetTimer(nextDropMs);
+        List<DeadRecord> dropped = isDue ? savedAsDead(Integer.MAX_VALUE) : List.of();
+        if (dropped.isEmpty()) {
+            return;
+        }
+        if (nextDropMs < context.nowMs() - DROP_PAUSE_MAX.toMillis()) {
+            dropPauses.reset();
+        }
+        nextDropMs = context.nowMs() + dropPauses.next().toMillis();
+        context.step().dropped().add(new QueueStep.Dropped(partition, dropped));
+        context.reportOutcome(partition, Settlement.DROPPED, dropped.size());
+        finish(dropped);
+    }
+
+    private void finish(List<DeadRecord> reported) {
+        for (DeadRecord record : reported) {
+            records.within(record.offset(), record.offset())
+                    .forEach(run -> records.finish(run, saves.recordUrgentChange()));
+        }
+    }
+
     /** A record has to be saved as dead BEFORE its letter is written. Otherwise the next leader would deliver it. */
-    private List<DeadRecord> nextBatch() {
+    private List<DeadRecord> savedAsDead(int recordsMax) {
         List<DeadRecord> batch = new ArrayList<>();
         for (Run run : records.dead()) {
             boolean saved = run.diedInChange <= saves.savedChange();
-            for (long offset = run.first; saved && offset <= run.last && batch.size() < BATCH_MAX; offset++) {
+            for (long offset = run.first; saved && offset <= run.last && batch.size() < recordsMax; offset++) {
                 batch.add(new DeadRecord(offset, run.attempts, run.cause));
             }
         }
         return batch;
     }
 
-    void written(List<DeadRecord> letters, @Nullable String cause) {
+    void onWritten(List<DeadRecord> letters, @Nullable String cause) {
         writing = false;
-        for (DeadRecord letter : letters) {
-            records.within(letter.offset(), letter.offset()).forEach(run -> records.finish(run, saves.urgentChange()));
-        }
+        finish(letters);
         failure = cause;
         if (cause == null) {
             backoff.reset();
         } else {
-            pausedUntilMs = group.ms() + backoff.next().toMillis();
-            owner.notice(QueueStep.Notice.Kind.DEAD_LETTERS_BLOCKED, cause);
+            pausedUntilMs = context.nowMs() + backoff.next().toMillis();
+            context.reportNotice(partition, QueueStep.Notice.Kind.DEAD_LETTERS_BLOCKED, cause);
         }
     }
 

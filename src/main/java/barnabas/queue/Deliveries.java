@@ -17,197 +17,191 @@ import org.jspecify.annotations.Nullable;
  * Decides for one share group on one broker: its sessions, its requests and its share partitions. No actor, clock or
  * file: tests drive it.
  *
- * <p>The caller sets the time with {@link #at}, reports what has happened with any of the other methods, and then
- * carries out the {@link #step}. It does so again at {@link #wakeMs}, even if nothing has happened. Each request gets
- * exactly one response.
+ * <p>The caller sets the time with {@link #advanceTime}, reports what has happened with any of the other methods, and
+ * then carries out the {@link #step}. It does so again at {@link #nextTimerMs}, even if nothing has happened. Each
+ * request has a unique number, its ticket, and gets exactly one response.
  */
 public final class Deliveries {
-    /** The longest time between two looks at all share partitions. */
-    private static final long TICK_MS = 1000;
-
-    private final GroupContext group;
+    private final GroupContext context;
     private final SharePartitions partitions;
     private final ShareSessions sessions;
     private final Fetches fetches;
     private final Redeliveries redeliveries;
-    private final Map<Long, PendingShare> pending = new LinkedHashMap<>();
+    private final Map<Long, PendingRequest> unanswered = new LinkedHashMap<>();
+    /** Those whose acknowledgements are confirmed, and that have not tried to lock records yet. */
+    private final ArrayDeque<PendingRequest> confirmed = new ArrayDeque<>();
 
-    /** Those whose acknowledgements are confirmed, and that have not looked for records yet. */
-    private final ArrayDeque<PendingShare> confirmed = new ArrayDeque<>();
-
-    private boolean needsReview;
+    private boolean fetchesNeedRetry;
 
     public Deliveries(QueueHost host, QueueLimits limits, QueueSettings settings, Now now) {
-        this.group = new GroupContext(host, limits, settings, now);
-        this.partitions = new SharePartitions(group);
-        this.sessions = new ShareSessions(host, this::checkToken);
-        this.fetches = new Fetches(group, partitions, sessions, this::answer);
-        this.redeliveries = new Redeliveries(group, partitions);
-        group.wakeAt(now.ms() + TICK_MS);
+        this.context = new GroupContext(host, limits, settings, now);
+        this.partitions = new SharePartitions(context);
+        this.sessions = new ShareSessions(host, this::saveToDetectReset);
+        this.fetches = new Fetches(context, partitions, sessions, this::respond);
+        this.redeliveries = new Redeliveries(context, partitions);
     }
 
     /** Sets the time, and ends the locks and waits that are over. */
-    public void at(Now now) {
-        group.now = now;
-        if (now.ms() >= group.wakeMs) {
-            group.wakeMs = now.ms() + TICK_MS;
-            partitions.tick(key -> sessions.count(key) > 0);
+    public void advanceTime(Now now) {
+        boolean timerHasFired = context.advanceTime(now);
+        if (timerHasFired) {
+            partitions.onTimer(partition -> sessions.count(partition) > 0);
             redeliveries.expire();
-            needsReview = true;
+            fetchesNeedRetry = true;
         }
     }
 
     /** Gives records to the fetches that can get some now, and returns all that the caller has to do. */
     public QueueStep step() {
         // The fetches that wait already come first.
-        serveChanged();
-        if (needsReview) {
-            needsReview = false;
-            fetches.review();
+        serveWaitingRequests();
+        if (fetchesNeedRetry) {
+            fetchesNeedRetry = false;
+            fetches.retryAndExpire();
+            serveWaitingRequests();
         }
-        for (serveChanged(); !confirmed.isEmpty(); serveChanged()) {
-            fetches.begin(confirmed.removeFirst());
+        while (!confirmed.isEmpty()) {
+            fetches.add(confirmed.removeFirst());
+            serveWaitingRequests();
         }
-        QueueStep step = group.step;
-        group.step = QueueStep.empty();
-        return step;
+        return context.takeStep();
     }
 
-    private void serveChanged() {
-        for (TopicIdPartition key = partitions.pollChanged(); key != null; key = partitions.pollChanged()) {
-            redeliveries.offer(key);
-            fetches.offer(key);
-            partitions.carryOn(key);
-        }
+    private void serveWaitingRequests() {
+        do {
+            for (TopicIdPartition changed = partitions.pollChanged();
+                    changed != null;
+                    changed = partitions.pollChanged()) {
+                redeliveries.onPartitionChanged(changed);
+                fetches.onPartitionChanged(changed);
+                partitions.startPendingWork(changed);
+            }
+        } while (fetches.retryOneHeldBack());
     }
 
-    /** When {@link #at} has to be called next. */
-    public long wakeMs() {
-        return group.wakeMs;
+    /** When {@link #advanceTime} has to be called next. */
+    public long nextTimerMs() {
+        return context.nextTimerMs();
     }
 
     /** Whether it holds nothing, so that it can be thrown away. */
     public boolean isEmpty() {
-        return sessions.isEmpty() && partitions.isEmpty() && pending.isEmpty();
+        return sessions.isEmpty() && partitions.isEmpty() && unanswered.isEmpty();
     }
 
     /** The settings apply to the running group. */
     public void configure(QueueSettings settings) {
-        QueueSettings before = group.settings;
-        group.settings = settings;
-        for (SharePartition partition : partitions.all()) {
-            OpenPartition open = partition.open();
-            if (open != null && !settings.equals(before)) {
-                open.settingsChanged(before);
-                partitions.markChanged(partition.key());
-            }
+        QueueSettings before = context.settings();
+        if (!settings.equals(before)) {
+            context.configure(settings);
+            partitions.forEachOpen((partition, open) -> {
+                open.onSettingsChanged(before);
+                partitions.markChanged(partition);
+            });
         }
     }
 
     // Clients
 
-    /** Handles a request. Tickets must differ. */
     public void handle(long ticket, ShareRequest request) {
-        Outcome outcome = sessions.advance(request);
-        ShareSession session = outcome.succeeded() ? sessions.of(request.member()) : null;
-        PendingShare share = new PendingShare(ticket, request, outcome, session, group.ms());
-        if (session != null && request.epoch() <= ShareRequest.OPENS) {
-            endFetchesOf(request.member());
-        }
-        pending.put(ticket, share);
-        share.unconfirmed = 1;
+        Outcome outcome = sessions.openOrContinue(request);
+        ShareSession session = outcome.succeeded() ? sessions.find(request.member()) : null;
+        PendingRequest pending = new PendingRequest(ticket, request, outcome, session, context.nowMs());
         if (session != null) {
-            request.acknowledgements().forEach((key, batches) -> acknowledge(share, request, key, batches));
+            if (request.epoch() == ShareRequest.OPENS || request.epoch() == ShareRequest.CLOSES) {
+                abortFetchesOf(request.member());
+            }
+            stopWaiting(session.replaceNewestTicket(ticket));
+            request.acknowledgements()
+                    .forEach((partition, batches) -> acknowledge(pending, partition, batches, request.mayRenew()));
+            if (request.epoch() == ShareRequest.CLOSES) {
+                close(session);
+            }
         }
-        if (session != null && request.epoch() == ShareRequest.CLOSES) {
-            close(session);
-        }
-        countConfirmation(share);
+        unanswered.put(ticket, pending);
+        countConfirmation(pending);
     }
 
     private void acknowledge(
-            PendingShare share, ShareRequest request, TopicIdPartition key, List<Acknowledgement.Batch> batches) {
-        Errors error = share.errorOf(key, partitions.look(key));
-        Outcome outcome =
-                error == Errors.NONE ? Acknowledgement.validate(batches, request.mayRenew()) : new Outcome(error, null);
-        OpenPartition open = partitions.open(key);
-        if (!outcome.succeeded()) {
-            share.setAcknowledged(key, outcome);
-        } else if (batches.isEmpty()) {
-            share.setAcknowledged(key, Outcome.DONE);
+            PendingRequest pending, TopicIdPartition partition, List<Acknowledgement.Batch> batches, boolean mayRenew) {
+        Errors error = pending.errorOf(partition, partitions.syncWithLog(partition));
+        Outcome outcome = error == Errors.NONE ? Acknowledgement.validate(batches, mayRenew) : new Outcome(error, null);
+        OpenPartition open = partitions.findOpen(partition);
+        if (!outcome.succeeded() || batches.isEmpty()) {
+            pending.setAcknowledged(partition, outcome);
         } else if (open == null) {
-            share.setAcknowledged(
-                    key, Locks.notLocked(Acknowledgement.of(batches).get(0)));
+            pending.setAcknowledged(
+                    partition, Locks.notLocked(Acknowledgement.of(batches).get(0)));
         } else {
-            share.unconfirmed++;
-            open.locks.acknowledge(request.member(), Acknowledgement.of(batches), result -> {
-                share.setAcknowledged(key, result);
-                countConfirmation(share);
+            pending.expectConfirmation();
+            open.acknowledge(pending.member(), Acknowledgement.of(batches), result -> {
+                pending.setAcknowledged(partition, result);
+                countConfirmation(pending);
             });
-            partitions.markChanged(key);
+            partitions.markChanged(partition);
         }
     }
 
-    private void countConfirmation(PendingShare share) {
-        if (--share.unconfirmed == 0) {
-            confirmed.add(share);
+    private void countConfirmation(PendingRequest pending) {
+        if (pending.countConfirmation()) {
+            confirmed.add(pending);
         }
     }
 
-    private void answer(PendingShare share) {
-        pending.remove(share.ticket);
-        group.step.responses().add(share.toResponse(group.settings.lockMs()));
+    private void respond(PendingRequest pending) {
+        unanswered.remove(pending.ticket());
+        context.step().responses().add(pending.toResponse(context.settings().lockMs()));
     }
 
-    /** The connection has sent another request, so this one does not wait for records any longer (rule Q13). */
-    public void hurry(long ticket) {
-        PendingShare share = pending.get(ticket);
-        if (share != null) {
-            share.endBy(group.ms());
-            fetches.endIfDone(share);
+    /** Its connection or its session has another request, so this one waits for records no longer (rule Q13). */
+    public void stopWaiting(long ticket) {
+        PendingRequest pending = unanswered.get(ticket);
+        if (pending != null) {
+            pending.shortenDeadlineTo(context.nowMs());
+            fetches.tryComplete(pending);
         }
     }
 
     /** The response to a request of this member will not be sent, or was not. */
     public void cancel(long ticket, String member) {
-        ShareSession session = sessions.of(member);
-        PendingShare share = pending.get(ticket);
-        if (share != null) {
-            giveUp(share);
-        } else if (session != null && session.lastDelivery != null && session.lastDelivery.ticket == ticket) {
-            fetches.unlock(session.lastDelivery);
+        PendingRequest pending = unanswered.get(ticket);
+        ShareSession session = sessions.find(member);
+        Read answered = session == null ? null : session.newestRead();
+        if (pending != null) {
+            abort(pending);
+        } else if (answered != null && answered.ticket() == ticket) {
+            fetches.unlock(ticket, answered.parts());
         }
     }
 
-    private void giveUp(PendingShare share) {
-        share.giveUp();
-        fetches.unlock(share);
-        fetches.endIfDone(share);
+    private void abort(PendingRequest pending) {
+        pending.abort();
+        fetches.unlock(pending.ticket(), pending.locked());
+        fetches.tryComplete(pending);
     }
 
-    private void endFetchesOf(String member) {
-        pending.values().stream()
-                .filter(share -> share.member().equals(member))
+    private void abortFetchesOf(String member) {
+        unanswered.values().stream()
+                .filter(pending -> pending.member().equals(member))
                 .toList()
-                .forEach(this::giveUp);
+                .forEach(this::abort);
     }
 
-    /** Closes the sessions of a connection that has ended (rule Q2). */
-    public void disconnected(long connection) {
-        for (ShareSession session : sessions.on(connection)) {
-            endFetchesOf(session.member);
+    /** Closes the sessions that this connection has opened (rule Q2). */
+    public void onDisconnected(long connection) {
+        for (ShareSession session : sessions.openedBy(connection)) {
+            abortFetchesOf(session.member());
             close(session);
         }
     }
 
     private void close(ShareSession session) {
         sessions.close(session);
-        for (SharePartition partition : partitions.all()) {
-            OpenPartition open = partition.open();
-            if (open != null && open.locks.releaseAll(session.member)) {
-                partitions.markChanged(partition.key());
+        partitions.forEachOpen((partition, open) -> {
+            if (open.locks().releaseAll(session.member())) {
+                partitions.markChanged(partition);
             }
-        }
+        });
     }
 
     /**
@@ -215,26 +209,26 @@ public final class Deliveries {
      * of the log would have nothing to save, and would never learn of that. The sessions of former members may
      * still be open.
      */
-    private void checkToken(TopicIdPartition key) {
-        OpenPartition open = partitions.open(key);
+    private void saveToDetectReset(TopicIdPartition partition) {
+        OpenPartition open = partitions.findOpen(partition);
         if (open != null) {
-            open.saves.urgentChange();
-            partitions.markChanged(key);
+            open.saves().recordUrgentChange();
+            partitions.markChanged(partition);
         }
     }
 
     // The results of a step
 
-    public void opened(QueueStep.Open open, OpenedShare answer) {
-        Errors error = partitions.opened(open.of(), answer);
+    public void onOpened(QueueStep.Open request, OpenedShare answer) {
+        Errors error = partitions.onOpened(request.partition(), answer);
         if (error != Errors.NONE) {
-            redeliveries.refuse(open.of().key(), error);
+            redeliveries.refuse(request.partition().topicIdPartition(), error);
         }
     }
 
     /** NONE if the save is committed, and FENCED_STATE_EPOCH if its token was refused. */
-    public void saved(QueueStep.Save save, Errors result) {
-        partitions.saved(save.of(), result);
+    public void onSaved(QueueStep.Save save, Errors result) {
+        partitions.onSaved(save.partition(), result);
     }
 
     /**
@@ -243,22 +237,22 @@ public final class Deliveries {
      * @param count so many of the first records
      * @param failure why no more were written; null if the others only need another batch
      */
-    public void written(QueueStep.Letters letters, int count, @Nullable String failure) {
-        OpenPartition open = letters.of().open();
+    public void onLettersWritten(QueueStep.Letters letters, int count, @Nullable String failure) {
+        OpenPartition open = partitions.findOpen(letters.partition());
         if (open != null) {
-            open.dead.written(letters.records().subList(0, count), failure);
-            partitions.markChanged(letters.of().key());
+            open.deadRecords().onWritten(letters.records().subList(0, count), failure);
+            partitions.markChanged(letters.partition().topicIdPartition());
         }
     }
 
-    public void scanned(Scan scan, Scan.Result result) {
-        partitions.look(scan.of().key());
-        OpenPartition open = scan.of().open();
+    public void onScanned(Scan scan, Scan.Result result) {
+        partitions.syncWithLog(scan.partition().topicIdPartition());
+        OpenPartition open = partitions.findOpen(scan.partition());
         if (open != null) {
-            open.scanned(scan, result);
-            partitions.markChanged(scan.of().key());
+            open.onScanned(scan, result);
+            partitions.markChanged(scan.partition().topicIdPartition());
         }
-        needsReview = true;
+        fetchesNeedRetry = true;
     }
 
     /**
@@ -266,45 +260,42 @@ public final class Deliveries {
      *
      * @param found one for each part
      */
-    public void read(Read read, List<Read.Found> found) {
-        fetches.read(Objects.requireNonNull(pending.get(read.ticket())), found);
+    public void onRead(Read read, List<Read.Found> found) {
+        fetches.onRead(Objects.requireNonNull(unanswered.get(read.ticket())), found);
     }
 
     // The broker, and other brokers
 
-    /** A replica has changed since {@link QueueHost#log} looked at it. */
-    public void logChanged(TopicIdPartition key) {
+    /** A replica has changed since {@link QueueHost#log} returned its state. */
+    public void onLogChanged(TopicIdPartition partition) {
         if (fetches.hasWaiting()) {
-            partitions.markChanged(key);
+            partitions.markChanged(partition);
         }
     }
 
     /** A coordinator has announced itself, so another attempt to open or save may succeed (rule Q18). */
-    public void coordinatorFound() {
-        for (SharePartition partition : partitions.all()) {
-            partition.retryNow();
-            partitions.markChanged(partition.key());
-        }
+    public void onCoordinatorFound() {
+        partitions.retryNow();
     }
 
     /** The state of these share partitions was replaced or deleted (rule Q8). */
-    public void drop(Set<TopicIdPartition> keys) {
-        keys.forEach(partitions::drop);
+    public void drop(Set<TopicIdPartition> replaced) {
+        replaced.forEach(partitions::drop);
     }
 
     /** Makes finished records available again (rule Q31). A later step has the answer. */
-    public void redeliver(long ticket, TopicIdPartition key, List<Long> offsets) {
-        redeliveries.add(ticket, key, offsets);
+    public void redeliver(long ticket, TopicIdPartition partition, List<Long> offsets) {
+        redeliveries.add(ticket, partition, offsets);
     }
 
     /** Those of these share partitions that are open. */
-    public Map<TopicIdPartition, QueueStatus> status(Set<TopicIdPartition> keys) {
+    public Map<TopicIdPartition, QueueStatus> status(Set<TopicIdPartition> wanted) {
         Map<TopicIdPartition, QueueStatus> all = new HashMap<>();
-        for (TopicIdPartition key : keys) {
-            partitions.look(key);
-            OpenPartition open = partitions.open(key);
+        for (TopicIdPartition partition : wanted) {
+            partitions.syncWithLog(partition);
+            OpenPartition open = partitions.findOpen(partition);
             if (open != null) {
-                all.put(key, open.status());
+                all.put(partition, open.status());
             }
         }
         return all;

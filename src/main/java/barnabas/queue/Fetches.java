@@ -1,9 +1,14 @@
 package barnabas.queue;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.TopicIdPartition;
+import barnabas.queue.LastDeliveries.Admission;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -19,17 +24,25 @@ final class Fetches {
     /** Nothing reports that a leader has a lease again. */
     private static final long LEASE_POLL_MS = 20;
 
-    private final GroupContext group;
+    private final GroupContext context;
     private final SharePartitions partitions;
     private final ShareSessions sessions;
-    private final Consumer<PendingShare> answer;
-    private final Set<PendingShare> waiting = new LinkedHashSet<>();
+    private final LastDeliveries lastDeliveries;
+    private final Consumer<PendingRequest> respond;
+    private final Set<PendingRequest> waiting = new LinkedHashSet<>();
+    /** The waiting fetches that rule Q39 has kept from records, and what they were allowed then. */
+    private final Map<PendingRequest, Admission> heldBack = new LinkedHashMap<>();
 
-    Fetches(GroupContext group, SharePartitions partitions, ShareSessions sessions, Consumer<PendingShare> answer) {
-        this.group = group;
+    Fetches(
+            GroupContext context,
+            SharePartitions partitions,
+            ShareSessions sessions,
+            Consumer<PendingRequest> respond) {
+        this.context = context;
         this.partitions = partitions;
         this.sessions = sessions;
-        this.answer = answer;
+        this.lastDeliveries = new LastDeliveries(context, partitions);
+        this.respond = respond;
     }
 
     boolean hasWaiting() {
@@ -37,123 +50,170 @@ final class Fetches {
     }
 
     /** Takes a request whose acknowledgements are confirmed (rule Q17). */
-    void begin(PendingShare fetch) {
+    void add(PendingRequest fetch) {
         waiting.add(fetch);
-        lookAtAll(fetch);
+        lockInAllPartitions(fetch);
         if (fetch.hasAcknowledgements()) {
-            fetch.endBy(group.ms() + (fetch.expectsRecords() ? SCAN_WAIT_MS : 0));
+            fetch.shortenDeadlineTo(context.nowMs() + (fetch.awaitsScan() ? SCAN_WAIT_MS : 0));
         }
-        endIfDone(fetch);
+        tryComplete(fetch);
     }
 
-    /** Offers a partition that has changed. */
-    void offer(TopicIdPartition key) {
-        List<PendingShare> asked = new ArrayList<>();
-        for (PendingShare fetch : waiting) {
-            if (fetch.session != null && fetch.session.has(key) && fetch.missingRecords() > 0) {
-                fetch.beginLook();
-                boolean mayHaveMore = lookAt(fetch, key);
-                asked.add(fetch);
+    void onPartitionChanged(TopicIdPartition partition) {
+        List<PendingRequest> tried = new ArrayList<>();
+        for (PendingRequest fetch : waiting) {
+            ShareSession session = fetch.session();
+            if (session != null && session.has(partition) && fetch.missingRecords() > 0) {
+                fetch.resetExpectedRecords();
+                tried.add(fetch);
+                boolean mayHaveMore = lockInPartition(fetch, session, partition);
                 if (!mayHaveMore) {
                     break;
                 }
             }
         }
-        asked.forEach(this::endIfDone);
+        tried.forEach(this::tryComplete);
     }
 
-    /** Lets the fetches look again that have passed over partitions, and ends those whose time is over. */
-    void review() {
-        for (PendingShare fetch : List.copyOf(waiting)) {
-            if (fetch.looksAgain) {
-                lookAtAll(fetch);
+    /** Retries the fetches that have skipped partitions, and completes those whose time is over. */
+    void retryAndExpire() {
+        for (PendingRequest fetch : List.copyOf(waiting)) {
+            if (fetch.needsRetry()) {
+                lockInAllPartitions(fetch);
             }
-            endIfDone(fetch);
+            tryComplete(fetch);
         }
     }
 
-    private void lookAtAll(PendingShare fetch) {
-        fetch.looksAgain = false;
-        fetch.beginLook();
-        if (fetch.session != null && fetch.missingRecords() > 0) {
-            fetch.session.inTurns(key -> {
-                lookAt(fetch, key);
-                partitions.carryOn(key);
+    /** Retries the first fetch for which rule Q39 now decides otherwise. Returns false if there is none. */
+    boolean retryOneHeldBack() {
+        for (Map.Entry<PendingRequest, Admission> held : heldBack.entrySet()) {
+            PendingRequest fetch = held.getKey();
+            if (lastDeliveries.admission(fetch, Objects.requireNonNull(fetch.session())) != held.getValue()) {
+                lockInAllPartitions(fetch);
+                tryComplete(fetch);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void lockInAllPartitions(PendingRequest fetch) {
+        heldBack.remove(fetch);
+        fetch.setNeedsRetry(false);
+        fetch.setHint(LastDeliveryHint.NONE);
+        fetch.resetExpectedRecords();
+        ShareSession session = fetch.session();
+        if (session != null && fetch.missingRecords() > 0) {
+            lastDeliveries.onFetch(fetch, session);
+            session.visitRoundRobin(partition -> {
+                lockInPartition(fetch, session, partition);
+                partitions.startPendingWork(partition);
                 return fetch.missingRecords() > 0;
             });
         }
     }
 
-    /** Locks what a partition has for a fetch. Returns false if the next fetch would find nothing new there either. */
-    private boolean lookAt(PendingShare fetch, TopicIdPartition key) {
-        LogState log = partitions.look(key);
-        Errors error = fetch.errorOf(key, log);
-        if (error != Errors.NONE) {
-            return refuse(fetch, key, error);
+    /** Returns false if the next fetch would find nothing new in the partition either. */
+    private boolean lockInPartition(PendingRequest fetch, ShareSession session, TopicIdPartition partition) {
+        LogState log = partitions.syncWithLog(partition);
+        Errors error = fetch.errorOf(partition, log);
+        if (error == Errors.UNKNOWN_TOPIC_ID && session.hasSeenTopic(partition.topicId())) {
+            // After an error, the client would ask for the deleted topic, and that creates it again (rule Q3).
+            fetch.setFetched(partition, Errors.NONE, List.of());
+            return true;
         }
+        if (error != Errors.NONE) {
+            refuse(fetch, partition, error);
+            return true;
+        }
+        session.markTopicSeen(partition.topicId());
         // Only a leader with a lease locks (rule Q13). If it gets none in time, the client should look for another.
         if (!log.ready()) {
-            fetch.setFetched(key, Errors.NOT_LEADER_OR_FOLLOWER, List.of());
-            fetch.looksAgain = true;
-            group.wakeAt(group.ms() + LEASE_POLL_MS);
+            fetch.setFetched(partition, Errors.NOT_LEADER_OR_FOLLOWER, List.of());
+            fetch.setNeedsRetry(true);
+            context.setTimer(context.nowMs() + LEASE_POLL_MS);
             return true;
         }
-        fetch.setFetched(key, Errors.NONE, List.of());
-        SharePartition partition = partitions.use(key, log);
-        OpenPartition open = partition.open();
-        if (open == null) {
-            return false; // while the coordinator is away, there are no records and no error (rule Q3)
-        }
-        Locks.Locked locked = open.lock(fetch, sessions.count(key), log);
-        if (locked.count() > 0) {
-            fetch.add(partition, locked);
-            return true;
-        }
-        return open.cannotReadLog() && refuse(fetch, key, Errors.KAFKA_STORAGE_ERROR);
+        // While the coordinator is away, there are no records and no error (rule Q3).
+        fetch.setFetched(partition, Errors.NONE, List.of());
+        OpenPartition open = partitions.findOrBeginOpening(partition, log);
+        return open != null && lockAdmitted(fetch, session, open, log);
     }
 
-    private static boolean refuse(PendingShare fetch, TopicIdPartition key, Errors error) {
-        fetch.setFetched(key, error, List.of());
-        fetch.endBy(fetch.beganMs + ERROR_PAUSE_MS);
+    /** Returns the same as {@link #lockInPartition}. */
+    private boolean lockAdmitted(PendingRequest fetch, ShareSession session, OpenPartition open, LogState log) {
+        TopicIdPartition partition = open.ref().topicIdPartition();
+        List<OffsetRange> locked = lastDeliveries.admission(fetch, session) == Admission.ANYTHING
+                ? open.lockLastDelivery(fetch)
+                : List.of();
+        if (open.canLockLastDelivery()) {
+            lastDeliveries.onSkipped(fetch, session, partition);
+        }
+        // Each of the two steps above may have changed the admission.
+        Admission admission = lastDeliveries.admission(fetch, session);
+        if (admission != Admission.NOTHING && !fetch.wantsOnlyLastDelivery()) {
+            locked = open.lock(fetch, sessions.count(partition), log);
+        }
+        if (!locked.isEmpty()) {
+            fetch.addLocked(open.ref(), locked);
+        } else if (open.cannotReadLog()) {
+            refuse(fetch, partition, Errors.KAFKA_STORAGE_ERROR);
+        } else if (admission == Admission.NOTHING) {
+            heldBack.put(fetch, admission);
+        } else if (open.canLockLastDelivery()) {
+            heldBack.putIfAbsent(fetch, admission);
+        } else {
+            return fetch.wantsOnlyLastDelivery();
+        }
         return true;
     }
 
-    void endIfDone(PendingShare fetch) {
-        if ((!fetch.isEmpty() || group.hasCome(fetch.deadlineMs)) && waiting.remove(fetch)) {
-            if (fetch.isEmpty() || fetch.session == null) {
-                answer.accept(fetch);
+    private static void refuse(PendingRequest fetch, TopicIdPartition partition, Errors error) {
+        fetch.setFetched(partition, error, List.of());
+        fetch.shortenDeadlineTo(fetch.beganMs() + ERROR_PAUSE_MS);
+    }
+
+    /** Ends the wait of a fetch that has records, or whose time is over. */
+    void tryComplete(PendingRequest fetch) {
+        if ((fetch.hasRecords() || context.isDueElseSetTimer(fetch.deadlineMs())) && waiting.remove(fetch)) {
+            heldBack.remove(fetch);
+            if (fetch.hasRecords()) {
+                Read read = fetch.toRead();
+                Objects.requireNonNull(fetch.session()).setNewestRead(read);
+                context.step().reads().add(read);
             } else {
-                fetch.session.lastDelivery = fetch;
-                group.step.reads().add(fetch.toRead());
+                respond.accept(fetch);
             }
         }
     }
 
     /** Answers a fetch with what was read for it (rule Q14). */
-    void read(PendingShare fetch, List<Read.Found> found) {
+    void onRead(PendingRequest fetch, List<Read.Found> found) {
         for (int index = 0; index < found.size(); index++) {
             Read.Part part = fetch.locked().get(index);
             Read.Found result = found.get(index);
-            OpenPartition open = part.of().open();
+            OpenPartition open = partitions.findOpen(part.partition());
             if (open != null) {
-                List<ShareResponse.Delivered> delivered = open.locks.deliver(fetch.ticket, part.ranges(), result);
+                TopicIdPartition partition = part.partition().topicIdPartition();
+                List<ShareResponse.Delivered> delivered = open.locks().deliver(fetch.ticket(), part.ranges(), result);
                 boolean failed = result.failed() && delivered.isEmpty();
-                fetch.setFetched(part.of().key(), failed ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE, delivered);
-                if (!result.contained().equals(part.ranges())) {
-                    partitions.markChanged(part.of().key());
+                fetch.setFetched(partition, failed ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE, delivered);
+                if (!result.inResponse().equals(part.ranges())) {
+                    partitions.markChanged(partition);
                 }
             }
         }
-        answer.accept(fetch);
+        respond.accept(fetch);
     }
 
     /** Ends the locks of a fetch whose response will never be sent (rule Q14). */
-    void unlock(PendingShare fetch) {
-        for (Read.Part part : fetch.locked()) {
-            OpenPartition open = part.of().open();
+    void unlock(long ticket, List<Read.Part> locked) {
+        for (Read.Part part : locked) {
+            OpenPartition open = partitions.findOpen(part.partition());
             if (open != null) {
-                open.locks.unlock(fetch.ticket, part.ranges());
-                partitions.markChanged(part.of().key());
+                open.locks().unlock(ticket, part.ranges());
+                partitions.markChanged(part.partition().topicIdPartition());
             }
         }
     }

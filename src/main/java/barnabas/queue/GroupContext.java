@@ -1,41 +1,111 @@
 package barnabas.queue;
 
+import java.util.List;
+
 /** What the share partitions of one group have in common: the settings, the time, and the step under construction. */
 final class GroupContext {
-    final QueueHost host;
-    final QueueLimits limits;
-    QueueSettings settings;
-    Now now;
-    QueueStep step = QueueStep.empty();
+    /** The timer fires at least this often. */
+    private static final long TIMER_MS_MAX = 1000;
 
-    /** When the group needs its next tick. */
-    long wakeMs = Now.NEVER;
+    private final QueueHost host;
+    private final QueueLimits limits;
+    private final LockCounts lockCounts = new LockCounts();
+    private QueueSettings settings;
+    private Now now;
+    private QueueStep step = QueueStep.empty();
+    private long nextTimerMs;
 
     GroupContext(QueueHost host, QueueLimits limits, QueueSettings settings, Now now) {
         this.host = host;
         this.limits = limits;
         this.settings = settings;
         this.now = now;
+        this.nextTimerMs = now.ms() + TIMER_MS_MAX;
     }
 
-    long ms() {
+    QueueHost host() {
+        return host;
+    }
+
+    QueueLimits limits() {
+        return limits;
+    }
+
+    LockCounts lockCounts() {
+        return lockCounts;
+    }
+
+    QueueSettings settings() {
+        return settings;
+    }
+
+    void configure(QueueSettings newSettings) {
+        settings = newSettings;
+    }
+
+    // Time
+
+    Now now() {
+        return now;
+    }
+
+    long nowMs() {
         return now.ms();
     }
 
-    void wakeAt(long ms) {
-        wakeMs = Math.min(wakeMs, ms);
-    }
-
-    /** Whether a time has come. If not, there is a tick at that time. */
-    boolean hasCome(long ms) {
-        if (ms > now.ms()) {
-            wakeAt(ms);
+    /** Returns whether the timer has fired. Whatever still waits for a time then has to set the timer again. */
+    boolean advanceTime(Now newNow) {
+        now = newNow;
+        boolean hasFired = now.ms() >= nextTimerMs;
+        if (hasFired) {
+            nextTimerMs = now.ms() + TIMER_MS_MAX;
         }
-        return ms <= now.ms();
+        return hasFired;
     }
 
-    /** The same for a time of the wall clock. */
-    boolean hasComeOnTheWall(long wallMs) {
-        return now.hasReached(wallMs) || hasCome(now.recheckFor(wallMs));
+    long nextTimerMs() {
+        return nextTimerMs;
+    }
+
+    /** The group has one timer, so the earliest time counts. */
+    void setTimer(long dueMs) {
+        nextTimerMs = Math.min(nextTimerMs, dueMs);
+    }
+
+    boolean isDueElseSetTimer(long dueMs) {
+        if (dueMs > now.ms()) {
+            setTimer(dueMs);
+        }
+        return dueMs <= now.ms();
+    }
+
+    boolean isDueByWallClockElseSetTimer(long dueWallMs) {
+        return now.hasReached(dueWallMs) || isDueElseSetTimer(now.recheckFor(dueWallMs));
+    }
+
+    // The step
+
+    QueueStep step() {
+        return step;
+    }
+
+    QueueStep takeStep() {
+        QueueStep taken = step;
+        step = QueueStep.empty();
+        return taken;
+    }
+
+    void reportOutcome(SharePartitionRef partition, Settlement how, long records) {
+        List<QueueStep.Settled> settled = step.settled();
+        QueueStep.Settled last = settled.isEmpty() ? null : settled.get(settled.size() - 1);
+        if (last != null && last.partition().equals(partition) && last.how() == how) {
+            settled.set(settled.size() - 1, new QueueStep.Settled(partition, how, last.records() + records));
+        } else {
+            settled.add(new QueueStep.Settled(partition, how, records));
+        }
+    }
+
+    void reportNotice(SharePartitionRef partition, QueueStep.Notice.Kind kind, String cause) {
+        step.notices().add(new QueueStep.Notice(partition, kind, cause));
     }
 }

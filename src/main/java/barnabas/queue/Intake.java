@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class Intake {
     private static final int SPAN_BYTES = 64;
 
-    private final GroupContext group;
-    private final SharePartition owner;
+    private final GroupContext context;
+    private final SharePartitionRef partition;
     private final OpenRecords records;
     private final DelayedRecords delayed;
     private final Saves saves;
@@ -28,21 +28,21 @@ final class Intake {
     private boolean insideBatch;
 
     /** Why the cursor waits, if that is because of a limit. */
-    private @Nullable String full;
+    private @Nullable String fullReason;
 
     Intake(
-            GroupContext group,
-            SharePartition owner,
+            GroupContext context,
+            SharePartitionRef partition,
             OpenRecords records,
             DelayedRecords delayed,
             Saves saves,
             long cursor) {
-        this.group = group;
-        this.owner = owner;
+        this.context = context;
+        this.partition = partition;
         this.records = records;
         this.delayed = delayed;
         this.saves = saves;
-        this.scanner = new Scanner(group);
+        this.scanner = new Scanner(context);
         this.cursor = cursor;
         this.scannedEnd = cursor;
     }
@@ -55,8 +55,8 @@ final class Intake {
         return (long) SPAN_BYTES * ahead.size();
     }
 
-    @Nullable String whyFull() {
-        return full;
+    @Nullable String fullReason() {
+        return fullReason;
     }
 
     boolean hasFailed() {
@@ -65,33 +65,34 @@ final class Intake {
 
     /**
      * Opens records until {@code wanted} are ready, as far as there are any. Then it opens the rest of the last batch,
-     * until {@code most} are ready.
+     * until {@code allowed} are ready.
      *
      * @return how many records the fetch should get
      */
-    long open(long wanted, long most) {
-        if (group.settings.keyOrder() && records.readyCount() > 0 && isDue(delayed.next())) {
+    long openRecords(long wanted, long allowed) {
+        if (context.settings().keyOrder() && records.readyCount() > 0 && isDue(delayed.next())) {
             // The key of a delayed record has to be read, and until then the ready ones could not be locked.
             return wanted;
         }
         insideBatch = false;
         boolean advances = true;
-        while (advances && missing(wanted) > 0) {
-            advances = isDue(delayed.next()) ? openDelayed() : takeIn(missing(wanted));
+        while (advances && shortfall(wanted) > 0) {
+            advances = isDue(delayed.next()) ? openDelayed() : takeIn(shortfall(wanted));
         }
         long before = records.readyCount();
-        while (advances && insideBatch && missing(most) > 0) {
-            advances = takeIn(missing(most));
+        while (advances && insideBatch && shortfall(allowed) > 0) {
+            advances = takeIn(shortfall(allowed));
         }
         return wanted + Math.max(0, records.readyCount() - before);
     }
 
-    private long missing(long wanted) {
+    private long shortfall(long wanted) {
         return wanted - records.readyCount() - records.missingKeys();
     }
 
     private boolean isDue(@Nullable DueTime due) {
-        return due != null && (!group.settings.delayHeaders() || group.hasComeOnTheWall(due.timeMs()));
+        return due != null
+                && (!context.settings().delayHeaders() || context.isDueByWallClockElseSetTimer(due.timeMs()));
     }
 
     private boolean openDelayed() {
@@ -101,7 +102,7 @@ final class Intake {
         long offset = Objects.requireNonNull(delayed.next()).offset();
         delayed.removeNext();
         records.add(new Run(offset, offset));
-        saves.change();
+        saves.recordChange();
         insideBatch = false;
         return true;
     }
@@ -109,10 +110,10 @@ final class Intake {
     /** Moves the cursor over at most so many records of the next span. Returns whether it has moved. */
     private boolean takeIn(long wanted) {
         Span span = ahead.peekFirst();
-        if (span == null || isTooYoung(span)) {
+        if (span == null || waitsForGroupDelay(span)) {
             return false;
         }
-        boolean headersCount = group.settings.delayHeaders() || !delayed.isEmpty();
+        boolean headersCount = context.settings().delayHeaders() || !delayed.isEmpty();
         if (headersCount && span.dueMs() != Span.NO_TIME) {
             DueTime due = new DueTime(span.dueMs(), span.first());
             if (delayed.sortsAfterMark(due)) {
@@ -126,28 +127,30 @@ final class Intake {
         if (count == 0) {
             return false;
         }
-        Run run = new Run(span.first(), span.first() + count - 1);
-        run.keyIsKnown = group.settings.keyOrder();
-        run.key = span.key();
-        records.add(run);
+        long last = span.first() + count - 1;
+        records.add(
+                context.settings().keyOrder()
+                        ? Run.withKey(span.first(), last, span.key())
+                        : new Run(span.first(), last));
         advance(span, count);
         return true;
     }
 
-    private boolean isTooYoung(Span span) {
-        long delayMs = group.settings.delayMs();
-        return delayMs > 0 && !group.hasComeOnTheWall(Math.min(span.newestMs(), Long.MAX_VALUE - delayMs) + delayMs);
+    private boolean waitsForGroupDelay(Span span) {
+        long delayMs = context.settings().delayMs();
+        return delayMs > 0
+                && !context.isDueByWallClockElseSetTimer(Math.min(span.newestMs(), Long.MAX_VALUE - delayMs) + delayMs);
     }
 
     private boolean delay(Span span, DueTime due) {
-        if (delayed.size() >= group.limits.delayedMax()) {
-            return waitFor("it has " + delayed.size() + " delayed records, which is the limit");
+        if (delayed.size() >= context.limits().delayedMax()) {
+            return reportFull("it has " + delayed.size() + " delayed records, which is the limit");
         }
-        if (delayed.size() >= group.limits.openMin() && !group.host.hasMemory()) {
-            return waitForMemory();
+        if (delayed.size() >= context.limits().openMin() && !context.host().hasMemory()) {
+            return reportOutOfMemory();
         }
         delayed.add(due);
-        saves.change();
+        saves.recordChange();
         advance(span, 1);
         if (due.equals(delayed.next()) && isDue(due) && openDelayed()) {
             records.setKey(due.offset(), span.key()); // this spares reading it again
@@ -156,15 +159,15 @@ final class Intake {
     }
 
     private long roomToOpen() {
-        boolean hasMemory = group.host.hasMemory();
-        long room = (hasMemory ? group.limits.openMax() : group.limits.openMin()) - records.size();
+        boolean hasMemory = context.host().hasMemory();
+        long room = (hasMemory ? context.limits().openMax() : context.limits().openMin()) - records.size();
         if (room > 0) {
             return room;
         }
         if (hasMemory) {
-            waitFor("it has " + records.size() + " open records, which is the limit: " + describeOpen());
+            reportFull("it has " + records.size() + " open records, which is the limit: " + describeOpen());
         } else {
-            waitForMemory();
+            reportOutOfMemory();
         }
         return 0;
     }
@@ -175,15 +178,18 @@ final class Intake {
                 + " for their dead letters";
     }
 
-    private boolean waitForMemory() {
-        return waitFor("the share groups of this broker have used up barnabas.groups.share.memory-bytes");
+    private boolean reportOutOfMemory() {
+        return reportFull("the share groups of this broker have used up barnabas.groups.share.memory-bytes");
     }
 
-    private boolean waitFor(String cause) {
-        if (full == null) {
-            owner.notice(QueueStep.Notice.Kind.PARTITION_FULL, "the share partition takes in no records: " + cause);
+    private boolean reportFull(String cause) {
+        if (fullReason == null) {
+            context.reportNotice(
+                    partition,
+                    QueueStep.Notice.Kind.PARTITION_FULL,
+                    "the share partition takes in no records: " + cause);
         }
-        full = cause;
+        fullReason = cause;
         return false;
     }
 
@@ -203,43 +209,46 @@ final class Intake {
         long next = ahead.isEmpty() ? scannedEnd : ahead.getFirst().first();
         if (next > cursor) {
             cursor = next;
-            saves.change();
+            saves.recordChange();
         }
     }
 
     /** Ends the report of a full share partition when it has room again, and not with each record that ends. */
-    void checkRoom() {
-        if (full != null
-                && records.size() < group.limits.openMax() * 0.9
-                && delayed.size() < group.limits.delayedMax() * 0.9
-                && group.host.hasMemory()) {
-            full = null;
+    void clearFullIfRoom() {
+        if (fullReason != null
+                && records.size() < context.limits().openMax() * 0.9
+                && delayed.size() < context.limits().delayedMax() * 0.9
+                && context.host().hasMemory()) {
+            fullReason = null;
         }
     }
 
     /** Whether a fetch for so many records would soon reach the end of what is scanned. */
     boolean needsScan(long wanted, LogState log) {
-        return recordsAhead < wanted && scannedEnd < log.end(group.settings);
+        return recordsAhead < wanted && scannedEnd < log.readableEnd(context.settings());
     }
 
     /** Scans on, and returns how many records the scan that is under way may find. */
     long scan(long wanted, LogState log) {
-        long end = log.end(group.settings);
+        long end = log.readableEnd(context.settings());
         if (scanner.mayBegin()) {
-            QueueSettings settings = group.settings;
+            QueueSettings settings = context.settings();
             scanner.begin(new Scan(
-                    owner,
+                    partition,
                     List.of(new OffsetRange(scannedEnd, end - 1)),
                     // Delayed records satisfy no fetch, so many more of them may have to be taken in.
-                    (int) Math.min(delayed.isEmpty() ? 4 * wanted : Long.MAX_VALUE, group.limits.scanRecordsMax()),
+                    (int) Math.min(
+                            delayed.isEmpty() ? 4 * wanted : Long.MAX_VALUE,
+                            context.limits().scanRecordsMax()),
                     settings.readCommitted(),
-                    settings.keyOrder() || settings.delayHeaders() || !delayed.isEmpty()));
+                    settings.keyOrder() || settings.delayHeaders() || !delayed.isEmpty(),
+                    true));
         }
         return scanner.isBusy() ? end - scannedEnd : 0;
     }
 
     /** Returns whether the scan was this cursor's. */
-    boolean scanned(Scan scan, Scan.Result result) {
+    boolean onScanned(Scan scan, Scan.Result result) {
         if (!scanner.end(scan, result)) {
             return false;
         }
@@ -253,7 +262,7 @@ final class Intake {
     }
 
     /** Forgets what was scanned ahead, because it depends on the settings. */
-    void scanAnew() {
+    void discardScanned() {
         ahead.clear();
         recordsAhead = 0;
         scannedEnd = cursor;
@@ -265,7 +274,7 @@ final class Intake {
         long skipped = Math.max(0, logStart - cursor);
         if (skipped > 0) {
             cursor = logStart;
-            scanAnew();
+            discardScanned();
         }
         return skipped;
     }

@@ -1,18 +1,21 @@
 package barnabas.queue;
 
+import barnabas.model.ShareWait;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the records of each key become ready one after the other (rules Q22, Q23). */
 final class KeyOrder {
     /** The available, locked and waiting records of one key. */
-    private static final class Line {
-        /** Ascending. Most lines have one record. */
+    private static final class KeyQueue {
+        /** Ascending. Most queues have one record. */
         final List<Run> records = new ArrayList<>(1);
 
         int locked;
@@ -24,7 +27,7 @@ final class KeyOrder {
     private record UnsavedEnd(long key, long change) {}
 
     private final ReadyRecords ready;
-    private final Map<Long, Line> lines = new HashMap<>();
+    private final Map<Long, KeyQueue> queues = new HashMap<>();
     private final ArrayDeque<UnsavedEnd> unsaved = new ArrayDeque<>();
 
     KeyOrder(ReadyRecords ready) {
@@ -32,33 +35,33 @@ final class KeyOrder {
     }
 
     void add(Run record) {
-        Line line = line(record.key);
-        line.records.add(-1 - Collections.binarySearch(line.records, record, Run.BY_OFFSET), record);
-        line.locked += record.state == Run.State.LOCKED ? 1 : 0;
-        chooseNext(record.key, line);
+        KeyQueue queue = queueOf(record.key);
+        queue.records.add(-1 - Collections.binarySearch(queue.records, record, Run.BY_OFFSET), record);
+        queue.locked += record.state == Run.State.LOCKED ? 1 : 0;
+        chooseNext(record.key, queue);
     }
 
     void remove(Run record) {
-        Line line = line(record.key);
-        line.records.remove(Collections.binarySearch(line.records, record, Run.BY_OFFSET));
-        line.locked -= record.state == Run.State.LOCKED ? 1 : 0;
-        chooseNext(record.key, line);
+        KeyQueue queue = queueOf(record.key);
+        queue.records.remove(Collections.binarySearch(queue.records, record, Run.BY_OFFSET));
+        queue.locked -= record.state == Run.State.LOCKED ? 1 : 0;
+        chooseNext(record.key, queue);
     }
 
     /** A record of this key has ended. The next one has to wait until that change is saved (rule Q23). */
     void holdUntilSaved(long key, long change) {
-        Line line = line(key);
-        line.unsavedEnds++;
+        KeyQueue queue = queueOf(key);
+        queue.unsavedEnds++;
         unsaved.add(new UnsavedEnd(key, change));
-        chooseNext(key, line);
+        chooseNext(key, queue);
     }
 
-    void saved(long change) {
+    void onSaved(long change) {
         while (!unsaved.isEmpty() && unsaved.getFirst().change() <= change) {
             long key = unsaved.removeFirst().key();
-            Line line = line(key);
-            line.unsavedEnds--;
-            chooseNext(key, line);
+            KeyQueue queue = queueOf(key);
+            queue.unsavedEnds--;
+            chooseNext(key, queue);
         }
     }
 
@@ -67,23 +70,32 @@ final class KeyOrder {
         return unsaved.size();
     }
 
-    private Line line(long key) {
-        return lines.computeIfAbsent(key, unknown -> new Line());
+    /** Takes time in proportion to the number of keys. */
+    Optional<ShareWait> longestWait() {
+        return queues.values().stream()
+                .map(queue -> queue.records)
+                .filter(records -> records.size() > 1)
+                .max(Comparator.comparingInt(List::size))
+                .map(records -> new ShareWait(ShareWait.Cause.KEY, records.size() - 1, records.get(0).first, -1));
     }
 
-    private void chooseNext(long key, Line line) {
-        Run first = line.records.isEmpty() ? null : line.records.get(0);
-        boolean free = line.locked == 0 && line.unsavedEnds == 0;
+    private KeyQueue queueOf(long key) {
+        return queues.computeIfAbsent(key, unknown -> new KeyQueue());
+    }
+
+    private void chooseNext(long key, KeyQueue queue) {
+        Run first = queue.records.isEmpty() ? null : queue.records.get(0);
+        boolean free = queue.locked == 0 && queue.unsavedEnds == 0;
         Run next = free && first != null && first.state == Run.State.AVAILABLE ? first : null;
-        if (line.ready != null) {
-            ready.remove(line.ready);
+        if (queue.ready != null) {
+            ready.remove(queue.ready);
         }
         if (next != null) {
             ready.add(next);
         }
-        line.ready = next;
-        if (first == null && line.unsavedEnds == 0) {
-            lines.remove(key);
+        queue.ready = next;
+        if (first == null && queue.unsavedEnds == 0) {
+            queues.remove(key);
         }
     }
 }

@@ -3,77 +3,81 @@ package barnabas.queue;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Locks the records of one share partition, and decides what becomes of them when a lock ends (rules Q13 to Q20). */
 final class Locks {
-    /**
-     * What one fetch has locked in one partition.
-     *
-     * @param alone whether it is a record on its last delivery, so that the response must have no other (rule Q19)
-     */
-    record Locked(List<OffsetRange> ranges, long count, boolean alone) {
-        static final Locked NOTHING = new Locked(List.of(), 0, false);
-    }
-
-    private final GroupContext group;
-    private final SharePartition owner;
+    private final GroupContext context;
+    private final SharePartitionRef partition;
     private final OpenRecords records;
     private final Saves saves;
 
-    Locks(GroupContext group, SharePartition owner, OpenRecords records, Saves saves) {
-        this.group = group;
-        this.owner = owner;
+    Locks(GroupContext context, SharePartitionRef partition, OpenRecords records, Saves saves) {
+        this.context = context;
+        this.partition = partition;
         this.records = records;
         this.saves = saves;
     }
 
     /** How many records one fetch may lock: the free locks, but no more than its fair part (rule Q13). */
     long allowance(int sessions) {
-        int all = group.settings.locksMax();
+        int all = context.settings().locksMax();
         return Math.min(all - records.count(Run.State.LOCKED), Math.max(1, all / Math.max(1, sessions)));
     }
 
     /** Locks ready records, the lowest offsets first. */
-    Locked lock(String member, long ticket, long wanted, boolean responseIsEmpty) {
+    List<OffsetRange> lock(String member, long ticket, long wanted) {
         List<OffsetRange> ranges = new ArrayList<>();
         long count = 0;
         for (Run run = records.firstReady(); run != null && count < wanted; run = records.firstReady()) {
-            boolean alone = run.attempts + 1 >= group.settings.deliveryLimit();
-            if (alone && (count > 0 || !responseIsEmpty)) {
-                break;
-            }
-            long taken = alone ? 1 : wanted - count;
-            if (taken < run.size()) {
-                records.splitAt(run.first + taken);
-            }
-            records.lock(run, member, ticket, group.ms() + group.settings.lockMs());
+            lockAtMost(wanted - count, run, member, ticket);
             OffsetRange.append(ranges, run.first, run.last);
             count += run.size();
-            if (alone) {
-                return new Locked(ranges, count, true);
-            }
         }
-        return new Locked(ranges, count, false);
+        return ranges;
+    }
+
+    List<OffsetRange> lockLastDelivery(String member, long ticket) {
+        Run run = Objects.requireNonNull(records.firstLastDelivery());
+        lockAtMost(1, run, member, ticket);
+        return List.of(new OffsetRange(run.first, run.last));
+    }
+
+    /** Shortens the run to what is locked. */
+    private void lockAtMost(long count, Run run, String member, long ticket) {
+        if (count < run.size()) {
+            records.splitAt(run.first + count);
+        }
+        records.lock(run, member, ticket, context.nowMs() + context.settings().lockMs());
     }
 
     /** Keeps the locks of what a response contains, and returns that. All its other locks end (rule Q14). */
     List<ShareResponse.Delivered> deliver(long ticket, List<OffsetRange> locked, Read.Found found) {
-        forEachLocked(ticket, found.gone(), run -> records.finish(run, saves.change()));
+        forEachLocked(ticket, found.gone(), this::finishCompacted);
         List<ShareResponse.Delivered> delivered = new ArrayList<>();
-        forEachLocked(ticket, found.contained(), run -> addTo(delivered, run));
-        if (!found.contained().equals(locked)) {
-            long reached = delivered.isEmpty()
+        forEachLocked(ticket, found.inResponse(), run -> addTo(delivered, run));
+        if (!found.inResponse().equals(locked)) {
+            long lastInResponse = delivered.isEmpty()
                     ? -1
                     : delivered.get(delivered.size() - 1).last();
             forEachLocked(ticket, locked, run -> {
-                if (run.first > reached) {
-                    giveBack(run);
+                if (run.first > lastInResponse) {
+                    unlockWithoutAttempt(run);
                 }
             });
         }
         return delivered;
+    }
+
+    private void finishCompacted(Run run) {
+        records.finish(run, saves.recordChange());
+        context.reportNotice(
+                partition,
+                QueueStep.Notice.Kind.RECORDS_EXPIRED,
+                "compaction removed the offsets " + run.first + " to " + run.last
+                        + " before the group had finished them");
     }
 
     private static void addTo(List<ShareResponse.Delivered> delivered, Run run) {
@@ -88,12 +92,12 @@ final class Locks {
 
     /** Ends the locks of a response that was never sent. That is no attempt (rule Q14). */
     void unlock(long ticket, List<OffsetRange> locked) {
-        forEachLocked(ticket, locked, this::giveBack);
+        forEachLocked(ticket, locked, this::unlockWithoutAttempt);
     }
 
     /** Ends a lock without an attempt. The limit of deliveries may have been lowered while the record was locked. */
-    private void giveBack(Run run) {
-        if (run.attempts >= group.settings.deliveryLimit()) {
+    private void unlockWithoutAttempt(Run run) {
+        if (run.attempts >= context.settings().deliveryLimit()) {
             exhaust(run, run.attempts);
         } else {
             records.makeAvailable(run, run.attempts);
@@ -110,27 +114,15 @@ final class Locks {
         }
     }
 
-    /** Applies all acknowledgements or none (rule Q16). Calls {@code confirm} once, now or after a save (rule Q17). */
-    void acknowledge(String member, List<Acknowledgement> acknowledgements, Consumer<Outcome> confirm) {
-        Outcome allowed = check(member, acknowledgements);
-        if (!allowed.succeeded()) {
-            confirm.accept(allowed);
-            return;
+    /** Applies all acknowledgements or none (rule Q16). */
+    Outcome acknowledge(String member, List<Acknowledgement> acknowledgements) {
+        Outcome outcome = check(member, acknowledgements);
+        if (outcome.succeeded()) {
+            for (Acknowledgement each : acknowledgements) {
+                records.within(each.first(), each.last()).forEach(run -> apply(each.type(), run));
+            }
         }
-        boolean needsSave = false;
-        for (Acknowledgement each : acknowledgements) {
-            records.within(each.first(), each.last()).forEach(run -> apply(each.type(), run));
-            needsSave |= each.type() != Acknowledgement.Type.RENEW;
-        }
-        if (needsSave) {
-            saves.await(error -> confirm.accept(error == Errors.NONE ? Outcome.DONE : unconfirmed(error)));
-        } else {
-            confirm.accept(Outcome.DONE);
-        }
-    }
-
-    private static Outcome unconfirmed(Errors error) {
-        return Outcome.refused(error, "The acknowledgement could not be saved in time. The records may come again.");
+        return outcome;
     }
 
     private Outcome check(String member, List<Acknowledgement> acknowledgements) {
@@ -138,7 +130,7 @@ final class Locks {
             if (!records.isLockedBy(member, each.first(), each.last())) {
                 return notLocked(each);
             }
-            if (each.type() == Acknowledgement.Type.RENEW && !group.settings.renewals()) {
+            if (each.type() == Acknowledgement.Type.RENEW && !context.settings().renewals()) {
                 return Outcome.refused(
                         Errors.INVALID_RECORD_STATE, "The group has share.renew.acknowledge.enable=false.");
             }
@@ -155,17 +147,21 @@ final class Locks {
 
     private void apply(Acknowledgement.Type type, Run run) {
         switch (type) {
-            case GAP -> records.finish(run, saves.change());
+            case GAP -> records.finish(run, saves.recordChange());
             case ACCEPT -> {
-                owner.settled(Settlement.ACCEPTED, run.size());
-                records.finish(run, saves.change());
+                context.reportOutcome(partition, Settlement.ACCEPTED, run.size());
+                records.finish(run, saves.recordChange());
             }
             case RELEASE -> failAttempt(run, Settlement.RELEASED);
             case REJECT -> {
-                owner.settled(Settlement.REJECTED, run.size());
-                kill(run, run.attempts + 1, DeadCause.REJECTED);
+                context.reportOutcome(partition, Settlement.REJECTED, run.size());
+                records.markDead(run, run.attempts + 1, DeadCause.REJECTED, saves.recordUrgentChange());
             }
-            case RENEW -> records.lock(run, run.member, run.ticket, group.ms() + group.settings.lockMs());
+            case RENEW -> records.lock(
+                    run,
+                    run.member,
+                    run.ticket,
+                    context.nowMs() + context.settings().lockMs());
         }
     }
 
@@ -180,7 +176,9 @@ final class Locks {
 
     /** Ends the locks and back-offs whose time is over. */
     void expire() {
-        for (Run run = records.firstTimed(); run != null && group.hasCome(run.untilMs); run = records.firstTimed()) {
+        for (Run run = records.nextToExpire();
+                run != null && context.isDueElseSetTimer(run.untilMs);
+                run = records.nextToExpire()) {
             if (run.state == Run.State.LOCKED) {
                 failAttempt(run, Settlement.TIMED_OUT);
             } else {
@@ -191,14 +189,15 @@ final class Locks {
 
     /** Rules Q19 and Q24. */
     private void failAttempt(Run run, Settlement how) {
-        owner.settled(how, run.size());
+        context.reportOutcome(partition, how, run.size());
         int attempts = run.attempts + 1;
         long backoffMs = backoffMs(attempts);
-        saves.change();
-        if (attempts >= group.settings.deliveryLimit()) {
+        saves.recordChange();
+        if (attempts >= context.settings().deliveryLimit()) {
             exhaust(run, attempts);
         } else if (backoffMs > 0) {
-            records.backOff(run, attempts, group.ms() + backoffMs, group.now.wallMs() + backoffMs);
+            records.backOff(
+                    run, attempts, context.nowMs() + backoffMs, context.now().wallMs() + backoffMs);
         } else {
             records.makeAvailable(run, attempts);
         }
@@ -206,26 +205,19 @@ final class Locks {
 
     private long backoffMs(int attempts) {
         return Math.min(
-                (long) Math.scalb((double) group.settings.backoffMs(), attempts - 1), group.settings.backoffMaxMs());
+                (long) Math.scalb((double) context.settings().backoffMs(), attempts - 1),
+                context.settings().backoffMaxMs());
     }
 
     private void exhaust(Run run, int attempts) {
-        owner.settled(Settlement.EXHAUSTED, run.size());
-        kill(run, attempts, DeadCause.OUT_OF_ATTEMPTS);
-    }
-
-    private void kill(Run run, int attempts, DeadCause cause) {
-        if (owner.hasDeadLetters()) {
-            records.kill(run, attempts, cause, saves.urgentChange());
-        } else {
-            records.finish(run, saves.change());
-        }
+        context.reportOutcome(partition, Settlement.EXHAUSTED, run.size());
+        records.markDead(run, attempts, DeadCause.OUT_OF_ATTEMPTS, saves.recordUrgentChange());
     }
 
     /** The limit of deliveries may be lower than when the records had their attempts. */
     void applyDeliveryLimit() {
         for (Run run : List.copyOf(records.all())) {
-            if (isIdle(run) && run.attempts >= group.settings.deliveryLimit()) {
+            if (awaitsDelivery(run) && run.attempts >= context.settings().deliveryLimit()) {
                 exhaust(run, run.attempts);
             }
         }
@@ -239,15 +231,15 @@ final class Locks {
         }
         long count = 0;
         for (Run run : records.within(first.first, logStart - 1)) {
-            if (isIdle(run)) {
+            if (awaitsDelivery(run)) {
                 count += run.size();
-                records.finish(run, saves.change());
+                records.finish(run, saves.recordChange());
             }
         }
         return count;
     }
 
-    private static boolean isIdle(Run run) {
+    private static boolean awaitsDelivery(Run run) {
         return run.state == Run.State.AVAILABLE || run.state == Run.State.WAITING;
     }
 }

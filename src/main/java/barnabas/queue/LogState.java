@@ -15,7 +15,7 @@ public record LogState(
     }
 
     /** Where the log ends for a group. */
-    public long end(QueueSettings settings) {
+    public long readableEnd(QueueSettings settings) {
         return settings.readCommitted() ? lastStable : latest;
     }
 

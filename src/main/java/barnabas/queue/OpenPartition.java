@@ -1,53 +1,75 @@
 package barnabas.queue;
 
+import barnabas.model.Outcome;
 import barnabas.model.ShareState;
 import barnabas.model.ShareStatus;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The records of a share partition whose state the coordinator has returned, and the parts that work on them. */
 final class OpenPartition {
-    final Saves saves;
-    final Locks locks;
-    final DeadRecords dead;
-
-    private final GroupContext group;
-    private final SharePartition owner;
-    private final OpenRecords records = new OpenRecords();
+    private final GroupContext context;
+    private final SharePartitionRef partition;
+    private final OpenRecords records;
+    private final Saves saves;
+    private final Locks locks;
+    private final DeadRecords dead;
     private final DelayedRecords delayed;
     private final Intake intake;
     private final Rereads rereads;
     private long reportedBytes;
 
     /** @param latest the latest offset of the log. A cursor beyond it is set back (rule Q11) */
-    OpenPartition(GroupContext group, SharePartition owner, ShareState state, SavedRecords stored, long latest) {
+    OpenPartition(
+            GroupContext context, SharePartitionRef partition, ShareState state, SavedRecords stored, long latest) {
         long cursor = Math.min(state.cursor(), latest);
-        this.group = group;
-        this.owner = owner;
-        this.saves = new Saves(group, state, stored.base());
-        this.delayed = new DelayedRecords(stored.delays(), cursor, group.limits.intervalsMax());
-        this.locks = new Locks(group, owner, records, saves);
-        this.dead = new DeadRecords(group, owner, records, saves);
-        this.intake = new Intake(group, owner, records, delayed, saves, cursor);
-        this.rereads = new Rereads(group, owner, records, delayed);
-        records.order(group.settings.keyOrder(), 0);
+        this.context = context;
+        this.partition = partition;
+        this.records = new OpenRecords(context.lockCounts(), context.settings().deliveryLimit());
+        this.saves = new Saves(context, state, stored.base());
+        this.delayed =
+                new DelayedRecords(stored.delays(), cursor, context.limits().intervalsMax());
+        this.locks = new Locks(context, partition, records, saves);
+        this.dead = new DeadRecords(context, partition, records, saves);
+        this.intake = new Intake(context, partition, records, delayed, saves, cursor);
+        this.rereads = new Rereads(context, partition, records, delayed);
+        records.setKeyOrder(context.settings().keyOrder(), 0);
         for (SavedRange range : stored.open()) {
             if (range.first() < cursor) {
-                records.add(range.toRun(cursor, group.now, group.settings.backoffMaxMs()));
+                records.add(
+                        range.toRun(cursor, context.now(), context.settings().backoffMaxMs()));
             }
         }
         if (cursor < state.cursor()) {
-            saves.urgentChange();
+            saves.recordUrgentChange();
         }
         locks.applyDeliveryLimit();
     }
 
-    void settingsChanged(QueueSettings before) {
-        if (before.keyOrder() != group.settings.keyOrder()) {
-            records.order(group.settings.keyOrder(), saves.urgentChange());
+    SharePartitionRef ref() {
+        return partition;
+    }
+
+    Saves saves() {
+        return saves;
+    }
+
+    Locks locks() {
+        return locks;
+    }
+
+    DeadRecords deadRecords() {
+        return dead;
+    }
+
+    void onSettingsChanged(QueueSettings before) {
+        records.setDeliveryLimit(context.settings().deliveryLimit());
+        if (before.keyOrder() != context.settings().keyOrder()) {
+            records.setKeyOrder(context.settings().keyOrder(), saves.recordUrgentChange());
         }
-        intake.scanAnew();
+        intake.discardScanned();
         locks.applyDeliveryLimit();
         dead.retryNow();
     }
@@ -57,43 +79,72 @@ final class OpenPartition {
         long lost = locks.finishBelow(logStart) + delayed.removeBelow(logStart) + intake.skipTo(logStart);
         rereads.skipTo(logStart);
         if (lost > 0) {
-            saves.change();
-            owner.settled(Settlement.EXPIRED, lost);
-            owner.notice(
+            saves.recordChange();
+            context.reportOutcome(partition, Settlement.EXPIRED, lost);
+            context.reportNotice(
+                    partition,
                     QueueStep.Notice.Kind.RECORDS_EXPIRED,
                     lost + " offsets below " + logStart + " were deleted before the group had finished them");
         }
     }
 
-    /** Locks records for a fetch (rule Q13). The leader has a lease. */
-    Locks.Locked lock(PendingShare fetch, int sessions, LogState log) {
-        long most = locks.allowance(sessions);
-        long wanted = Math.min(fetch.missingRecords(), most);
+    /** Whether a record is ready for its last delivery (rule Q39). */
+    boolean hasLastDeliveryReady() {
+        return records.firstLastDelivery() != null;
+    }
+
+    boolean canLockLastDelivery() {
+        return hasLastDeliveryReady() && records.mayLock() && locks.allowance(1) > 0;
+    }
+
+    /** Locks that record alone, if it can. The leader has a lease. */
+    List<OffsetRange> lockLastDelivery(PendingRequest fetch) {
+        return canLockLastDelivery() ? locks.lockLastDelivery(fetch.member(), fetch.ticket()) : List.of();
+    }
+
+    /** Locks other records for a fetch (rule Q13). The leader has a lease. */
+    List<OffsetRange> lock(PendingRequest fetch, int sessions, LogState log) {
+        long allowed = locks.allowance(sessions);
+        long wanted = Math.min(fetch.missingRecords(), allowed);
         if (wanted <= 0 || !records.mayLock()) {
-            return Locks.Locked.NOTHING;
+            return List.of();
         }
-        long count = intake.open(wanted, fetch.takesWholeBatches() ? most : wanted);
+        long count = intake.openRecords(wanted, fetch.takesWholeBatches() ? allowed : wanted);
         if (intake.needsScan(wanted, log)) {
-            fetch.scanWith(() -> intake.scan(wanted, log));
+            fetch.scanUnlessEnoughExpected(() -> intake.scan(wanted, log));
         }
-        return records.mayLock() && records.readyCount() > 0
-                ? locks.lock(fetch.member(), fetch.ticket, count, fetch.isEmpty())
-                : Locks.Locked.NOTHING;
+        return records.mayLock() ? locks.lock(fetch.member(), fetch.ticket(), count) : List.of();
+    }
+
+    /** Calls {@code confirm} once, now or after a save (rules Q16, Q17). */
+    void acknowledge(String member, List<Acknowledgement> acknowledgements, Consumer<Outcome> confirm) {
+        Outcome outcome = locks.acknowledge(member, Acknowledgement.skipBelow(startOffset(), acknowledgements));
+        // Skipped offsets need the save too, because their end may not be committed yet.
+        if (outcome.succeeded()
+                && acknowledgements.stream().anyMatch(each -> each.type() != Acknowledgement.Type.RENEW)) {
+            saves.whenSaved(error -> confirm.accept(error == Errors.NONE ? Outcome.DONE : unconfirmed(error)));
+        } else {
+            confirm.accept(outcome);
+        }
+    }
+
+    private static Outcome unconfirmed(Errors error) {
+        return Outcome.refused(error, "The acknowledgement could not be saved in time. The records may come again.");
     }
 
     boolean cannotReadLog() {
         return intake.hasFailed() || rereads.hasFailed();
     }
 
-    void scanned(Scan scan, Scan.Result result) {
-        if (!intake.scanned(scan, result)) {
-            rereads.scanned(scan, result);
+    void onScanned(Scan scan, Scan.Result result) {
+        if (!intake.onScanned(scan, result)) {
+            rereads.onScanned(scan, result);
         }
     }
 
-    void saved() {
-        saves.committed();
-        records.saved(saves.savedChange());
+    void onSaved(Errors result) {
+        saves.onResult(result);
+        records.onSaved(saves.savedChange());
     }
 
     /** Makes finished records available again, as far as that is possible now (rule Q31). */
@@ -121,18 +172,18 @@ final class OpenPartition {
 
     /** While the heap is being rebuilt, a delayed record looks like a finished one. */
     private boolean mayReopen() {
-        return records.size() < group.limits.openMax() && !delayed.isRebuilding();
+        return records.size() < context.limits().openMax() && !delayed.isRebuilding();
     }
 
-    /** Begins the work that the last changes have made necessary, and asks for the next tick. */
-    void carryOn() {
-        Run timed = records.firstTimed();
-        if (timed != null) {
-            group.wakeAt(timed.untilMs);
+    /** Begins the work that the last changes have made necessary, and sets the timer. */
+    void startPendingWork() {
+        Run expiring = records.nextToExpire();
+        if (expiring != null) {
+            context.setTimer(expiring.untilMs);
         }
         rereads.scanWhatIsMissing();
-        dead.writeNext();
-        intake.checkRoom();
+        dead.writeOrDropNext();
+        intake.clearFullIfRoom();
         if (saves.isDue()) {
             ShareState state = saves.begin(
                     startOffset(),
@@ -140,21 +191,28 @@ final class OpenPartition {
                     records.size() + delayed.size(),
                     SavedRange.of(records.all()),
                     delayed.toSave());
-            group.step.saves().add(new QueueStep.Save(owner, state));
+            context.step().saves().add(new QueueStep.Save(partition, state));
         }
         reportMemory(records.memoryBytes() + delayed.memoryBytes() + intake.memoryBytes());
     }
 
-    void reportMemory(long bytes) {
+    /** Ends its locks and frees its memory. A save that is in flight is still confirmed (rule Q21). */
+    void close() {
+        saves.refuseUnsent();
+        records.subtractFromLockCounts();
+        reportMemory(0);
+    }
+
+    private void reportMemory(long bytes) {
         if (bytes != reportedBytes) {
-            group.host.memoryChanged(bytes - reportedBytes);
+            context.host().memoryChanged(bytes - reportedBytes);
             reportedBytes = bytes;
         }
     }
 
     /** Whether nothing would be lost or left undone if it were dropped (rule Q21). */
-    boolean isAtRest() {
-        return saves.isAtRest() && records.dead().isEmpty() && records.count(Run.State.LOCKED) == 0;
+    boolean isIdle() {
+        return saves.isIdle() && records.dead().isEmpty() && records.count(Run.State.LOCKED) == 0;
     }
 
     private long startOffset() {
@@ -180,7 +238,8 @@ final class OpenPartition {
                         records.count(Run.State.DEAD)),
                 oldestOpen,
                 next == null ? Now.NEVER : next.timeMs(),
-                intake.whyFull(),
-                dead.failure());
+                intake.fullReason(),
+                dead.failure(),
+                WaitCauses.of(records, delayed, context.settings()));
     }
 }

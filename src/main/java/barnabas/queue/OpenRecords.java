@@ -1,9 +1,11 @@
 package barnabas.queue;
 
+import barnabas.model.ShareWait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -13,13 +15,14 @@ import org.jspecify.annotations.Nullable;
  * next. Each change takes a run out of these indexes, and puts it back.
  */
 final class OpenRecords {
-    /** A run, its entries in the indexes, and the line of its key. */
+    /** A run, its entries in the indexes, and the queue of its key. */
     private static final int RUN_BYTES = 256;
 
     private final TreeMap<Long, Run> runs = new TreeMap<>();
-    private final ReadyRecords ready = new ReadyRecords();
-    private final KeyOrder keys = new KeyOrder(ready);
-    private final TreeSet<Run> timed = new TreeSet<>(Run.BY_TIME);
+    private final ReadyRecords ready;
+    private final KeyOrder keys;
+    private final LockCounts lockCounts;
+    private final TreeSet<Run> expiring = new TreeSet<>(Run.BY_TIME);
     private final TreeSet<Run> dead = new TreeSet<>(Run.BY_OFFSET);
 
     /** With order per key, those whose keys have to be read. */
@@ -36,6 +39,12 @@ final class OpenRecords {
     private long unknownKeyEnded;
 
     private long savedChange;
+
+    OpenRecords(LockCounts lockCounts, int deliveryLimit) {
+        this.lockCounts = lockCounts;
+        this.ready = new ReadyRecords(deliveryLimit);
+        this.keys = new KeyOrder(ready);
+    }
 
     long size() {
         return size;
@@ -74,8 +83,8 @@ final class OpenRecords {
     }
 
     /** The lock or back-off that ends first. */
-    @Nullable Run firstTimed() {
-        return timed.isEmpty() ? null : timed.first();
+    @Nullable Run nextToExpire() {
+        return expiring.isEmpty() ? null : expiring.first();
     }
 
     /** Whether all that the order of keys depends on is known and saved (rules Q22, Q23). */
@@ -83,12 +92,26 @@ final class OpenRecords {
         return missingKeys == 0 && unknownKeyEnded <= savedChange;
     }
 
+    /** Without last deliveries. */
     long readyCount() {
-        return ready.count();
+        return ready.ordinaryCount();
     }
 
+    /** Never a last delivery. */
     @Nullable Run firstReady() {
-        return ready.first();
+        return ready.firstOrdinary();
+    }
+
+    long lastDeliveryCount() {
+        return ready.lastDeliveryCount();
+    }
+
+    @Nullable Run firstLastDelivery() {
+        return ready.firstLastDelivery();
+    }
+
+    Optional<ShareWait> longestWaitForKey() {
+        return keys.longestWait();
     }
 
     long missingKeys() {
@@ -139,6 +162,7 @@ final class OpenRecords {
         run.state = Run.State.LOCKED;
         run.member = member;
         run.ticket = ticket;
+        run.isLastDelivery = ready.isLastDelivery(run);
         run.untilMs = untilMs;
         index(run);
     }
@@ -159,7 +183,7 @@ final class OpenRecords {
         index(run);
     }
 
-    void kill(Run run, int attempts, DeadCause cause, long change) {
+    void markDead(Run run, int attempts, DeadCause cause, long change) {
         end(run, change);
         run.state = Run.State.DEAD;
         run.attempts = attempts;
@@ -185,9 +209,9 @@ final class OpenRecords {
         }
     }
 
-    void saved(long change) {
+    void onSaved(long change) {
         savedChange = change;
-        keys.saved(change);
+        keys.onSaved(change);
     }
 
     /** Gives an open record the key that was read for it. */
@@ -207,7 +231,7 @@ final class OpenRecords {
      *
      * @param lastChange records may have ended up to this change, and nobody has looked at their keys
      */
-    void order(boolean byKey, long lastChange) {
+    void setKeyOrder(boolean byKey, long lastChange) {
         runs.values().forEach(this::unindex);
         ordered = byKey;
         unknownKeyEnded = byKey ? lastChange : 0;
@@ -217,6 +241,15 @@ final class OpenRecords {
         }
     }
 
+    void setDeliveryLimit(int limit) {
+        ready.setDeliveryLimit(limit);
+    }
+
+    /** Call this once, when the share partition is dropped. */
+    void subtractFromLockCounts() {
+        expiring.forEach(run -> countLocks(run, -run.size()));
+    }
+
     private void index(Run run) {
         count(run, run.size());
         if (run.state == Run.State.DEAD) {
@@ -224,7 +257,7 @@ final class OpenRecords {
             return;
         }
         if (run.state != Run.State.AVAILABLE) {
-            timed.add(run);
+            expiring.add(run);
         }
         if (ordered && !run.keyIsKnown) {
             withoutKeys.add(run);
@@ -243,7 +276,7 @@ final class OpenRecords {
             return;
         }
         if (run.state != Run.State.AVAILABLE) {
-            timed.remove(run);
+            expiring.remove(run);
         }
         if (ordered && !run.keyIsKnown) {
             withoutKeys.remove(run);
@@ -257,8 +290,15 @@ final class OpenRecords {
 
     private void count(Run run, long records) {
         size += records;
-        locked += run.state == Run.State.LOCKED ? records : 0;
+        countLocks(run, records);
         waiting += run.state == Run.State.WAITING ? records : 0;
         deadRecords += run.state == Run.State.DEAD ? records : 0;
+    }
+
+    private void countLocks(Run run, long records) {
+        if (run.state == Run.State.LOCKED) {
+            locked += records;
+            lockCounts.add(run.member, records, run.isLastDelivery);
+        }
     }
 }

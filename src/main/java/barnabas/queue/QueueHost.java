@@ -4,7 +4,7 @@ import barnabas.model.TopicIdPartition;
 
 /** What the share groups of one broker have in common: its replicas, and its limits. No method blocks. */
 public interface QueueHost {
-    /** Looks at a replica. {@link Deliveries#logChanged} follows its next change, except a lease that comes back. */
+    /** A replica's state. {@link Deliveries#onLogChanged} follows its next change, except a lease that comes back. */
     LogState log(TopicIdPartition partition);
 
     /** Counts a new session, unless the broker has all that it may have (rule Q2). */

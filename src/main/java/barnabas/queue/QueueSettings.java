@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param locksMax for each share partition (rule Q13)
  * @param delayMs for all records (rule Q27)
  * @param delayHeaders whether headers delay single records (rule Q25)
- * @param deadLetterTopic null if dead records are finished at once (rule Q28)
+ * @param deadLetterTopic null if dead records are dropped (rule Q40)
  */
 public record QueueSettings(
         Start start,

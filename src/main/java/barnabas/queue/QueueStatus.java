@@ -1,6 +1,8 @@
 package barnabas.queue;
 
 import barnabas.model.ShareStatus;
+import barnabas.model.ShareWait;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param oldestOffset the first available, locked or waiting record, or else the cursor
  * @param nextDueMs the time of the first delayed record; {@link Now#NEVER} if there is none
- * @param full why the cursor waits at a limit
+ * @param fullReason why the cursor waits at a limit
  * @param deadLettersBlocked why dead letters cannot be written
  */
 public record QueueStatus(
         ShareStatus.Records records,
         long oldestOffset,
         long nextDueMs,
-        @Nullable String full,
-        @Nullable String deadLettersBlocked) {}
+        @Nullable String fullReason,
+        @Nullable String deadLettersBlocked,
+        List<ShareWait> waits) {}

@@ -9,14 +9,14 @@ import java.util.List;
  */
 public record Read(long ticket, int maxBytes, List<Part> parts) {
     /** The offsets of one partition, ascending. */
-    public record Part(SharePartition of, List<OffsetRange> ranges) {}
+    public record Part(SharePartitionRef partition, List<OffsetRange> ranges) {}
 
     /**
      * What the read of one part has found. The offsets in neither list were not reached, and follow all others.
      *
      * @param failed whether the log is damaged, or its disk fails
-     * @param contained the offsets whose records are in the response, ascending
+     * @param inResponse the offsets whose records are in the response, ascending
      * @param gone the offsets that have no records any more
      */
-    public record Found(boolean failed, List<OffsetRange> contained, List<OffsetRange> gone) {}
+    public record Found(boolean failed, List<OffsetRange> inResponse, List<OffsetRange> gone) {}
 }

@@ -7,54 +7,55 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The requests to send dead letters back, until their share partitions are open (rule Q31). */
 final class Redeliveries {
-    private record Request(long ticket, TopicIdPartition key, List<Long> offsets, long deadlineMs) {}
+    private record Request(long ticket, TopicIdPartition partition, List<Long> offsets, long deadlineMs) {}
 
-    private final GroupContext group;
+    private final GroupContext context;
     private final SharePartitions partitions;
     private final List<Request> waiting = new ArrayList<>();
 
-    Redeliveries(GroupContext group, SharePartitions partitions) {
-        this.group = group;
+    Redeliveries(GroupContext context, SharePartitions partitions) {
+        this.context = context;
         this.partitions = partitions;
     }
 
-    void add(long ticket, TopicIdPartition key, List<Long> offsets) {
-        waiting.add(new Request(ticket, key, offsets, group.ms() + Saves.CONFIRMATION_TIMEOUT_MS));
-        partitions.markChanged(key);
+    void add(long ticket, TopicIdPartition partition, List<Long> offsets) {
+        waiting.add(new Request(ticket, partition, offsets, context.nowMs() + Saves.CONFIRMATION_TIMEOUT_MS));
+        partitions.markChanged(partition);
     }
 
     /** Carries out the requests for a partition that has changed. */
-    void offer(TopicIdPartition key) {
-        waiting.removeIf(request -> request.key().equals(key) && carryOut(request));
+    void onPartitionChanged(TopicIdPartition partition) {
+        waiting.removeIf(request -> request.partition().equals(partition) && tryRedeliver(request));
     }
 
     /** The share partition could not be opened. */
-    void refuse(TopicIdPartition key, Errors error) {
-        waiting.removeIf(request -> request.key().equals(key) && answer(request, Redelivered.refused(error)));
+    void refuse(TopicIdPartition partition, Errors error) {
+        waiting.removeIf(
+                request -> request.partition().equals(partition) && answer(request, Redelivered.refused(error)));
     }
 
     void expire() {
-        waiting.removeIf(request -> group.hasCome(request.deadlineMs())
+        waiting.removeIf(request -> context.isDueElseSetTimer(request.deadlineMs())
                 && answer(request, Redelivered.refused(Errors.NOT_LEADER_OR_FOLLOWER)));
     }
 
-    private boolean carryOut(Request request) {
-        LogState log = partitions.look(request.key());
+    private boolean tryRedeliver(Request request) {
+        LogState log = partitions.syncWithLog(request.partition());
         if (!log.ready()) {
             Errors error = log.error() == Errors.NONE ? Errors.NOT_LEADER_OR_FOLLOWER : log.error();
             return answer(request, Redelivered.refused(error));
         }
-        OpenPartition open = partitions.use(request.key(), log).open();
+        OpenPartition open = partitions.findOrBeginOpening(request.partition(), log);
         if (open == null) {
             return false;
         }
         Redelivered result = open.redeliver(request.offsets(), log);
-        open.saves.await(error -> answer(request, error == Errors.NONE ? result : Redelivered.refused(error)));
+        open.saves().whenSaved(error -> answer(request, error == Errors.NONE ? result : Redelivered.refused(error)));
         return true;
     }
 
     /** Returns true, for the request is done with. */
     private boolean answer(Request request, Redelivered result) {
-        return group.step.redeliveries().add(new QueueStep.Redelivery(request.ticket(), result));
+        return context.step().redeliveries().add(new QueueStep.Redelivery(request.ticket(), result));
     }
 }

@@ -5,20 +5,20 @@ import java.util.List;
 
 /** Reads again what is not stored: the keys of open records (rule Q22), and the delayed records (rule Q26). */
 final class Rereads {
-    private final GroupContext group;
-    private final SharePartition owner;
+    private final GroupContext context;
+    private final SharePartitionRef partition;
     private final OpenRecords records;
     private final DelayedRecords delayed;
     private final Scanner keys;
     private final Scanner delays;
 
-    Rereads(GroupContext group, SharePartition owner, OpenRecords records, DelayedRecords delayed) {
-        this.group = group;
-        this.owner = owner;
+    Rereads(GroupContext context, SharePartitionRef partition, OpenRecords records, DelayedRecords delayed) {
+        this.context = context;
+        this.partition = partition;
         this.records = records;
         this.delayed = delayed;
-        this.keys = new Scanner(group);
-        this.delays = new Scanner(group);
+        this.keys = new Scanner(context);
+        this.delays = new Scanner(context);
     }
 
     boolean hasFailed() {
@@ -26,18 +26,19 @@ final class Rereads {
     }
 
     void scanWhatIsMissing() {
-        int recordsMax = group.limits.scanRecordsMax();
+        int recordsMax = context.limits().scanRecordsMax();
         if (records.missingKeys() > 0 && keys.mayBegin()) {
             List<OffsetRange> ranges = new ArrayList<>();
             records.withoutKeys().forEach(run -> OffsetRange.append(ranges, run.first, run.last));
-            keys.begin(new Scan(owner, ranges, recordsMax, false, true));
+            keys.begin(new Scan(partition, ranges, recordsMax, false, true, false));
         }
         if (delayed.isRebuilding() && delays.mayBegin()) {
-            delays.begin(new Scan(owner, delayed.unread(), recordsMax, group.settings.readCommitted(), true));
+            delays.begin(new Scan(
+                    partition, delayed.unread(), recordsMax, context.settings().readCommitted(), true, false));
         }
     }
 
-    void scanned(Scan scan, Scan.Result result) {
+    void onScanned(Scan scan, Scan.Result result) {
         if (keys.end(scan, result)) {
             for (Span span : result.spans()) {
                 setKeys(span.first(), span.last(), span.key());

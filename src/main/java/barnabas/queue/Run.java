@@ -28,6 +28,8 @@ final class Run {
 
     /** The request that has got the lock. */
     long ticket;
+    /** Whether the lock is that of a last delivery (rule Q39). */
+    boolean isLastDelivery;
 
     /** The end of the lock or of the back-off. */
     long untilMs;
@@ -48,6 +50,34 @@ final class Run {
         this.last = last;
     }
 
+    static Run withKey(long first, long last, long key) {
+        Run run = new Run(first, last);
+        run.keyIsKnown = true;
+        run.key = key;
+        return run;
+    }
+
+    static Run available(long first, long last, int attempts) {
+        Run run = new Run(first, last);
+        run.attempts = attempts;
+        return run;
+    }
+
+    static Run waiting(long first, long last, int attempts, long untilWallMs, Now now) {
+        Run run = available(first, last, attempts);
+        run.state = State.WAITING;
+        run.untilWallMs = untilWallMs;
+        run.untilMs = now.ms() + untilWallMs - now.wallMs();
+        return run;
+    }
+
+    static Run dead(long first, long last, int attempts, DeadCause cause) {
+        Run run = available(first, last, attempts);
+        run.state = State.DEAD;
+        run.cause = cause;
+        return run;
+    }
+
     long size() {
         return last - first + 1;
     }
@@ -60,6 +90,7 @@ final class Run {
         rest.attempts = attempts;
         rest.member = member;
         rest.ticket = ticket;
+        rest.isLastDelivery = isLastDelivery;
         rest.untilMs = untilMs;
         rest.untilWallMs = untilWallMs;
         rest.cause = cause;

@@ -40,17 +40,14 @@ public record SavedRange(long first, long last, State state, int attempts, long 
 
     /** The run that a new leader begins with. Its clock may differ, so it shortens a back-off (rule Q24). */
     Run toRun(long cursor, Now now, long backoffMaxMs) {
-        Run run = new Run(first, Math.min(last, cursor - 1));
-        run.attempts = attempts;
-        if (state == State.WAITING) {
-            run.state = Run.State.WAITING;
-            run.untilWallMs = Math.min(untilMs, now.wallMs() + backoffMaxMs);
-            run.untilMs = now.ms() + run.untilWallMs - now.wallMs();
-        } else if (state != State.AVAILABLE) {
-            run.state = Run.State.DEAD;
-            run.cause = state == State.REJECTED ? DeadCause.REJECTED : DeadCause.OUT_OF_ATTEMPTS;
-        }
-        return run;
+        long end = Math.min(last, cursor - 1);
+        return switch (state) {
+            case AVAILABLE -> Run.available(first, end, attempts);
+            case WAITING -> Run.waiting(first, end, attempts, Math.min(untilMs, now.wallMs() + backoffMaxMs), now);
+            case REJECTED -> Run.dead(first, end, attempts, DeadCause.REJECTED);
+            case OUT_OF_ATTEMPTS -> Run.dead(first, end, attempts, DeadCause.OUT_OF_ATTEMPTS);
+            case FINISHED -> throw new IllegalStateException("range=" + this + " is not open");
+        };
     }
 
     /** The ranges of a head: where {@code open} differs from the base, from the start offset on. */

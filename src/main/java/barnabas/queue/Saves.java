@@ -21,9 +21,9 @@ final class Saves {
     private record Waiter(long change, long deadlineMs, Consumer<Errors> confirm) {}
 
     /** @param newBase null if the save keeps the base */
-    private record UnderWay(long change, @Nullable List<SavedRange> newBase) {}
+    private record InFlight(long change, @Nullable List<SavedRange> newBase) {}
 
-    private final GroupContext group;
+    private final GroupContext context;
     private final long token;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
     private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
@@ -32,33 +32,33 @@ final class Saves {
     private long savedChange;
     private long dueMs = Now.NEVER;
     private long pausedUntilMs = Long.MIN_VALUE;
-    private @Nullable UnderWay underWay;
+    private @Nullable InFlight inFlight;
 
     /** Null if it is unknown which base the coordinator has. */
     private @Nullable List<SavedRange> base;
 
-    Saves(GroupContext group, ShareState opened, List<SavedRange> base) {
-        this.group = group;
+    Saves(GroupContext context, ShareState opened, List<SavedRange> base) {
+        this.context = context;
         this.token = opened.token();
         this.sequence = opened.sequence();
         this.base = base;
     }
 
     /** Returns the number of a new change. With order per key, the next record of a key may wait for it (rule Q23). */
-    long change() {
-        dueMs = Math.min(dueMs, group.ms() + (group.settings.keyOrder() ? 0 : LAZY_MS));
+    long recordChange() {
+        dueMs = Math.min(dueMs, context.nowMs() + (context.settings().keyOrder() ? 0 : LAZY_MS));
         return ++lastChange;
     }
 
     /** Returns the number of a new change that is saved at once. */
-    long urgentChange() {
-        dueMs = Math.min(dueMs, group.ms());
+    long recordUrgentChange() {
+        dueMs = Math.min(dueMs, context.nowMs());
         return ++lastChange;
     }
 
     /** Calls {@code confirm} once: with NONE when all changes up to now are committed, or else with an error. */
-    void await(Consumer<Errors> confirm) {
-        waiters.add(new Waiter(urgentChange(), group.ms() + CONFIRMATION_TIMEOUT_MS, confirm));
+    void whenSaved(Consumer<Errors> confirm) {
+        waiters.add(new Waiter(recordUrgentChange(), context.nowMs() + CONFIRMATION_TIMEOUT_MS, confirm));
     }
 
     long savedChange() {
@@ -70,25 +70,27 @@ final class Saves {
     }
 
     /** Whether nothing is left to save, or the coordinator does not take it. */
-    boolean isAtRest() {
-        return underWay == null && (savedChange == lastChange || pausedUntilMs != Long.MIN_VALUE);
+    boolean isIdle() {
+        return inFlight == null && (savedChange == lastChange || pausedUntilMs != Long.MIN_VALUE);
     }
 
     boolean isDue() {
-        return underWay == null && savedChange < lastChange && group.hasCome(Math.max(dueMs, pausedUntilMs));
+        return inFlight == null
+                && savedChange < lastChange
+                && context.isDueElseSetTimer(Math.max(dueMs, pausedUntilMs));
     }
 
     ShareState begin(long startOffset, long cursor, long unfinished, List<SavedRange> open, SavedDelays delays) {
         ByteBuffer all = SavedRecords.encode(open);
         ByteBuffer inHead = all;
         List<SavedRange> newBase = base == null || !base.isEmpty() ? List.of() : null;
-        int bytesMax = group.limits.headBytesMax();
+        int bytesMax = context.limits().headBytesMax();
         if (all.remaining() > bytesMax) {
             inHead = base == null ? all : SavedRecords.encode(SavedRange.difference(base, open, startOffset));
             newBase = inHead.remaining() > bytesMax ? open : null;
             inHead = newBase == null ? inHead : SavedRecords.encode(List.of());
         }
-        underWay = new UnderWay(lastChange, newBase);
+        inFlight = new InFlight(lastChange, newBase);
         dueMs = Now.NEVER;
         return new ShareState(
                 token,
@@ -100,9 +102,17 @@ final class Saves {
                 newBase == null ? null : SavedRecords.encode(newBase));
     }
 
-    void committed() {
-        UnderWay save = Objects.requireNonNull(underWay);
-        underWay = null;
+    void onResult(Errors result) {
+        if (result == Errors.NONE) {
+            onCommitted();
+        } else {
+            onFailed();
+        }
+    }
+
+    private void onCommitted() {
+        InFlight save = Objects.requireNonNull(inFlight);
+        inFlight = null;
         savedChange = save.change();
         base = save.newBase() == null ? base : save.newBase();
         pausedUntilMs = Long.MIN_VALUE;
@@ -113,28 +123,29 @@ final class Saves {
     }
 
     /** The save may have been committed, or may still be. */
-    void failed() {
+    private void onFailed() {
         // A head is valid only with its base (rule Q18).
-        base = Objects.requireNonNull(underWay).newBase() == null ? base : null;
-        underWay = null;
-        dueMs = group.ms();
-        pausedUntilMs = group.ms() + backoff.next().toMillis();
+        base = Objects.requireNonNull(inFlight).newBase() == null ? base : null;
+        inFlight = null;
+        dueMs = context.nowMs();
+        pausedUntilMs = context.nowMs() + backoff.next().toMillis();
     }
 
     void retryNow() {
-        pausedUntilMs = Math.min(pausedUntilMs, group.ms());
+        pausedUntilMs = Math.min(pausedUntilMs, context.nowMs());
         backoff.reset();
     }
 
     void expireWaiters() {
-        while (!waiters.isEmpty() && group.hasCome(waiters.getFirst().deadlineMs())) {
+        while (!waiters.isEmpty()
+                && context.isDueElseSetTimer(waiters.getFirst().deadlineMs())) {
             waiters.removeFirst().confirm().accept(Errors.NOT_LEADER_OR_FOLLOWER);
         }
     }
 
     /** No further save will begin. One that is under way is still confirmed (rule Q21). */
     void refuseUnsent() {
-        while (!waiters.isEmpty() && (underWay == null || waiters.getLast().change() > underWay.change())) {
+        while (!waiters.isEmpty() && (inFlight == null || waiters.getLast().change() > inFlight.change())) {
             waiters.removeLast().confirm().accept(Errors.NOT_LEADER_OR_FOLLOWER);
         }
     }

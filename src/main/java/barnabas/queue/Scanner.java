@@ -6,21 +6,21 @@ import org.jspecify.annotations.Nullable;
 final class Scanner {
     private static final long PAUSE_MS = 50;
 
-    private final GroupContext group;
-    private @Nullable Scan underWay;
+    private final GroupContext context;
+    private @Nullable Scan inFlight;
     private long pausedUntilMs = Long.MIN_VALUE;
     private boolean failed;
 
-    Scanner(GroupContext group) {
-        this.group = group;
+    Scanner(GroupContext context) {
+        this.context = context;
     }
 
     boolean isBusy() {
-        return underWay != null;
+        return inFlight != null;
     }
 
     boolean mayBegin() {
-        return underWay == null && group.hasCome(pausedUntilMs);
+        return inFlight == null && context.isDueElseSetTimer(pausedUntilMs);
     }
 
     /** Whether the log could not be read at the last attempt. */
@@ -29,27 +29,27 @@ final class Scanner {
     }
 
     void begin(Scan scan) {
-        underWay = scan;
-        group.step.scans().add(scan);
+        inFlight = scan;
+        context.step().scans().add(scan);
     }
 
     /** The result of the scan that is under way will be ignored. */
     void cancel() {
-        underWay = null;
+        inFlight = null;
         failed = false;
     }
 
     /** Returns whether this scanner has waited for the result. */
     @SuppressWarnings("ReferenceEquality") // a cancelled scan may equal the present one
     boolean end(Scan scan, Scan.Result result) {
-        if (scan != underWay) {
+        if (scan != inFlight) {
             return false;
         }
-        underWay = null;
+        inFlight = null;
         boolean stuck = result.end() <= scan.from();
         failed = stuck && result.failed();
         if (stuck) {
-            pausedUntilMs = group.ms() + PAUSE_MS;
+            pausedUntilMs = context.nowMs() + PAUSE_MS;
         }
         return true;
     }

@@ -9,6 +9,8 @@ public enum Settlement {
     TIMED_OUT,
     /** It has used up its attempts. */
     EXHAUSTED,
+    /** It was rejected or exhausted, and has no dead letter (rule Q40). */
+    DROPPED,
     /** It was deleted from the log before it was finished. */
     EXPIRED
 }

@@ -2,149 +2,158 @@ package barnabas.queue;
 
 import barnabas.model.OpenedShare;
 import barnabas.model.TopicIdPartition;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** The share partitions of one group on this broker. They follow the epochs of the replicas (rules Q11, Q21). */
 final class SharePartitions {
-    private final GroupContext group;
+    private final GroupContext context;
     private final Map<TopicIdPartition, SharePartition> current = new LinkedHashMap<>();
-
-    /** Dropped, but a save is under way for which acknowledgements wait. */
-    private final List<SharePartition> closing = new ArrayList<>();
-
+    /** Of dropped share partitions, while acknowledgements wait for a save that is in flight. */
+    private final Map<SharePartitionRef, Saves> lastSaves = new LinkedHashMap<>();
     /** Those that may have work to begin, or records for waiting fetches. */
     private final Set<TopicIdPartition> changed = new LinkedHashSet<>();
 
-    SharePartitions(GroupContext group) {
-        this.group = group;
+    SharePartitions(GroupContext context) {
+        this.context = context;
     }
 
     boolean isEmpty() {
-        return current.isEmpty() && closing.isEmpty();
+        return current.isEmpty() && lastSaves.isEmpty();
     }
 
-    Collection<SharePartition> all() {
-        return current.values();
+    void forEachOpen(BiConsumer<TopicIdPartition, OpenPartition> action) {
+        current.forEach((partition, share) -> {
+            OpenPartition open = share.ifOpen();
+            if (open != null) {
+                action.accept(partition, open);
+            }
+        });
     }
 
-    @Nullable OpenPartition open(TopicIdPartition key) {
-        SharePartition partition = current.get(key);
-        return partition == null ? null : partition.open();
+    @Nullable OpenPartition findOpen(TopicIdPartition partition) {
+        SharePartition share = current.get(partition);
+        return share == null ? null : share.ifOpen();
     }
 
-    void markChanged(TopicIdPartition key) {
-        changed.add(key);
+    /** Null also if the share partition was dropped, and has been opened anew. */
+    @Nullable OpenPartition findOpen(SharePartitionRef ref) {
+        OpenPartition open = findOpen(ref.topicIdPartition());
+        return open != null && open.ref().equals(ref) ? open : null;
+    }
+
+    /**
+     * Null until the coordinator has answered (rule Q11).
+     *
+     * @param log from {@link #syncWithLog}, and ready
+     */
+    @Nullable OpenPartition findOrBeginOpening(TopicIdPartition partition, LogState log) {
+        SharePartition share =
+                current.computeIfAbsent(partition, absent -> new SharePartition(context, partition, log));
+        share.markUsed();
+        share.sendOpenIfDue();
+        return share.ifOpen();
+    }
+
+    void markChanged(TopicIdPartition partition) {
+        changed.add(partition);
     }
 
     @Nullable TopicIdPartition pollChanged() {
-        TopicIdPartition key = changed.isEmpty() ? null : changed.iterator().next();
-        changed.remove(key);
-        return key;
+        TopicIdPartition partition =
+                changed.isEmpty() ? null : changed.iterator().next();
+        changed.remove(partition);
+        return partition;
     }
 
-    /** Looks at the replica, and lets the share partition follow its epoch and its log start. */
-    LogState look(TopicIdPartition key) {
-        LogState log = group.host.log(key);
-        SharePartition partition = current.get(key);
-        OpenPartition open = partition == null ? null : partition.open();
-        if (partition != null && (log.error() != Errors.NONE || log.leaderEpoch() != partition.leaderEpoch())) {
-            drop(key);
+    /** Lets the share partition follow the epoch and the log start of its replica, and returns the replica's state. */
+    LogState syncWithLog(TopicIdPartition partition) {
+        LogState log = context.host().log(partition);
+        SharePartition share = current.get(partition);
+        OpenPartition open = share == null ? null : share.ifOpen();
+        if (share != null
+                && (log.error() != Errors.NONE
+                        || log.leaderEpoch() != share.ref().leaderEpoch())) {
+            drop(partition);
         } else if (open != null) {
             open.followLogStart(log.earliest());
         }
         return log;
     }
 
-    /**
-     * The share partition for somebody who needs its records. It is opened if necessary (rule Q11).
-     *
-     * @param log from {@link #look}, and ready
-     */
-    SharePartition use(TopicIdPartition key, LogState log) {
-        SharePartition partition = current.get(key);
-        if (partition == null) {
-            partition = new SharePartition(group, key, log);
-            current.put(key, partition);
-        }
-        partition.markUsed();
-        partition.askToOpen();
-        return partition;
-    }
-
     /** Returns the error if it has not opened. */
-    Errors opened(SharePartition partition, OpenedShare answer) {
-        LogState log = look(partition.key());
-        changed.add(partition.key());
-        return partition.isDropped() ? Errors.NONE : partition.opened(answer, log);
+    Errors onOpened(SharePartitionRef ref, OpenedShare answer) {
+        LogState log = syncWithLog(ref.topicIdPartition());
+        changed.add(ref.topicIdPartition());
+        SharePartition share = current.get(ref.topicIdPartition());
+        return share != null && share.ref().equals(ref) ? share.onOpened(answer, log) : Errors.NONE;
     }
 
-    void saved(SharePartition partition, Errors result) {
-        OpenPartition open = partition.open();
-        Saves saves = Objects.requireNonNull(partition.saves());
-        if (result != Errors.NONE) {
-            saves.failed();
+    void onSaved(SharePartitionRef ref, Errors result) {
+        Saves ofDropped = lastSaves.remove(ref);
+        OpenPartition open = findOpen(ref);
+        if (ofDropped != null) {
+            ofDropped.onResult(result);
+            ofDropped.refuseUnsent();
         } else if (open != null) {
-            open.saved();
-        } else {
-            saves.committed();
-        }
-        if (open == null) {
-            saves.refuseUnsent();
-            closing.remove(partition);
-        } else if (result == Errors.FENCED_STATE_EPOCH) {
-            drop(partition.key()); // the next fetch opens it anew (rule Q18)
-        } else {
-            changed.add(partition.key());
-        }
-    }
-
-    void drop(TopicIdPartition key) {
-        SharePartition partition = current.remove(key);
-        if (partition != null) {
-            partition.drop();
-            Saves saves = partition.saves();
-            if (saves != null && saves.hasWaiters()) {
-                closing.add(partition);
+            open.onSaved(result);
+            changed.add(ref.topicIdPartition());
+            if (result == Errors.FENCED_STATE_EPOCH) {
+                drop(ref.topicIdPartition()); // the next fetch opens it anew (rule Q18)
             }
-            changed.add(key);
         }
     }
 
-    void carryOn(TopicIdPartition key) {
-        OpenPartition open = open(key);
+    void retryNow() {
+        current.values().forEach(SharePartition::retryNow);
+        changed.addAll(current.keySet());
+    }
+
+    void drop(TopicIdPartition partition) {
+        OpenPartition open = findOpen(partition);
+        if (current.remove(partition) != null) {
+            changed.add(partition);
+        }
         if (open != null) {
-            open.carryOn();
+            open.close();
+            if (open.saves().hasWaiters()) {
+                lastSaves.put(open.ref(), open.saves());
+            }
         }
     }
 
-    /** Ends what has waited long enough. */
-    void tick(Predicate<TopicIdPartition> hasSession) {
+    void startPendingWork(TopicIdPartition partition) {
+        OpenPartition open = findOpen(partition);
+        if (open != null) {
+            open.startPendingWork();
+        }
+    }
 
-        for (SharePartition partition : List.copyOf(current.values())) {
-            look(partition.key());
-            OpenPartition open = partition.open();
+    /** Ends the locks, back-offs and waits whose time is over, and drops unused share partitions. */
+    void onTimer(Predicate<TopicIdPartition> hasSession) {
+        for (SharePartition share : List.copyOf(current.values())) {
+            TopicIdPartition partition = share.ref().topicIdPartition();
+            syncWithLog(partition);
+            OpenPartition open = findOpen(partition);
             if (open != null) {
-                open.locks.expire();
-                open.saves.expireWaiters();
+                open.locks().expire();
+                open.saves().expireWaiters();
             }
-            if (hasSession.test(partition.key())) {
-                partition.markUsed();
-            } else if (partition.isIdle()) {
-                drop(partition.key());
+            if (hasSession.test(partition)) {
+                share.markUsed();
+            } else if (share.isUnused()) {
+                drop(partition);
             }
-            changed.add(partition.key());
+            changed.add(partition);
         }
         // This comes last, so that it includes those that were dropped just now.
-        closing.forEach(partition -> Objects.requireNonNull(partition.saves()).expireWaiters());
+        lastSaves.values().forEach(Saves::expireWaiters);
     }
 }

@@ -1,5 +1,6 @@
 package barnabas.queue;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.TopicIdPartition;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ShareFetch or a ShareAcknowledge.
  *
+ * @param user the principal of the client
  * @param connection the number of the connection that it came on
  * @param epoch of the session: {@link #OPENS}, {@link #CLOSES}, or the next number (rule Q2)
  * @param fetch null for a ShareAcknowledge
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ShareRequest(
         String member,
+        String user,
         long connection,
         int epoch,
         @Nullable Fetch fetch,
@@ -34,6 +37,7 @@ public record ShareRequest(
      * @param forgotten by the session
      * @param maxRecords with 0, it locks nothing and only waits
      * @param wholeBatches whether it may exceed {@code maxRecords} for the rest of a batch (rule Q13)
+     * @param hint what a share source says about last deliveries (rule Q39)
      */
     public record Fetch(
             List<TopicIdPartition> added,
@@ -41,5 +45,6 @@ public record ShareRequest(
             int maxRecords,
             int maxBytes,
             int maxWaitMs,
-            boolean wholeBatches) {}
+            boolean wholeBatches,
+            LastDeliveryHint hint) {}
 }

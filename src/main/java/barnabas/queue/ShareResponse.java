@@ -1,5 +1,6 @@
 package barnabas.queue;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.Outcome;
 import barnabas.model.TopicIdPartition;
 import java.util.List;
@@ -12,12 +13,13 @@ import org.apache.kafka.common.protocol.Errors;
  * @param outcome of the whole request
  * @param partitions those that have acknowledgements, records or an error
  */
-public record ShareResponse(long ticket, Outcome outcome, long lockMs, Map<TopicIdPartition, Partition> partitions) {
+public record ShareResponse(
+        long ticket, Outcome outcome, long lockMs, Map<TopicIdPartition, Partition> partitions, LastDeliveryHint hint) {
     public static final Outcome NO_SESSION =
-            Outcome.refused(Errors.SHARE_SESSION_NOT_FOUND, "The member has no session on this connection.");
+            Outcome.refused(Errors.SHARE_SESSION_NOT_FOUND, "The member has no session of this user.");
 
     public static ShareResponse refused(long ticket, Outcome outcome) {
-        return new ShareResponse(ticket, outcome, 0, Map.of());
+        return new ShareResponse(ticket, outcome, 0, Map.of(), LastDeliveryHint.NONE);
     }
 
     /**

@@ -8,18 +8,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** The partitions that one member fetches from this broker, on one connection (rule Q2). */
+/** The partitions that one member fetches from this broker (rule Q2). */
 final class ShareSession {
-    final String member;
-    final long connection;
-
-    /** The epoch that the next request must have. */
-    int epoch = 1;
-
-    /** The newest request that has locked records. */
-    @Nullable PendingShare lastDelivery;
+    private final String member;
+    private final String user;
+    private final long openingConnection;
+    private final Set<Uuid> seenTopics = new HashSet<>();
 
     private final Set<TopicIdPartition> named = new HashSet<>();
     private final List<TopicIdPartition> partitions = new ArrayList<>();
@@ -27,9 +25,60 @@ final class ShareSession {
     /** The index of the partition whose turn it is (rule Q13). */
     private int turn;
 
-    ShareSession(String member, long connection) {
-        this.member = member;
-        this.connection = connection;
+    private @Nullable TopicIdPartition firstInNextTurn;
+    private int expectedEpoch = 1;
+    private long newestTicket = -1;
+    private @Nullable Read newestRead;
+
+    ShareSession(ShareRequest opening) {
+        this.member = opening.member();
+        this.user = opening.user();
+        this.openingConnection = opening.connection();
+    }
+
+    String member() {
+        return member;
+    }
+
+    String user() {
+        return user;
+    }
+
+    long openingConnection() {
+        return openingConnection;
+    }
+
+    int expectedEpoch() {
+        return expectedEpoch;
+    }
+
+    void incrementEpoch() {
+        expectedEpoch = expectedEpoch == Integer.MAX_VALUE ? 1 : expectedEpoch + 1;
+    }
+
+    /** Returns the ticket of the request before this one. */
+    long replaceNewestTicket(long ticket) {
+        long previous = newestTicket;
+        newestTicket = ticket;
+        return previous;
+    }
+
+    /** What the newest request with records has locked. */
+    @Nullable Read newestRead() {
+        return newestRead;
+    }
+
+    void setNewestRead(Read read) {
+        newestRead = read;
+    }
+
+    void markTopicSeen(Uuid topicId) {
+        seenTopics.add(topicId);
+    }
+
+    /** Whether this broker has known the topic at an earlier fetch. If it does not now, the topic was deleted. */
+    boolean hasSeenTopic(Uuid topicId) {
+        return seenTopics.contains(topicId);
     }
 
     boolean has(TopicIdPartition partition) {
@@ -46,6 +95,7 @@ final class ShareSession {
         Set<TopicIdPartition> removed = new LinkedHashSet<>();
         forgotten.stream().filter(named::remove).forEach(removed::add);
         partitions.removeAll(removed);
+        seenTopics.retainAll(partitions.stream().map(TopicIdPartition::topicId).collect(Collectors.toSet()));
         return removed;
     }
 
@@ -54,8 +104,16 @@ final class ShareSession {
         return partitions;
     }
 
+    void beginNextTurnAt(TopicIdPartition partition) {
+        firstInNextTurn = partition;
+    }
+
     /** Offers its partitions in turns, until {@code wantsMore} returns false. The next turn begins behind that one. */
-    void inTurns(Predicate<TopicIdPartition> wantsMore) {
+    void visitRoundRobin(Predicate<TopicIdPartition> wantsMore) {
+        if (firstInNextTurn != null) {
+            turn = Math.max(0, partitions.indexOf(firstInNextTurn));
+            firstInNextTurn = null;
+        }
         boolean goesOn = true;
         for (int left = partitions.size(); left > 0 && goesOn; left--) {
             turn %= partitions.size();

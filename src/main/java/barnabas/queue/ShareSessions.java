@@ -38,18 +38,18 @@ final class ShareSessions {
         return counts.getOrDefault(partition, 0);
     }
 
-    @Nullable ShareSession of(String member) {
+    @Nullable ShareSession find(String member) {
         return byMember.get(member);
     }
 
-    List<ShareSession> on(long connection) {
+    List<ShareSession> openedBy(long connection) {
         return byMember.values().stream()
-                .filter(session -> session.connection == connection)
+                .filter(session -> session.openingConnection() == connection)
                 .toList();
     }
 
     /** Opens or continues the session of a request. After an error, only a request with epoch 0 can go on. */
-    Outcome advance(ShareRequest request) {
+    Outcome openOrContinue(ShareRequest request) {
         ShareRequest.Fetch fetch = request.fetch();
         ShareSession session = byMember.get(request.member());
         if (request.epoch() == ShareRequest.OPENS) {
@@ -57,20 +57,21 @@ final class ShareSessions {
                     ? Outcome.refused(Errors.INVALID_SHARE_SESSION_EPOCH, "Only a ShareFetch can open a session.")
                     : open(request, fetch, session);
         }
-        if (session == null || session.connection != request.connection()) {
+        if (session == null || !session.user().equals(request.user())) {
             return ShareResponse.NO_SESSION;
         }
         if (request.epoch() == ShareRequest.CLOSES) {
             return Outcome.DONE;
         }
-        if (request.epoch() != session.epoch) {
+        if (request.epoch() != session.expectedEpoch()) {
             return Outcome.refused(
-                    Errors.INVALID_SHARE_SESSION_EPOCH, "The session expects the epoch " + session.epoch + ".");
+                    Errors.INVALID_SHARE_SESSION_EPOCH,
+                    "The session expects the epoch " + session.expectedEpoch() + ".");
         }
         if (fetch != null && hasTooManyUnknown(session, fetch.added())) {
             return tooManyUnknown();
         }
-        session.epoch = session.epoch == Integer.MAX_VALUE ? 1 : session.epoch + 1;
+        session.incrementEpoch();
         if (fetch != null) {
             update(session, fetch);
         }
@@ -81,7 +82,7 @@ final class ShareSessions {
         if (!request.acknowledgements().isEmpty()) {
             return Outcome.refused(Errors.INVALID_REQUEST, "A request that opens a session cannot acknowledge.");
         }
-        ShareSession session = new ShareSession(request.member(), request.connection());
+        ShareSession session = new ShareSession(request);
         if (hasTooManyUnknown(session, fetch.added())) {
             return tooManyUnknown();
         }
@@ -89,7 +90,7 @@ final class ShareSessions {
             return Outcome.refused(
                     Errors.SHARE_SESSION_LIMIT_REACHED, "This broker has group.share.max.share.sessions sessions.");
         }
-        byMember.put(session.member, session);
+        byMember.put(session.member(), session);
         update(session, fetch);
         if (replaced != null) {
             forget(replaced, List.copyOf(replaced.partitions()));
@@ -138,7 +139,7 @@ final class ShareSessions {
     }
 
     void close(ShareSession session) {
-        byMember.remove(session.member);
+        byMember.remove(session.member());
         forget(session, List.copyOf(session.partitions()));
         host.sessionClosed();
     }

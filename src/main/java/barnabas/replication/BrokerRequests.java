@@ -31,7 +31,7 @@ final class BrokerRequests {
     private static final int LEVEL = 2;
 
     /** The kind of requests that are meant for another broker. Kinds from 1 on belong to those who ask. */
-    static final byte FORWARD = -1;
+    static final byte FORWARD = RequestKind.FORWARD.number();
 
     private static final int FORWARD_HEAD_BYTES = 13;
 

@@ -131,7 +131,7 @@ public interface ReplicationLinks {
      * broker may have carried out the request nevertheless. The stage completes on the links' threads, so what depends
      * on it must not block.
      *
-     * @param kind says who answers, see {@link #registerHandler}; from 1 on
+     * @param kind the number of a {@link RequestKind}. It says who answers, see {@link #registerHandler}
      * @param body at most {@link #REQUEST_MAX} bytes, from position to limit
      */
     CompletionStage<ByteBuffer> ask(BrokerId to, byte kind, ByteBuffer body, Duration timeout);

@@ -51,6 +51,9 @@ record ImageFollowers(
                         .map(record -> ((MetadataRecord.TopicCreated) record).id())
                         .toList());
         featureLevel.onLevel(image.featureLevel());
+        if (image.featureLevel() > before.featureLevel()) {
+            coordinators.featureLevelRaised();
+        }
         runTimeSettings.apply(image);
         applied.accept(reached);
         List<Uuid> deleted = Stream.concat(

@@ -63,7 +63,8 @@ final class NodeQueues {
                 replicas::find,
                 new TopicRecords(cluster)::append,
                 coldReads,
-                clock);
+                clock,
+                events);
         this.queues = new Queues(
                 system,
                 new QueueContext(cache, replicas::find, configs, store, deadLetters, clock, coldReads, events, meters));

@@ -1,5 +1,6 @@
 package barnabas.server;
 
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -10,12 +11,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Pools {
     /** Disks serve several reads at the same time faster than one after the other. */
     private static final int COLD_READERS = 8;
+    /** A read behind so many others would hardly end before its client has given up. */
+    private static final int COLD_READS_WAITING_MAX = 4096;
 
     private Pools() {}
 
-    /** Reads old records. */
+    /** Reads old records. It rejects a read if too many wait. */
     static Executor coldReads() {
-        return pool("barnabas-cold-reads-", COLD_READERS);
+        return pool("barnabas-cold-reads-", COLD_READERS, new LinkedBlockingQueue<>(COLD_READS_WAITING_MAX));
     }
 
     /** Builds Kafka responses with thousands of partitions, and leaves half of the processors to other work. */
@@ -30,13 +33,16 @@ final class Pools {
     }
 
     private static Executor pool(String name, int threads) {
+        return pool(name, threads, new LinkedBlockingQueue<>());
+    }
+
+    private static Executor pool(String name, int threads, BlockingQueue<Runnable> waiting) {
         AtomicInteger number = new AtomicInteger();
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(threads, threads, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread thread = new Thread(work, name + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, 30, TimeUnit.SECONDS, waiting, work -> {
+            Thread thread = new Thread(work, name + number.incrementAndGet());
+            thread.setDaemon(true);
+            return thread;
+        });
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -39,4 +39,11 @@ class ClientDocsTest {
                     .allSatisfy(name -> assertThat(docs).contains(name));
         }
     }
+
+    @Test
+    void theExampleOfALongJobIsTheOneThatATestRuns() throws Exception {
+        assertThat(blocks(SHOWN, Path.of("docs/operating/queues.md")))
+                .hasSize(1)
+                .isEqualTo(blocks(COMPILED, Path.of("src/test/java/barnabas/it/queue/LongJobExample.java")));
+    }
 }

@@ -246,6 +246,10 @@ final class GroupsFixture {
         }
     }
 
+    void featureLevel(int level) {
+        take(groups.onFeatureLevel(level));
+    }
+
     void topicDeleted(Uuid topicId) {
         take(groups.topicDeleted(topicId, nowMs));
     }

@@ -12,6 +12,7 @@ import barnabas.model.TopicIdPartition;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -67,7 +68,8 @@ class ShareGroupsTest {
                         System.currentTimeMillis() - 60_000,
                         new Records(40, 70, 1, 2, 3, 4, 5),
                         "too many",
-                        CAUSE));
+                        CAUSE,
+                        List.of()));
     }
 
     private static void leaderOf(String topic, ShareStatus status) {
@@ -107,7 +109,7 @@ class ShareGroupsTest {
                 .contains("barnabas_share_partitions_silent{group=\"mailers\",topic=\"letters\"} 1.0")
                 .doesNotContain("barnabas_share_lag{group=\"mailers\",topic=\"letters\"}");
 
-        leaderOf("letters", new ShareStatus(0, 7, -1, null, null, null));
+        leaderOf("letters", new ShareStatus(0, 7, -1, null, null, null, List.of()));
 
         assertThat(json(ROOT, MAILERS).at("/share/partitions/0/lagRecords").asLong())
                 .isEqualTo(7);

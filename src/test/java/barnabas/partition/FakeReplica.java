@@ -1,14 +1,20 @@
 package barnabas.partition;
 
+import barnabas.config.BrokerConfigLayers;
+import barnabas.config.TopicConfigs;
+import barnabas.config.TopicSettings;
 import barnabas.log.LogScrub;
 import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
+import barnabas.records.BatchHeader;
 import barnabas.transaction.EndRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -81,5 +87,15 @@ public interface FakeReplica extends Replica {
     @Override
     default ByteMeter bytesOut() {
         return new ByteMeter(System::nanoTime);
+    }
+
+    @Override
+    default TopicSettings settings() {
+        return TopicConfigs.settings(Map.of(), new BrokerConfigLayers(Map.of(), Map.of(), Map.of()));
+    }
+
+    @Override
+    default void forEachHeader(long fromOffset, Predicate<BatchHeader> wantsMore) {
+        throw new UnsupportedOperationException();
     }
 }

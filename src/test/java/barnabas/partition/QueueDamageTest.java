@@ -14,6 +14,7 @@ import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.OpenedShare;
 import barnabas.model.ShareState;
 import barnabas.model.TopicIdPartition;
@@ -105,9 +106,12 @@ class QueueDamageTest {
 
     private static ShareResponse.Partition fetch(Queues queues, int epoch) {
         CompletableFuture<ShareResponse> response = new CompletableFuture<>();
-        ShareRequest.Fetch fetch = new ShareRequest.Fetch(List.of(ORDERS), List.of(), 10, 1 << 20, 10_000, true);
+        ShareRequest.Fetch fetch =
+                new ShareRequest.Fetch(List.of(ORDERS), List.of(), 10, 1 << 20, 10_000, true, LastDeliveryHint.NONE);
         queues.handle(
-                "workers", new ShareRequest("a", 1, epoch, fetch, Map.of(), false, topic -> true), new ShareReply() {
+                "workers",
+                new ShareRequest("a", "User:a", 1, epoch, fetch, Map.of(), false, topic -> true),
+                new ShareReply() {
                     @Override
                     public int recordBytesAvailable() {
                         return 1 << 20;

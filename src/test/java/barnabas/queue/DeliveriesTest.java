@@ -7,6 +7,7 @@ import static barnabas.queue.QueueFixture.JOBS;
 import static barnabas.queue.QueueFixture.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.ShareState;
 import barnabas.model.TopicIdPartition;
 import java.util.List;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** Sessions, locks and saves (rules Q2 to Q4 and Q11 to Q21). */
 class DeliveriesTest {
-    private static final ShareRequest.Fetch LOOK =
-            new ShareRequest.Fetch(List.of(JOBS), List.of(), 10, 1000, 500, true);
+    private static final ShareRequest.Fetch FETCH =
+            new ShareRequest.Fetch(List.of(JOBS), List.of(), 10, 1000, 500, true, LastDeliveryHint.NONE);
 
     private final QueueFixture queue = new QueueFixture(QueueLimits.DEFAULT);
 
@@ -41,8 +42,8 @@ class DeliveriesTest {
         queue.append(15);
         queue.append(80);
 
-        assertThat(queue.delivered(queue.send("a", LOOK))).isEqualTo("0-14#1");
-        assertThat(queue.delivered(queue.send("a", LOOK))).isEqualTo("15-64#1");
+        assertThat(queue.delivered(queue.send("a", FETCH))).isEqualTo("0-14#1");
+        assertThat(queue.delivered(queue.send("a", FETCH))).isEqualTo("15-64#1");
     }
 
     @Test
@@ -93,7 +94,7 @@ class DeliveriesTest {
         long ticket = queue.acknowledge("a", say(ACCEPT, 0, 0));
         queue.endSave(Errors.COORDINATOR_NOT_AVAILABLE);
         assertThat(queue.saves).isEmpty();
-        queue.run(queue.deliveries::coordinatorFound);
+        queue.run(queue.deliveries::onCoordinatorFound);
         assertThat(queue.saves).hasSize(1);
         queue.pass(5000);
 
@@ -143,7 +144,7 @@ class DeliveriesTest {
     void theLocksOfAMemberEndWithItsConnectionButNotWithAReplacedSession() {
         queue.append(2);
         queue.fetch("a", 2);
-        queue.send("a", ShareRequest.OPENS, LOOK);
+        queue.send("a", ShareRequest.OPENS, FETCH);
         assertThat(queue.fetch("b", 2)).isEmpty();
 
         queue.disconnect("a");
@@ -155,11 +156,11 @@ class DeliveriesTest {
     void theEpochsOfASessionCountUp() {
         queue.fetch("a", 1);
 
-        assertThat(errorOf(queue.send("a", 2, LOOK))).isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
-        assertThat(errorOf(queue.send("b", 1, LOOK))).isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
-        assertThat(errorOf(queue.send("b", 0, LOOK, say(ACCEPT, 0, 0)))).isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(errorOf(queue.send("a", -1, LOOK))).isEqualTo(Errors.NONE);
-        assertThat(errorOf(queue.send("a", 1, LOOK))).isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
+        assertThat(errorOf(queue.send("a", 2, FETCH))).isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
+        assertThat(errorOf(queue.send("b", 1, FETCH))).isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
+        assertThat(errorOf(queue.send("b", 0, FETCH, say(ACCEPT, 0, 0)))).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(errorOf(queue.send("a", -1, FETCH))).isEqualTo(Errors.NONE);
+        assertThat(errorOf(queue.send("a", 1, FETCH))).isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
     }
 
     @Test
@@ -168,9 +169,10 @@ class DeliveriesTest {
         List<TopicIdPartition> unknown = IntStream.rangeClosed(1, 1001)
                 .mapToObj(number -> new TopicIdPartition(QueueFixture.TOPIC, number))
                 .toList();
-        long greedy = queue.send("a", new ShareRequest.Fetch(unknown, List.of(), 1, 1, 500, false));
+        long greedy =
+                queue.send("a", new ShareRequest.Fetch(unknown, List.of(), 1, 1, 500, false, LastDeliveryHint.NONE));
         queue.fetch("b", 1);
-        long late = queue.send("c", LOOK);
+        long late = queue.send("c", FETCH);
         assertThat(queue.response(late)).isNull();
         queue.pass(500);
 
@@ -231,7 +233,8 @@ class DeliveriesTest {
         assertThat(queue.fetch("a", 3)).isEqualTo("0#2");
         queue.confirm("a", say(RELEASE, 0, 0));
         assertThat(queue.fetch("a", 3)).isEqualTo("1#2");
-        assertThat(queue.fetch("a", 3)).isEqualTo("2#1");
+        assertThat(queue.fetch("a", 3)).as("while it has a last delivery").isEmpty();
+        assertThat(queue.fetch("b", 3)).isEqualTo("2#1");
     }
 
     @Test
@@ -317,5 +320,68 @@ class DeliveriesTest {
         queue.pass(10_000);
         assertThat(queue.deliveries.isEmpty()).isTrue();
         assertThat(queue.memoryBytes).isZero();
+    }
+
+    @Test
+    void aSessionServesAnyConnectionOfItsUserAndEndsWithTheOneThatOpenedIt() {
+        queue.append(2);
+        queue.fetch("a", 2);
+        long waiting = queue.beginFetch("a", 1);
+        queue.usesOtherConnection = true;
+
+        assertThat(queue.confirm("a", say(ACCEPT, 0, 0))).isEqualTo(Errors.NONE);
+        assertThat(queue.delivered(waiting)).isEmpty();
+        queue.run(() -> queue.deliveries.onDisconnected(-1));
+        queue.user = "User:eve";
+        assertThat(errorOf(queue.acknowledge("a", say(ACCEPT, 1, 1)))).isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
+        assertThat(queue.records().locked()).isOne();
+        queue.disconnect("a");
+        assertThat(queue.records().locked()).isZero();
+    }
+
+    @Test
+    void aRepeatedAcknowledgementIsSkippedButWaitsForTheSave() {
+        queue.append(10);
+        queue.fetch("a", 10);
+        queue.acknowledge("a", say(ACCEPT, 0, 1));
+
+        long repeated = queue.acknowledge("a", say(ACCEPT, 0, 1));
+
+        assertThat(queue.response(repeated)).isNull();
+        assertThat(queue.confirm("a", say(ACCEPT, 0, 3))).isEqualTo(Errors.NONE);
+        assertThat(queue.acknowledged(repeated)).isEqualTo(Errors.NONE);
+        assertThat(queue.stored.startOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void aDeletedTopicIsAnErrorOnlyForASessionThatHasNeverSeenIt() {
+        long old = queue.send("a", FETCH);
+        queue.knowsTopic = false;
+        queue.elect();
+        long late = queue.send("b", FETCH);
+        queue.pass(500);
+
+        assertThat(queue.partition(old).error()).isEqualTo(Errors.NONE);
+        assertThat(queue.partition(late).error()).isEqualTo(Errors.UNKNOWN_TOPIC_ID);
+    }
+
+    /** Rule Q40. */
+    @Test
+    void recordsWithoutDeadLettersShareAnEventAndStayDeadUntilItIsReported() {
+        queue.append(4);
+        queue.fetch("a", 4);
+        for (int offset = 0; offset < 4; offset++) {
+            queue.confirm("a", say(Acknowledgement.Type.REJECT, offset, offset));
+        }
+        assertThat(queue.stored.unfinished()).isEqualTo(3);
+
+        queue.elect();
+        queue.fetch("a", 1);
+        queue.commit();
+
+        assertThat(queue.dropped)
+                .map(each -> each.records().stream().map(DeadRecord::offset).toList())
+                .containsExactly(List.of(0L), List.of(1L, 2L, 3L));
+        assertThat(queue.stored.unfinished()).isZero();
     }
 }

@@ -131,14 +131,14 @@ class OrderAndTimeTest {
         queue.acknowledge("a", say(REJECT, 0, 0));
         assertThat(queue.letters).isEmpty();
         queue.commit();
-        queue.run(() -> queue.deliveries.written(queue.letters.remove(0), 0, "the topic is missing"));
+        queue.run(() -> queue.deliveries.onLettersWritten(queue.letters.remove(0), 0, "the topic is missing"));
         assertThat(queue.notices).extracting(QueueStep.Notice::cause).containsExactly("the topic is missing");
         queue.elect();
         assertThat(queue.fetch("a", 1)).isEmpty();
 
         QueueStep.Letters again = queue.letters.remove(0);
         assertThat(again.records()).containsExactly(new DeadRecord(0, 1, DeadCause.REJECTED));
-        queue.run(() -> queue.deliveries.written(again, 1, null));
+        queue.run(() -> queue.deliveries.onLettersWritten(again, 1, null));
         queue.commit();
         assertThat(queue.stored.unfinished()).isZero();
     }

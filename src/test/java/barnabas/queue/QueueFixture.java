@@ -2,6 +2,7 @@ package barnabas.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.OpenedShare;
 import barnabas.model.ShareState;
 import barnabas.model.ShareStatus;
@@ -55,7 +56,11 @@ final class QueueFixture implements QueueHost {
     final List<QueueStep.Letters> letters = new ArrayList<>();
     final List<QueueStep.Notice> notices = new ArrayList<>();
     final List<QueueStep.Save> saves = new ArrayList<>();
+    final List<QueueStep.Dropped> dropped = new ArrayList<>();
     final Deliveries deliveries;
+    String user = "User:ada";
+    boolean usesOtherConnection;
+    LastDeliveryHint hint = LastDeliveryHint.NONE;
     int epoch = 1;
     boolean leads = true;
     boolean hasLease = true;
@@ -102,20 +107,20 @@ final class QueueFixture implements QueueHost {
             log.add(new Span(
                     log.size(), log.size(), index == keys.length - 1, now().wallMs(), keys[index], Span.NO_TIME));
         }
-        run(() -> deliveries.logChanged(JOBS));
+        run(() -> deliveries.onLogChanged(JOBS));
     }
 
     void appendDelayed(long... afterMs) {
         for (long ms : afterMs) {
             log.add(new Span(log.size(), log.size(), true, now().wallMs(), Span.NO_KEY, now().wallMs() + ms));
         }
-        run(() -> deliveries.logChanged(JOBS));
+        run(() -> deliveries.onLogChanged(JOBS));
     }
 
     void pass(long ms) {
         long end = nowMs + ms;
         while (nowMs < end) {
-            nowMs = Math.min(end, Math.max(nowMs + 1, deliveries.wakeMs()));
+            nowMs = Math.min(end, Math.max(nowMs + 1, deliveries.nextTimerMs()));
             run(() -> {});
         }
     }
@@ -124,14 +129,14 @@ final class QueueFixture implements QueueHost {
     long beginFetch(String member, int maxRecords, Acknowledgement.Batch... acknowledged) {
         return send(
                 member,
-                new ShareRequest.Fetch(List.of(JOBS), List.of(), maxRecords, 1 << 20, 60_000, false),
+                new ShareRequest.Fetch(List.of(JOBS), List.of(), maxRecords, 1 << 20, 60_000, false, hint),
                 acknowledged);
     }
 
     /** What a member gets without waiting, such as "0-4#1". */
     String fetch(String member, int maxRecords) {
         long ticket = beginFetch(member, maxRecords);
-        run(() -> deliveries.hurry(ticket));
+        run(() -> deliveries.stopWaiting(ticket));
         return delivered(ticket);
     }
 
@@ -158,13 +163,20 @@ final class QueueFixture implements QueueHost {
         run(() -> deliveries.handle(
                 ticket,
                 new ShareRequest(
-                        member, member.hashCode(), sessionEpoch, fetch, all, true, topic -> mayRead || !knowsTopic)));
+                        member,
+                        user,
+                        usesOtherConnection ? -1 : member.hashCode(),
+                        sessionEpoch,
+                        fetch,
+                        all,
+                        true,
+                        topic -> mayRead || !knowsTopic)));
         return ticket;
     }
 
     void disconnect(String member) {
         epochs.remove(member);
-        run(() -> deliveries.disconnected(member.hashCode()));
+        run(() -> deliveries.onDisconnected(member.hashCode()));
     }
 
     static Acknowledgement.Batch say(Acknowledgement.Type type, long first, long last) {
@@ -203,13 +215,13 @@ final class QueueFixture implements QueueHost {
     void endSave(Errors result) {
         QueueStep.Save save = saves.remove(0);
         stored = result == Errors.NONE ? stored.after(save.state()) : stored;
-        run(() -> deliveries.saved(save, result));
+        run(() -> deliveries.onSaved(save, result));
     }
 
     /** The broker leads in another epoch, and knows only what is stored. */
     void elect() {
         epoch++;
-        run(() -> deliveries.logChanged(JOBS));
+        run(() -> deliveries.onLogChanged(JOBS));
     }
 
     ShareStatus.Records records() {
@@ -218,17 +230,18 @@ final class QueueFixture implements QueueHost {
 
     void run(Runnable event) {
         ArrayDeque<Runnable> events = new ArrayDeque<>(List.of(event));
-        deliveries.at(now());
+        deliveries.advanceTime(now());
         while (!events.isEmpty()) {
             events.remove().run();
             QueueStep step = deliveries.step();
             step.opens().forEach(open -> events.add(() -> open(open)));
-            step.scans().forEach(scan -> events.add(() -> deliveries.scanned(scan, scan(scan))));
+            step.scans().forEach(scan -> events.add(() -> deliveries.onScanned(scan, scan(scan))));
             step.reads()
                     .forEach(read -> events.add(() ->
-                            deliveries.read(read, List.of(read(read.parts().get(0))))));
+                            deliveries.onRead(read, List.of(read(read.parts().get(0))))));
             step.responses().forEach(response -> assertThat(responses.put(response.ticket(), response))
                     .isNull());
+            dropped.addAll(step.dropped());
             saves.addAll(step.saves());
             letters.addAll(step.letters());
             notices.addAll(step.notices());
@@ -237,14 +250,14 @@ final class QueueFixture implements QueueHost {
 
     private void open(QueueStep.Open open) {
         stored = (stored == null ? ShareState.at(open.offset(), 0) : stored).withToken(++numbers);
-        deliveries.opened(open, new OpenedShare(Errors.NONE, stored));
+        deliveries.onOpened(open, new OpenedShare(Errors.NONE, stored));
     }
 
     private Scan.Result scan(Scan scan) {
         List<Span> spans = scan.ranges().stream()
                 .flatMap(range -> log.subList((int) range.first(), (int) range.last() + 1).stream())
                 .toList();
-        return new Scan.Result(false, spans, spans.get(spans.size() - 1).last() + 1, 0);
+        return new Scan.Result(false, spans, spans.get(spans.size() - 1).last() + 1, 0, List.of());
     }
 
     private Read.Found read(Read.Part part) {

@@ -8,6 +8,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.TopicIdPartition;
 import barnabas.replication.NoResponseException;
+import barnabas.replication.RequestKind;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -61,7 +62,7 @@ public final class ClusterUsage implements UsageReports {
         if (leftMs <= 0) {
             return CompletableFuture.failedFuture(new TimeoutException("broker " + broker + " reports too slowly"));
         }
-        return links.ask(broker, UsagePage.KIND, UsagePage.encodeRequest(after), Duration.ofMillis(leftMs))
+        return links.ask(broker, RequestKind.USAGE.number(), UsagePage.encodeRequest(after), Duration.ofMillis(leftMs))
                 .thenApply(UsagePage::decode)
                 .thenCompose(page -> {
                     partitions.putAll(page.partitions());

@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 record UsagePage(
         Usage.@Nullable Disk disk, Map<TopicIdPartition, UsageReport.Led> partitions, @Nullable TopicIdPartition next) {
 
-    /** The kinds below 10 belong to transactions and queues. */
-    static final byte KIND = 10;
-
     static final Comparator<TopicIdPartition> ORDER =
             Comparator.comparing(TopicIdPartition::topicId).thenComparingInt(TopicIdPartition::partition);
 

@@ -5,6 +5,7 @@ import barnabas.balance.UsageReport;
 import barnabas.model.TopicIdPartition;
 import barnabas.partition.Replica;
 import barnabas.replication.ReplicationLinks;
+import barnabas.replication.RequestKind;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public final class UsageResponder {
         Executor threads = pool();
         UsageResponder responder =
                 new UsageResponder(replicas, new DiskSpace(dataDir.toFile(), threads, DISK_WITHIN), threads);
-        links.registerHandler(UsagePage.KIND, responder::respond);
+        links.registerHandler(RequestKind.USAGE.number(), responder::respond);
     }
 
     /** Two threads, because a disk that hangs holds one. The shared pool for blocking work would hang as a whole. */

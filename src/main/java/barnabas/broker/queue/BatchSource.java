@@ -56,6 +56,13 @@ final class BatchSource {
         return wouldBlock;
     }
 
+    /** Negative if the log deletes nothing by age. */
+    long retentionMs() {
+        return replica != null && replica.settings().cleanup().deletes()
+                ? replica.settings().retentionMs()
+                : -1;
+    }
+
     /** Whether the log is damaged, or its disk fails. */
     boolean hasFailed() {
         return failed;

@@ -9,6 +9,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
+import barnabas.replication.RequestKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,13 +46,15 @@ public final class ClusterShareLeaders implements ShareLeaders {
         this.local = local;
         this.calls = requests.within(TIMEOUT);
         this.redeliveries = requests.within(REDELIVER_TIMEOUT);
-        requests.serve(ShareRequests.DROP, body -> dropHere(ShareRequestCodec.drop(body))
+        requests.serve(RequestKind.SHARE_DROP, body -> dropHere(ShareRequestCodec.drop(body))
                 .thenApply(LinkFields::encode));
-        requests.serve(ShareRequests.STATUS, body -> {
+        requests.serve(RequestKind.SHARE_STATUS, body -> {
             ShareRequestCodec.Status status = ShareRequestCodec.status(body);
-            return local.status(status.group(), status.startOffsets()).thenApply(ShareRequestCodec::encode);
+            return local.status(status.group(), status.startOffsets())
+                    .thenApply(statuses ->
+                            ShareRequestCodec.encode(statuses, metadata.image().featureLevel()));
         });
-        requests.serve(ShareRequests.REDELIVER, body -> {
+        requests.serve(RequestKind.SHARE_REDELIVER, body -> {
             ShareRequestCodec.Redeliver back = ShareRequestCodec.redeliver(body);
             return local.redeliver(back.group(), back.partition(), back.offsets())
                     .thenApply(ShareRequestCodec::encode);
@@ -68,7 +71,7 @@ public final class ClusterShareLeaders implements ShareLeaders {
                 answers.add(calls.send(
                                 broker,
                                 () -> dropHere(drop),
-                                ShareRequests.DROP,
+                                RequestKind.SHARE_DROP,
                                 () -> ShareRequestCodec.encode(drop),
                                 LinkFields::error,
                                 Errors.REQUEST_TIMED_OUT)
@@ -112,7 +115,7 @@ public final class ClusterShareLeaders implements ShareLeaders {
         return calls.send(
                         broker,
                         () -> local.status(group, startOffsets),
-                        ShareRequests.STATUS,
+                        RequestKind.SHARE_STATUS,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Status(group, startOffsets)),
                         ShareRequestCodec::statuses,
                         Map.of())
@@ -129,7 +132,7 @@ public final class ClusterShareLeaders implements ShareLeaders {
                 : redeliveries.send(
                         leader.broker(),
                         () -> local.redeliver(group, partition, first),
-                        ShareRequests.REDELIVER,
+                        RequestKind.SHARE_REDELIVER,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Redeliver(group, partition, first)),
                         ShareRequestCodec::redelivered,
                         NO_LEADER);

@@ -9,6 +9,7 @@ import barnabas.model.OpenedShare;
 import barnabas.model.PartitionId;
 import barnabas.model.ShareState;
 import barnabas.model.TopicIdPartition;
+import barnabas.replication.RequestKind;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,12 +48,12 @@ public final class ClusterShareStore implements ShareStore {
         this.calls = requests.within(TIMEOUT);
         this.opens = opens;
         this.saves = saves;
-        requests.serve(ShareRequests.OPEN, body -> {
+        requests.serve(RequestKind.SHARE_OPEN, body -> {
             ShareRequestCodec.Open open = ShareRequestCodec.open(body);
             return openHere(open.group(), open.partition(), open.initialOffset())
                     .thenApply(ShareRequestCodec::encode);
         });
-        requests.serve(ShareRequests.SAVE, body -> {
+        requests.serve(RequestKind.SHARE_SAVE, body -> {
             ShareRequestCodec.Save save = ShareRequestCodec.save(body);
             return saveHere(save.group(), save.partition(), save.state()).thenApply(LinkFields::encode);
         });
@@ -66,7 +67,7 @@ public final class ClusterShareStore implements ShareStore {
                 : calls.send(
                         coordinator.broker(),
                         () -> openHere(group, partition, initialOffset),
-                        ShareRequests.OPEN,
+                        RequestKind.SHARE_OPEN,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Open(group, partition, initialOffset)),
                         ShareRequestCodec::opened,
                         NOT_OPENED);
@@ -80,7 +81,7 @@ public final class ClusterShareStore implements ShareStore {
                 : calls.send(
                         coordinator.broker(),
                         () -> saveHere(group, partition, state),
-                        ShareRequests.SAVE,
+                        RequestKind.SHARE_SAVE,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Save(group, partition, state)),
                         LinkFields::error,
                         UNREACHABLE);

@@ -6,8 +6,11 @@ import barnabas.model.PartitionId;
 import barnabas.queue.DeadRecord;
 import barnabas.records.BatchBuilder;
 import barnabas.records.LogRecord;
+import barnabas.records.Recompression;
 import barnabas.records.RecordBatches;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,21 +26,28 @@ final class DeadLetterBatch {
     private static final int READ_BYTES_MAX = 32 << 20;
 
     private static final int EXPECTED_BYTES = 4 << 10;
+    private static final String TOO_LARGE = "too large";
 
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Letter(byte @Nullable [] key, byte @Nullable [] value, Header[] headers) {}
 
     private final String group;
     private final PartitionId source;
+    private final TopicSettings topic;
     private final int bytesMax;
     private final long nowMs;
     private final BatchBuilder builder;
+    private final List<String> omittedCopies = new ArrayList<>();
+    /** In place of the builder's batch: one letter whose copy fits only when it is compressed. */
+    private @Nullable ByteBuffer compressed;
+
     private int count;
 
     /** {@code topic} are the settings of the dead-letter topic. */
     DeadLetterBatch(String group, PartitionId source, TopicSettings topic, long nowMs) {
         this.group = group;
         this.source = source;
+        this.topic = topic;
         this.nowMs = nowMs;
         // If the topic compresses the batch, it grows a little when its records have no redundancy.
         int reserve = topic.compression().isProducers() ? 0 : topic.maxMessageBytes() / 100 + 64;
@@ -57,33 +67,81 @@ final class DeadLetterBatch {
             if (copy instanceof Copy.Refused refused) {
                 return refused.error();
             }
-            Letter letter = copy instanceof Copy.Found found
-                    ? withCopy(dead, found.record())
-                    : withoutCopy(dead, copy instanceof Copy.Omitted omitted ? omitted.reason() : null);
-            if (count > 0 && !builder.hasRoomFor(nowMs, letter.key(), letter.value(), letter.headers())) {
-                break;
-            }
-            builder.append(nowMs, letter.key(), letter.value(), letter.headers());
-            count++;
-            if (copies != null && copies.bytesRead() >= READ_BYTES_MAX) {
+            boolean mayHaveRoom = copy instanceof Copy.Found found
+                    ? addWithCopy(dead, found.record())
+                    : addWithoutCopy(dead, copy instanceof Copy.Omitted omitted ? omitted.reason() : null);
+            if (!mayHaveRoom || (copies != null && copies.bytesRead() >= READ_BYTES_MAX)) {
                 break;
             }
         }
         return Errors.NONE;
     }
 
-    private Letter withCopy(DeadRecord dead, LogRecord record) {
+    /** Returns false if the batch is full, with this letter or without it. */
+    private boolean addWithCopy(DeadRecord dead, LogRecord record) {
         Letter letter = new Letter(
                 Utils.toNullableArray(record.key()),
                 Utils.toNullableArray(record.value()),
                 DeadLetterHeaders.of(group, source, dead, record.headers(), null));
-        boolean fits = letter.headers().length <= RecordBatches.HEADERS_MAX
-                && BatchBuilder.sizeAtMost(letter.key(), letter.value(), letter.headers()) <= bytesMax;
-        return fits ? letter : withoutCopy(dead, "too large");
+        int size = BatchBuilder.sizeAtMost(letter.key(), letter.value(), letter.headers());
+        if (letter.headers().length > RecordBatches.HEADERS_MAX || size > RecordBatches.DECOMPRESSED_MAX) {
+            return addWithoutCopy(dead, TOO_LARGE);
+        }
+        if (size <= bytesMax) {
+            return addIfRoom(letter);
+        }
+        if (count > 0) {
+            return false; // a compressed letter has a batch of its own
+        }
+        compressed = compressToFit(letter);
+        if (compressed == null) {
+            return addWithoutCopy(dead, TOO_LARGE);
+        }
+        count = 1;
+        return false;
     }
 
-    private Letter withoutCopy(DeadRecord dead, @Nullable String reason) {
-        return new Letter(null, null, DeadLetterHeaders.of(group, source, dead, List.of(), reason));
+    /** Null if the batch is too large, as it is sent or as the topic would store it. */
+    private @Nullable ByteBuffer compressToFit(Letter letter) {
+        BatchBuilder alone = BatchBuilder.create("zstd", EXPECTED_BYTES, bytesMax);
+        alone.append(nowMs, letter.key(), letter.value(), letter.headers());
+        ByteBuffer batch = alone.build().slice();
+        return batch.remaining() <= bytesMax && storedSize(batch) <= topic.maxMessageBytes() ? batch : null;
+    }
+
+    private int storedSize(ByteBuffer batch) {
+        TopicSettings.Compression codec = topic.compression();
+        try {
+            return codec.isProducers()
+                    ? batch.remaining()
+                    : Recompression.of(batch.duplicate(), codec.type(), codec.level())
+                            .remaining();
+        } catch (IOException refused) {
+            return Integer.MAX_VALUE; // the topic's leader would refuse the batch too
+        }
+    }
+
+    private boolean addIfRoom(Letter letter) {
+        boolean hasRoom = count == 0 || builder.hasRoomFor(nowMs, letter.key(), letter.value(), letter.headers());
+        if (hasRoom) {
+            builder.append(nowMs, letter.key(), letter.value(), letter.headers());
+            count++;
+        }
+        return hasRoom;
+    }
+
+    private boolean addWithoutCopy(DeadRecord dead, @Nullable String reason) {
+        boolean isAdded =
+                addIfRoom(new Letter(null, null, DeadLetterHeaders.of(group, source, dead, List.of(), reason)));
+        if (isAdded && reason != null) {
+            omittedCopies.add("the record at offset " + dead.offset() + " is " + reason);
+        }
+        return isAdded;
+    }
+
+    /** For each copy that is left out, the reason for operators. */
+    List<String> omittedCopies() {
+        return omittedCopies;
     }
 
     int count() {
@@ -92,6 +150,6 @@ final class DeadLetterBatch {
 
     /** Ends the batch, which must have a record. */
     ByteBuffer build() {
-        return builder.build().slice();
+        return compressed != null ? compressed : builder.build().slice();
     }
 }

@@ -3,6 +3,9 @@ package barnabas.broker.queue;
 import barnabas.broker.queue.DeadLetterTopics.BlockedException;
 import barnabas.broker.queue.DeadLetterTopics.Target;
 import barnabas.config.TopicSettings;
+import barnabas.events.Event;
+import barnabas.events.EventKind;
+import barnabas.events.Events;
 import barnabas.metadata.TopicImage;
 import barnabas.model.Outcome;
 import barnabas.model.PartitionId;
@@ -20,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,7 @@ public final class DeadLetterWriter implements DeadLetters {
     private final Appends appends;
     private final Executor coldReads;
     private final InstantSource clock;
+    private final Events events;
     private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
     private int writes;
 
@@ -53,12 +58,14 @@ public final class DeadLetterWriter implements DeadLetters {
             Function<PartitionId, @Nullable Replica> replicas,
             Appends appends,
             Executor coldReads,
-            InstantSource clock) {
+            InstantSource clock,
+            Events events) {
         this.topics = topics;
         this.replicas = replicas;
         this.appends = appends;
         this.coldReads = coldReads;
         this.clock = clock;
+        this.events = events;
     }
 
     @Override
@@ -106,13 +113,22 @@ public final class DeadLetterWriter implements DeadLetters {
         if (count == 0) {
             return CompletableFuture.completedFuture(new Written(0, failure));
         }
-        return appends.append(target.topic(), target.partition(), batch.build())
-                .thenApply(outcome -> outcome.succeeded()
-                        ? new Written(count, failure)
-                        : new Written(
-                                0,
-                                "cannot write to '" + target + "': " + DeadLetterTopics.reason(outcome)
-                                        + advice(outcome.error(), settings)));
+        return appends.append(target.topic(), target.partition(), batch.build()).thenApply(outcome -> {
+            if (!outcome.succeeded()) {
+                return new Written(
+                        0,
+                        "cannot write to '" + target + "': " + DeadLetterTopics.reason(outcome)
+                                + advice(outcome.error(), settings));
+            }
+            batch.omittedCopies().forEach(cause -> reportOmittedCopy(group, source, cause));
+            return new Written(count, failure);
+        });
+    }
+
+    private void reportOmittedCopy(String group, PartitionId source, String cause) {
+        events.emit(Event.of(EventKind.DEAD_LETTER_COPY_OMITTED, clock.millis(), cause)
+                .at(source.topic(), source.partition())
+                .ofGroup(group));
     }
 
     private FetchResult batchAt(PartitionId source, long offset) {
@@ -136,6 +152,9 @@ public final class DeadLetterWriter implements DeadLetters {
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof BlockedException) {
             return String.valueOf(cause.getMessage());
+        }
+        if (cause instanceof RejectedExecutionException) {
+            return "too many reads wait for this broker's disk";
         }
         LOG.error("dead letters of group={} partition={} failed", group, source, cause);
         return "the broker has failed: " + cause;

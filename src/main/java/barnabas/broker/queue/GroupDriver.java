@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Gives the events of one share group to its {@link Deliveries}, and carries out the steps. Used by one actor. */
@@ -36,7 +36,7 @@ final class GroupDriver {
     private final String group;
     private final QueueContext context;
     private final LogReads reads;
-    private final Executor actor;
+    private final Consumer<WorkResult> sendToActor;
     private final QueueClock clock;
     private final QueueReports reports;
     private final GroupHost host;
@@ -46,21 +46,27 @@ final class GroupDriver {
     private final Map<Long, CompletableFuture<Redelivered>> redeliveries = new HashMap<>();
 
     /** The results that were there at once. */
-    private final ArrayDeque<Runnable> results = new ArrayDeque<>();
+    private final ArrayDeque<WorkResult> results = new ArrayDeque<>();
 
     private MetadataImage image;
     private QueueSettings settings;
     private Now now;
 
-    /** @param actor gets its tasks passed to {@link #run}. It can be called from any thread */
-    GroupDriver(String group, QueueContext context, BatchCache cache, AtomicInteger sessions, Executor actor) {
+    /** @param sendToActor has its results passed to {@link #onResult}. It can be called from any thread */
+    GroupDriver(
+            String group,
+            QueueContext context,
+            BatchCache cache,
+            AtomicInteger sessions,
+            Consumer<WorkResult> sendToActor) {
         this.group = group;
         this.context = context;
         this.reads = new LogReads(context::replica, context.coldReads(), cache);
-        this.actor = actor;
+        this.sendToActor = sendToActor;
         this.clock = new QueueClock(context.clock());
         this.reports = new QueueReports(group, context);
-        this.host = new GroupHost(context, cache, sessions, partition -> actor.execute(() -> onLogChanged(partition)));
+        this.host = new GroupHost(
+                context, cache, sessions, partition -> sendToActor.accept(new WorkResult.LogChanged(partition)));
         this.image = context.metadata().image();
         this.settings = context.configs().of(image, group);
         this.now = clock.now();
@@ -71,7 +77,7 @@ final class GroupDriver {
         return deliveries;
     }
 
-    /** The time at which {@link #run} began last, on the clock of {@link Deliveries#wakeMs}. */
+    /** The time at which {@link #run} began last, on the clock of {@link Deliveries#nextTimerMs}. */
     long nowMs() {
         return now.ms();
     }
@@ -86,16 +92,37 @@ final class GroupDriver {
         deliveries.redeliver(ticket, partition, offsets);
     }
 
-    private void onLogChanged(TopicIdPartition partition) {
-        host.woken(partition);
-        deliveries.logChanged(partition);
+    void onResult(WorkResult result) {
+        if (result instanceof WorkResult.Opened opened) {
+            deliveries.onOpened(opened.request(), opened.answer());
+        } else if (result instanceof WorkResult.Saved saved) {
+            reports.onSaved(saved);
+            deliveries.onSaved(saved.request(), saved.error());
+        } else if (result instanceof WorkResult.LettersWritten letters) {
+            deliveries.onLettersWritten(
+                    letters.request(),
+                    letters.written().count(),
+                    letters.written().failure());
+        } else if (result instanceof WorkResult.Scanned scanned) {
+            reports.onScanned(scanned.request(), scanned.found(), settings);
+            deliveries.onScanned(scanned.request(), scanned.found());
+        } else if (result instanceof WorkResult.BatchesRead read) {
+            batches.put(read.request().ticket(), read.batches().bytes());
+            deliveries.onRead(read.request(), read.batches().found());
+        } else if (result instanceof WorkResult.LogChanged changed) {
+            host.endWatch(changed.partition());
+            deliveries.onLogChanged(changed.partition());
+        } else {
+            throw new IllegalStateException(
+                    "work of group=" + group + " has failed", ((WorkResult.Failed) result).bug());
+        }
     }
 
     /** Runs a task that reports an event, and carries out what follows from it. */
     @SuppressWarnings("ReferenceEquality") // images are immutable, and large
     void run(Runnable event) {
         now = clock.now();
-        deliveries.at(now);
+        deliveries.advanceTime(now);
         if (image != context.metadata().image()) {
             image = context.metadata().image();
             settings = context.configs().of(image, group);
@@ -104,18 +131,19 @@ final class GroupDriver {
         event.run();
         carryOut(deliveries.step());
         for (int steps = 1; !results.isEmpty(); steps++) {
-            List<Runnable> next = List.copyOf(results);
+            List<WorkResult> next = List.copyOf(results);
             results.clear();
             if (steps == STEPS_MAX) {
-                actor.execute(() -> next.forEach(Runnable::run));
+                next.forEach(sendToActor);
             } else {
-                next.forEach(Runnable::run);
+                next.forEach(this::onResult);
                 carryOut(deliveries.step());
             }
         }
     }
 
     private void carryOut(QueueStep step) {
+        step.dropped().forEach(reports::onDropped);
         step.opens().forEach(this::open);
         step.saves().forEach(this::save);
         step.letters().forEach(this::write);
@@ -125,60 +153,51 @@ final class GroupDriver {
         for (QueueStep.Redelivery redelivery : step.redeliveries()) {
             Objects.requireNonNull(redeliveries.remove(redelivery.ticket())).complete(redelivery.result());
         }
-        step.settled().forEach(reports::settled);
-        step.notices().forEach(reports::notice);
+        step.settled().forEach(reports::onSettled);
+        step.notices().forEach(reports::onNotice);
     }
 
     private void open(QueueStep.Open open) {
-        TopicIdPartition partition = open.of().key();
-        then(
+        TopicIdPartition partition = open.partition().topicIdPartition();
+        whenDone(
                 initialOffset(open)
                         .thenCompose(initial -> initial.error() == Errors.NONE
                                 ? context.store()
                                         .open(group, partition, initial.offset() < 0 ? open.offset() : initial.offset())
                                 : CompletableFuture.completedFuture(OpenedShare.refused(initial.error()))),
-                answer -> deliveries.opened(open, answer));
+                answer -> new WorkResult.Opened(open, answer));
     }
 
     private CompletionStage<OffsetAndTimestamp> initialOffset(QueueStep.Open open) {
         if (open.fromTimeMs() < 0) {
             return CompletableFuture.completedFuture(new OffsetAndTimestamp(Errors.NONE, open.offset(), -1, -1));
         }
-        Replica replica = context.replica(open.of().key());
+        Replica replica = context.replica(open.partition().topicIdPartition());
         return replica == null
                 ? CompletableFuture.completedFuture(new OffsetAndTimestamp(Errors.NOT_LEADER_OR_FOLLOWER, -1, -1, -1))
-                : replica.listOffset(open.fromTimeMs(), open.of().leaderEpoch());
+                : replica.listOffset(open.fromTimeMs(), open.partition().leaderEpoch());
     }
 
     private void save(QueueStep.Save save) {
         long beganNanos = System.nanoTime();
-        then(context.store().save(group, save.of().key(), save.state()), result -> {
-            if (result == Errors.NONE) {
-                context.meters().queues().saved(System.nanoTime() - beganNanos);
-            }
-            deliveries.saved(save, result);
-        });
+        whenDone(
+                context.store().save(group, save.partition().topicIdPartition(), save.state()),
+                error -> new WorkResult.Saved(save, error, System.nanoTime() - beganNanos));
     }
 
     private void write(QueueStep.Letters letters) {
-        then(
-                context.deadLetters().write(group, letters.of().id(), letters.records(), letters.settings()),
-                written -> deliveries.written(letters, written.count(), written.failure()));
+        whenDone(
+                context.deadLetters().write(group, letters.partition().id(), letters.records(), letters.settings()),
+                written -> new WorkResult.LettersWritten(letters, written));
     }
 
     private void scan(Scan scan) {
-        then(reads.scan(scan), result -> {
-            reports.scanned(scan, result, settings);
-            deliveries.scanned(scan, result);
-        });
+        whenDone(reads.scan(scan), found -> new WorkResult.Scanned(scan, found));
     }
 
     private void read(Read read) {
         int room = Objects.requireNonNull(replies.get(read.ticket())).recordBytesAvailable();
-        then(reads.read(read, room), found -> {
-            batches.put(read.ticket(), found.bytes());
-            deliveries.read(read, found.found());
-        });
+        whenDone(reads.read(read, room), found -> new WorkResult.BatchesRead(read, found));
     }
 
     private void respond(ShareResponse response) {
@@ -186,14 +205,13 @@ final class GroupDriver {
         Objects.requireNonNull(replies.remove(response.ticket())).send(response, read == null ? Map.of() : read);
     }
 
-    /** A stage fails only because of a bug. That then fails the actor. */
-    private <T> void then(CompletionStage<T> stage, Consumer<T> report) {
-        CompletableFuture<T> future = stage.toCompletableFuture();
-        Runnable result = () -> report.accept(future.join());
-        if (future.isDone()) {
-            results.add(result);
+    private <T> void whenDone(CompletionStage<T> work, Function<T, WorkResult> toResult) {
+        CompletableFuture<WorkResult> result =
+                work.thenApply(toResult).exceptionally(WorkResult.Failed::new).toCompletableFuture();
+        if (result.isDone()) {
+            results.add(result.join());
         } else {
-            future.whenComplete((value, failure) -> actor.execute(result));
+            result.whenComplete((done, never) -> sendToActor.accept(done));
         }
     }
 

@@ -22,7 +22,7 @@ final class GroupHost implements QueueHost {
     private int sessions;
     private long memoryBytes;
 
-    /** @param onChange is called on another thread, and has to get {@link #woken} called */
+    /** @param onChange is called on another thread, and has to get {@link #endWatch} called */
     GroupHost(QueueContext context, BatchCache cache, AtomicInteger allSessions, Consumer<TopicIdPartition> onChange) {
         this.context = context;
         this.cache = cache;
@@ -36,7 +36,7 @@ final class GroupHost implements QueueHost {
         Watch watch = watches.get(partition);
         Replica replica = watch != null ? watch.replica() : context.replica(partition);
         if (watch == null && replica != null) {
-            // This comes BEFORE the look, so that no change is missed.
+            // This comes BEFORE the state is read, so that no change is missed.
             watch = new Watch(replica, replica.awaitChange(() -> onChange.accept(partition)));
             watches.put(partition, watch);
         }
@@ -49,7 +49,7 @@ final class GroupHost implements QueueHost {
         return state;
     }
 
-    void woken(TopicIdPartition partition) {
+    void endWatch(TopicIdPartition partition) {
         Watch watch = watches.remove(partition);
         if (watch != null) {
             watch.waiting().cancel(); // it may be newer than the one that has woken

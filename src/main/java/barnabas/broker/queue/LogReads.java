@@ -3,19 +3,23 @@ package barnabas.broker.queue;
 import barnabas.model.TopicIdPartition;
 import barnabas.partition.Replica;
 import barnabas.queue.OffsetRange;
+import barnabas.queue.QueueSettings;
 import barnabas.queue.Read;
 import barnabas.queue.Scan;
-import barnabas.queue.SharePartition;
+import barnabas.queue.SharePartitionRef;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out scans and reads: at once if that needs no disk and no decompression, and else on the cold pool. */
@@ -29,9 +33,13 @@ final class LogReads {
 
     /** The result of a {@link Read}: what each part has found, and the batches of each partition. */
     record Batches(List<Read.Found> found, Map<TopicIdPartition, ByteBuffer> bytes) {
+        private static Batches none(int parts) {
+            return new Batches(Collections.nCopies(parts, new Read.Found(false, List.of(), List.of())), Map.of());
+        }
+
         private boolean hasOnlyFailed() {
             return found.stream().anyMatch(Read.Found::failed)
-                    && found.stream().allMatch(part -> part.contained().isEmpty());
+                    && found.stream().allMatch(part -> part.inResponse().isEmpty());
         }
     }
 
@@ -54,30 +62,37 @@ final class LogReads {
     }
 
     CompletableFuture<Scan.Result> scan(Scan scan) {
-        BatchCache.Log log = logOf(scan.of());
+        BatchCache.Log log = logOf(scan.partition());
         return scan(log, scan.ranges(), scan.records(), scan.readCommitted(), scan.opensBatches());
     }
 
     CompletableFuture<Scan.Result> scan(
             BatchCache.Log log, List<OffsetRange> ranges, int records, boolean readCommitted, boolean opensBatches) {
-        return run(mayBlock -> {
-            BatchSource source = source(log, mayBlock);
-            Scan.Result result = new LogScan(source, records, opensBatches).run(ranges, readCommitted);
-            return source.wouldBlock() ? null : result;
-        });
+        return run(
+                mayBlock -> {
+                    BatchSource source = source(log, mayBlock);
+                    Scan.Result result = new LogScan(source, records, opensBatches).run(ranges, readCommitted);
+                    return source.wouldBlock() ? null : result;
+                },
+                () -> new Scan.Result(false, List.of(), ranges.get(0).first(), 0, List.of()));
+    }
+
+    /** Finds the first record of a range, on the caller's thread. Blocks. */
+    Scan.Result scanFirst(BatchCache.Log log, OffsetRange range, QueueSettings settings) {
+        return new LogScan(source(log, true), 1, settings.delayHeaders()).run(List.of(range), settings.readCommitted());
     }
 
     /** @param room the bytes that the connection can take now. With 0, nothing is read (rule Q4) */
     CompletableFuture<Batches> read(Read read, int room) {
         List<Part> parts = read.parts().stream()
-                .map(part -> new Part(logOf(part.of()), part.ranges()))
+                .map(part -> new Part(logOf(part.partition()), part.ranges()))
                 .toList();
         return read(parts, Math.min(Math.min(read.maxBytes(), room), RESPONSE_BYTES_MAX), room > 0);
     }
 
     /** @param atLeastOne whether the first batch may exceed {@code maxBytes} */
     CompletableFuture<Batches> read(List<Part> parts, int maxBytes, boolean atLeastOne) {
-        return run(mayBlock -> tryRead(parts, maxBytes, atLeastOne, mayBlock))
+        return run(mayBlock -> tryRead(parts, maxBytes, atLeastOne, mayBlock), () -> Batches.none(parts.size()))
                 .thenCompose(read -> read.hasOnlyFailed()
                         ? CompletableFuture.supplyAsync(() -> read, AFTER_A_FAILURE)
                         : CompletableFuture.completedFuture(read));
@@ -105,15 +120,21 @@ final class LogReads {
         return new Batches(reads.stream().map(PartRead::found).toList(), bytes);
     }
 
-    private <T> CompletableFuture<T> run(Work<T> work) {
+    /** @param nothingReached the result if the pool is full. The leader then tries again (rule Q14) */
+    private <T> CompletableFuture<T> run(Work<T> work, Supplier<T> nothingReached) {
         T atOnce = work.run(false);
-        return atOnce != null
-                ? CompletableFuture.completedFuture(atOnce)
-                : CompletableFuture.supplyAsync(() -> Objects.requireNonNull(work.run(true)), coldReads);
+        if (atOnce != null) {
+            return CompletableFuture.completedFuture(atOnce);
+        }
+        try {
+            return CompletableFuture.supplyAsync(() -> Objects.requireNonNull(work.run(true)), coldReads);
+        } catch (RejectedExecutionException full) {
+            return CompletableFuture.supplyAsync(nothingReached, AFTER_A_FAILURE);
+        }
     }
 
-    private static BatchCache.Log logOf(SharePartition partition) {
-        return new BatchCache.Log(partition.key(), partition.leaderEpoch());
+    private static BatchCache.Log logOf(SharePartitionRef partition) {
+        return new BatchCache.Log(partition.topicIdPartition(), partition.leaderEpoch());
     }
 
     private BatchSource source(BatchCache.Log log, boolean mayBlock) {

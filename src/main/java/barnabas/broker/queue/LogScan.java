@@ -16,12 +16,15 @@ import org.apache.kafka.common.IsolationLevel;
 /** Finds the records at some offsets of a log, and their keys and times if they are needed (rule Q12). */
 final class LogScan {
     /** The batches of a scan should still be in the cache when they are delivered. */
-    private static final int BYTES_MAX = 1 << 20;
+    static final int BYTES_MAX = 1 << 20;
+
+    private static final int SUSPECT_DELAYS_MAX = 20;
 
     private final BatchSource source;
     private final int recordsMax;
     private final boolean opensBatches;
     private final List<Span> spans = new ArrayList<>();
+    private final List<String> suspectDelays = new ArrayList<>();
     private long records;
     private long bytes;
     private int badTimes;
@@ -48,10 +51,10 @@ final class LogScan {
             boolean counts = batch.hasRecords() && !(readCommitted && Boolean.TRUE.equals(batch.aborted()));
             OptionalLong stoppedAt = counts && !inBatch.isEmpty() ? add(batch, inBatch) : OptionalLong.empty();
             if (stoppedAt.isPresent()) {
-                return new Scan.Result(false, spans, stoppedAt.getAsLong(), badTimes);
+                return new Scan.Result(false, spans, stoppedAt.getAsLong(), badTimes, suspectDelays);
             }
         }
-        return new Scan.Result(source.hasFailed(), spans, cursor.offset(), badTimes);
+        return new Scan.Result(source.hasFailed(), spans, cursor.offset(), badTimes, suspectDelays);
     }
 
     /** Returns the offset at which it has stopped, if the batch has too many records for one scan. */
@@ -81,6 +84,12 @@ final class LogScan {
 
     private Span describe(LogRecord record, boolean endsBatch, long newestMs) {
         long dueMs = RecordFacts.dueMs(record.timestamp(), record.headers());
+        if (dueMs != Span.NO_TIME && suspectDelays.size() < SUSPECT_DELAYS_MAX) {
+            String problem = RecordFacts.delayProblem(record.timestamp(), record.headers(), source.retentionMs());
+            if (problem != null) {
+                suspectDelays.add("at offset " + record.offset() + ", " + problem);
+            }
+        }
         if (dueMs == RecordFacts.BAD_TIME) {
             badTimes++;
             dueMs = Span.NO_TIME;

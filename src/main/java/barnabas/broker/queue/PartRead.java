@@ -16,7 +16,7 @@ final class PartRead {
     private static final int COPY_BYTES_MIN = 4 << 10;
 
     private final BatchSource source;
-    private final List<OffsetRange> contained = new ArrayList<>();
+    private final List<OffsetRange> inResponse = new ArrayList<>();
     private final List<OffsetRange> gone = new ArrayList<>();
     private final List<ByteBuffer> batches = new ArrayList<>();
     private final List<BatchHeader> usedUp = new ArrayList<>();
@@ -77,7 +77,7 @@ final class PartRead {
         if (opened != null && indexes.length < count) {
             separateGone(opened, locked);
         } else {
-            locked.forEach(range -> OffsetRange.append(contained, range.first(), range.last()));
+            locked.forEach(range -> OffsetRange.append(inResponse, range.first(), range.last()));
         }
         if (copy == null && locked.get(locked.size() - 1).last() == header.lastOffset()) {
             usedUp.add(header);
@@ -96,7 +96,7 @@ final class PartRead {
         for (OffsetRange range : locked) {
             for (long offset = range.first(); offset <= range.last(); offset++) {
                 boolean exists = opened.indexOf(offset) < opened.indexOf(offset + 1);
-                OffsetRange.append(exists ? contained : gone, offset, offset);
+                OffsetRange.append(exists ? inResponse : gone, offset, offset);
             }
         }
     }
@@ -115,7 +115,7 @@ final class PartRead {
     }
 
     Read.Found found() {
-        return new Read.Found(source.hasFailed(), contained, gone);
+        return new Read.Found(source.hasFailed(), inResponse, gone);
     }
 
     /** The batches for the response. Those that are used up leave the cache. */

@@ -40,11 +40,12 @@ public record QueueContext(
 
     /** @param replica from {@link #replica} */
     LogState state(TopicIdPartition partition, @Nullable Replica replica) {
+        // The metadata come first, because the replica of a deleted topic looks like a former leader.
+        TopicImage topic = metadata.image().topic(partition.topicId());
+        if (topic == null) {
+            return LogState.refused(Errors.UNKNOWN_TOPIC_ID);
+        }
         if (replica == null) {
-            TopicImage topic = metadata.image().topic(partition.topicId());
-            if (topic == null) {
-                return LogState.refused(Errors.UNKNOWN_TOPIC_ID);
-            }
             boolean exists = topic.partition(partition.partition()) != null;
             return LogState.refused(exists ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }

@@ -20,8 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** The share partitions that this broker leads, with one actor for each group that uses it. Thread-safe. */
 public final class Queues implements ShareLeaders {
@@ -30,10 +28,10 @@ public final class Queues implements ShareLeaders {
 
     private record Running(ActorRef<ShareGroupActor.Command> actor, ShareGroupActor.Gate gate) {
         /** Returns false if the actor has stopped. */
-        boolean call(Consumer<GroupDriver> work) {
+        boolean tell(ShareGroupActor.Call call) {
             boolean entered = gate.enter();
             if (entered) {
-                actor.tell(new ShareGroupActor.Call(work));
+                actor.tell(call);
             }
             return entered;
         }
@@ -63,69 +61,66 @@ public final class Queues implements ShareLeaders {
      */
     public long handle(String group, ShareRequest request, ShareReply reply) {
         long ticket = numbers.incrementAndGet();
-        Consumer<GroupDriver> work = driver -> driver.handle(ticket, request, reply);
+        ShareGroupActor.Call call = new ShareGroupActor.Handle(ticket, request, reply);
         if (request.epoch() == ShareRequest.OPENS) {
             groupsByConnection.merge(request.connection(), group, (a, b) -> a.equals(b) ? a : SEVERAL_GROUPS);
-            startAndCall(group, work);
-        } else if (!call(group, work)) {
+            startAndTell(group, call);
+        } else if (!tell(group, call)) {
             reply.send(ShareResponse.refused(ticket, ShareResponse.NO_SESSION), Map.of());
         }
         return ticket;
     }
 
-    /** See {@link Deliveries#hurry}. */
-    public void hurry(String group, long ticket) {
-        call(group, driver -> driver.deliveries().hurry(ticket));
+    /** See {@link Deliveries#stopWaiting}. */
+    public void stopWaiting(String group, long ticket) {
+        tell(group, new ShareGroupActor.StopWaiting(ticket));
     }
 
     /** See {@link Deliveries#cancel}. */
     public void cancel(String group, long ticket, String member) {
-        call(group, driver -> driver.deliveries().cancel(ticket, member));
+        tell(group, new ShareGroupActor.Cancel(ticket, member));
     }
 
     /** Closes the sessions of a connection (rule Q2). */
     public void disconnected(long connection) {
         String group = groupsByConnection.remove(connection);
-        Consumer<GroupDriver> work = driver -> driver.deliveries().disconnected(connection);
+        ShareGroupActor.Call call = new ShareGroupActor.Disconnected(connection);
         if (SEVERAL_GROUPS.equals(group)) {
-            groups.values().forEach(running -> running.call(work));
+            groups.values().forEach(running -> running.tell(call));
         } else if (group != null) {
-            call(group, work);
+            tell(group, call);
         }
     }
 
     @Override
     public CompletionStage<Void> drop(String group, Set<TopicIdPartition> partitions) {
-        return ask(group, partitions, deliveries -> {
-                    deliveries.drop(partitions);
-                    return partitions;
-                })
-                .thenAccept(dropped -> {});
+        CompletableFuture<Void> dropped = new CompletableFuture<>();
+        return tell(group, new ShareGroupActor.Drop(partitions, dropped))
+                ? dropped
+                : CompletableFuture.completedFuture(null);
     }
 
     @Override
     public CompletionStage<Map<TopicIdPartition, ShareStatus>> status(
             String group, Map<TopicIdPartition, Long> startOffsets) {
-        return ask(
-                        group,
-                        Map.<TopicIdPartition, QueueStatus>of(),
-                        deliveries -> deliveries.status(startOffsets.keySet()))
-                // Not on the actor's thread, because it reads a batch of each partition.
-                .thenComposeAsync(open -> statuses.of(group, startOffsets, open), context.coldReads());
+        CompletableFuture<Map<TopicIdPartition, QueueStatus>> reply = new CompletableFuture<>();
+        if (!tell(group, new ShareGroupActor.GetStatus(startOffsets.keySet(), reply))) {
+            reply.complete(Map.of());
+        }
+        return reply.thenCompose(open -> statuses.of(group, startOffsets, open));
     }
 
     @Override
     public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
         long ticket = numbers.incrementAndGet();
         CompletableFuture<Redelivered> reply = new CompletableFuture<>();
-        startAndCall(group, driver -> driver.redeliver(ticket, partition, offsets, reply));
+        startAndTell(group, new ShareGroupActor.Redeliver(ticket, partition, offsets, reply));
         return reply;
     }
 
     /** Called when a replica has announced itself as the leader of a partition of {@code __consumer_offsets}. */
     public void coordinatorFound() {
-        groups.values()
-                .forEach(running -> running.call(driver -> driver.deliveries().coordinatorFound()));
+        groups.values().forEach(running -> running.tell(new ShareGroupActor.CoordinatorFound()));
     }
 
     /** The number of share sessions. */
@@ -139,25 +134,17 @@ public final class Queues implements ShareLeaders {
         return cache.memoryBytes();
     }
 
-    private <T> CompletionStage<T> ask(String group, T withoutActor, Function<Deliveries, T> question) {
-        CompletableFuture<T> reply = new CompletableFuture<>();
-        if (!call(group, driver -> reply.complete(question.apply(driver.deliveries())))) {
-            reply.complete(withoutActor);
-        }
-        return reply;
-    }
-
     /** Returns false if the group has no actor. */
-    private boolean call(String group, Consumer<GroupDriver> work) {
+    private boolean tell(String group, ShareGroupActor.Call call) {
         Running running = groups.get(group);
-        return running != null && running.call(work);
+        return running != null && running.tell(call);
     }
 
-    private void startAndCall(String group, Consumer<GroupDriver> work) {
-        groups.compute(group, (name, running) -> running != null && running.call(work) ? running : start(group, work));
+    private void startAndTell(String group, ShareGroupActor.Call call) {
+        groups.compute(group, (name, running) -> running != null && running.tell(call) ? running : start(group, call));
     }
 
-    private Running start(String group, Consumer<GroupDriver> work) {
+    private Running start(String group, ShareGroupActor.Call call) {
         ShareGroupActor.Gate gate = new ShareGroupActor.Gate();
         gate.enter(); // BEFORE the actor runs, or it could stop at once
         Behavior<ShareGroupActor.Command> behavior = ShareGroupActor.create(
@@ -167,7 +154,7 @@ public final class Queues implements ShareLeaders {
                 () -> stopped(group, gate));
         ActorRef<ShareGroupActor.Command> actor =
                 system.systemActorOf(behavior, "share-group-" + numbers.incrementAndGet(), Props.empty());
-        actor.tell(new ShareGroupActor.Call(work));
+        actor.tell(call);
         return new Running(actor, gate);
     }
 

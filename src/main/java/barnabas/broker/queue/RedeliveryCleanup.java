@@ -10,6 +10,7 @@ import barnabas.coordinator.group.GroupRefusals;
 import barnabas.group.GroupRequest;
 import barnabas.group.RedeliveryGroups;
 import barnabas.model.PartitionId;
+import barnabas.replication.RequestKind;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,7 +37,7 @@ public final class RedeliveryCleanup {
         this.leaders = leaders;
         this.local = local;
         this.calls = requests.within(TIMEOUT);
-        requests.serve(ShareRequests.GROUP_DELETED, body -> deleteHere(LinkFields.text(body))
+        requests.serve(RequestKind.SHARE_GROUP_DELETED, body -> deleteHere(LinkFields.text(body))
                 .thenApply(LinkFields::encode));
     }
 
@@ -52,7 +53,7 @@ public final class RedeliveryCleanup {
                 : calls.send(
                         coordinator.broker(),
                         () -> deleteHere(shareGroup),
-                        ShareRequests.GROUP_DELETED,
+                        RequestKind.SHARE_GROUP_DELETED,
                         () -> ShareRequestCodec.groupDeleted(shareGroup),
                         LinkFields::error,
                         UNREACHABLE);

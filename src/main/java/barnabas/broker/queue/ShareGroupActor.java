@@ -11,9 +11,17 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import barnabas.model.TopicIdPartition;
+import barnabas.queue.Deliveries;
 import barnabas.queue.Now;
+import barnabas.queue.QueueStatus;
+import barnabas.queue.Redelivered;
+import barnabas.queue.ShareRequest;
 import java.time.Duration;
-import java.util.concurrent.Executor;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,11 +33,29 @@ import java.util.function.Function;
 final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
     sealed interface Command extends DeadLetterSuppression {}
 
-    /** Work from outside. {@link Gate#enter} has counted it. */
-    record Call(Consumer<GroupDriver> work) implements Command {}
+    /** A message from outside. {@link Gate#enter} has counted it. {@link Deliveries} describes each of them. */
+    sealed interface Call extends Command {}
 
-    /** The result of work that a driver has begun. A later driver ignores it. */
-    private record Result(ShareGroupActor of, Runnable report) implements Command {}
+    record Handle(long ticket, ShareRequest request, ShareReply reply) implements Call {}
+
+    record StopWaiting(long ticket) implements Call {}
+
+    record Cancel(long ticket, String member) implements Call {}
+
+    record Disconnected(long connection) implements Call {}
+
+    record CoordinatorFound() implements Call {}
+
+    record Drop(Set<TopicIdPartition> partitions, CompletableFuture<Void> reply) implements Call {}
+
+    record GetStatus(Set<TopicIdPartition> partitions, CompletableFuture<Map<TopicIdPartition, QueueStatus>> reply)
+            implements Call {}
+
+    record Redeliver(long ticket, TopicIdPartition partition, List<Long> offsets, CompletableFuture<Redelivered> reply)
+            implements Call {}
+
+    /** After a restart, the actor ignores the results of its earlier incarnation. */
+    private record WorkDone(ShareGroupActor incarnation, WorkResult result) implements Command {}
 
     private record Tick() implements Command {}
 
@@ -62,7 +88,7 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
 
     /** @param drivers creates the driver, with the way to this actor */
     static Behavior<Command> create(
-            Function<Executor, GroupDriver> drivers, BatchCache cache, Gate gate, Runnable onStop) {
+            Function<Consumer<WorkResult>, GroupDriver> drivers, BatchCache cache, Gate gate, Runnable onStop) {
         return Behaviors.supervise(Behaviors.<Command>setup(context -> Behaviors.withTimers(
                         timers -> new ShareGroupActor(context, timers, drivers, cache, gate, onStop))))
                 .onFailure(SupervisorStrategy.restart());
@@ -71,7 +97,7 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
     private ShareGroupActor(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            Function<Executor, GroupDriver> drivers,
+            Function<Consumer<WorkResult>, GroupDriver> drivers,
             BatchCache cache,
             Gate gate,
             Runnable onStop) {
@@ -79,7 +105,7 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
         context.setLoggerName(ShareGroupActor.class);
         ActorRef<Command> self = context.getSelf();
         this.timers = timers;
-        this.driver = drivers.apply(report -> self.tell(new Result(this, report)));
+        this.driver = drivers.apply(result -> self.tell(new WorkDone(this, result)));
         this.cache = cache;
         this.gate = gate;
         this.onStop = onStop;
@@ -88,18 +114,46 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
 
     @Override
     public Receive<Command> createReceive() {
+        Deliveries deliveries = driver.deliveries();
         return newReceiveBuilder()
-                .onMessage(Call.class, this::onCall)
-                .onMessage(Result.class, result -> result.of().equals(this) ? run(result.report()) : this)
+                .onMessage(
+                        Handle.class, call -> onCall(() -> driver.handle(call.ticket(), call.request(), call.reply())))
+                .onMessage(StopWaiting.class, call -> onCall(() -> deliveries.stopWaiting(call.ticket())))
+                .onMessage(Cancel.class, call -> onCall(() -> deliveries.cancel(call.ticket(), call.member())))
+                .onMessage(Disconnected.class, call -> onCall(() -> deliveries.onDisconnected(call.connection())))
+                .onMessage(CoordinatorFound.class, call -> onCall(deliveries::onCoordinatorFound))
+                .onMessage(Drop.class, this::onDrop)
+                .onMessage(GetStatus.class, this::onGetStatus)
+                .onMessage(Redeliver.class, this::onRedeliver)
+                .onMessage(WorkDone.class, this::onWorkDone)
                 .onMessage(Tick.class, tick -> onTick())
                 .onSignal(PreRestart.class, signal -> close())
                 .onSignal(PostStop.class, signal -> close())
                 .build();
     }
 
-    private Behavior<Command> onCall(Call call) {
+    private Behavior<Command> onDrop(Drop call) {
+        return onCall(() -> {
+            driver.deliveries().drop(call.partitions());
+            call.reply().complete(null);
+        });
+    }
+
+    private Behavior<Command> onGetStatus(GetStatus call) {
+        return onCall(() -> call.reply().complete(driver.deliveries().status(call.partitions())));
+    }
+
+    private Behavior<Command> onRedeliver(Redeliver call) {
+        return onCall(() -> driver.redeliver(call.ticket(), call.partition(), call.offsets(), call.reply()));
+    }
+
+    private Behavior<Command> onCall(Runnable event) {
         gate.leave();
-        return run(() -> call.work().accept(driver));
+        return run(event);
+    }
+
+    private Behavior<Command> onWorkDone(WorkDone done) {
+        return done.incarnation().equals(this) ? run(() -> driver.onResult(done.result())) : this;
     }
 
     private Behavior<Command> onTick() {
@@ -119,10 +173,10 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
     }
 
     private void setTimer() {
-        long wakeMs = driver.deliveries().wakeMs();
-        if (wakeMs < timerMs) {
-            timerMs = wakeMs;
-            timers.startSingleTimer(new Tick(), Duration.ofMillis(Math.max(0, wakeMs - driver.nowMs())));
+        long dueMs = driver.deliveries().nextTimerMs();
+        if (dueMs < timerMs) {
+            timerMs = dueMs;
+            timers.startSingleTimer(new Tick(), Duration.ofMillis(Math.max(0, dueMs - driver.nowMs())));
         }
     }
 

@@ -5,9 +5,11 @@ import static barnabas.broker.LinkFields.putText;
 import static barnabas.broker.LinkFields.text;
 import static barnabas.broker.LinkFields.utf8;
 
+import barnabas.model.FeatureLevel;
 import barnabas.model.OpenedShare;
 import barnabas.model.ShareState;
 import barnabas.model.ShareStatus;
+import barnabas.model.ShareWait;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
 import java.nio.ByteBuffer;
@@ -35,7 +37,9 @@ import org.jspecify.annotations.Nullable;
  * save, drop result  error
  * drop request       text group · int32 count · so many partitions
  * status request     text group · int32 count · so many of: partition · int64 start offset
- * status result      int32 count · so many of: partition · status
+ * status result      int32 count · so many of: partition · status · from feature level 4 on, so many of:
+ *                    partition · int8 count · so many waits
+ * wait               int8 cause · int64 each: records, offset, time
  * group deleted      text group; the result is an error
  * redeliver request  text group · partition · int32 count · so many int64 offsets
  * redeliver result   error · int32 sent · int32 gone
@@ -62,7 +66,7 @@ final class ShareRequestCodec {
 
     // With so many partitions or offsets, a request and its response fit into their frames, whatever the group's name.
     static final int DROPS_MAX = 4000;
-    static final int STATUSES_MAX = 100;
+    static final int STATUSES_MAX = 90;
     static final int OFFSETS_MAX = 10_000;
 
     /** The rest of a longer text is cut off. */
@@ -70,6 +74,8 @@ final class ShareRequestCodec {
 
     private static final int PARTITION_BYTES = 20;
     private static final int STATUS_BYTES = 85;
+    private static final int WAIT_BYTES = 25;
+    private static final List<ShareWait.Cause> CAUSES = List.of(ShareWait.Cause.values());
 
     private ShareRequestCodec() {}
 
@@ -141,15 +147,21 @@ final class ShareRequestCodec {
         return new Status(group, startOffsets);
     }
 
-    static ByteBuffer encode(Map<TopicIdPartition, ShareStatus> statuses) {
+    static ByteBuffer encode(Map<TopicIdPartition, ShareStatus> statuses, int featureLevel) {
         int bytes = statuses.values().stream()
                 .mapToInt(status -> PARTITION_BYTES
                         + STATUS_BYTES
+                        + PARTITION_BYTES
+                        + 1
+                        + status.waits().size() * WAIT_BYTES
                         + problem(status.full()).length
                         + problem(status.deadLettersBlocked()).length)
                 .sum();
         ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + bytes).putInt(statuses.size());
         statuses.forEach((partition, status) -> put(status, put(partition, out)));
+        if (featureLevel >= FeatureLevel.SHARE_WAITS) {
+            statuses.forEach((partition, status) -> putWaits(partition, status.waits(), out));
+        }
         return out.flip();
     }
 
@@ -158,7 +170,28 @@ final class ShareRequestCodec {
         for (int left = in.getInt(); left > 0; left--) {
             statuses.put(partition(in), shareStatus(in));
         }
+        for (int left = statuses.size(); left > 0 && in.hasRemaining(); left--) {
+            TopicIdPartition partition = partition(in);
+            statuses.put(
+                    partition, Objects.requireNonNull(statuses.get(partition)).withWaits(waits(in)));
+        }
         return statuses;
+    }
+
+    private static void putWaits(TopicIdPartition partition, List<ShareWait> waits, ByteBuffer out) {
+        put(partition, out).put((byte) waits.size());
+        waits.forEach(wait -> out.put((byte) CAUSES.indexOf(wait.cause()))
+                .putLong(wait.records())
+                .putLong(wait.offset())
+                .putLong(wait.timeMs()));
+    }
+
+    private static List<ShareWait> waits(ByteBuffer in) {
+        List<ShareWait> waits = new ArrayList<>();
+        for (int left = in.get(); left > 0; left--) {
+            waits.add(new ShareWait(CAUSES.get(in.get()), in.getLong(), in.getLong(), in.getLong()));
+        }
+        return waits;
     }
 
     static ByteBuffer encode(Redeliver back) {
@@ -293,6 +326,7 @@ final class ShareRequestCodec {
                 oldestDueMs,
                 records,
                 full.isEmpty() ? null : full,
-                blocked.isEmpty() ? null : blocked);
+                blocked.isEmpty() ? null : blocked,
+                List.of());
     }
 }

@@ -6,6 +6,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.replication.NoResponseException;
 import barnabas.replication.ReplicationLinks;
+import barnabas.replication.RequestKind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
@@ -19,13 +20,6 @@ import java.util.function.Function;
  * Thread-safe.
  */
 public final class ShareRequests {
-    // The kinds below 4 belong to transactions.
-    static final byte OPEN = 4;
-    static final byte SAVE = 5;
-    static final byte DROP = 6;
-    static final byte STATUS = 7;
-    static final byte REDELIVER = 8;
-    static final byte GROUP_DELETED = 9;
 
     private final BrokerId self;
     private final MetadataCache metadata;
@@ -39,8 +33,8 @@ public final class ShareRequests {
     }
 
     /** Answers the requests of a kind that other brokers send, at any feature level. */
-    void serve(byte kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> handler) {
-        links.registerHandler(kind, handler);
+    void serve(RequestKind kind, Function<ByteBuffer, CompletionStage<ByteBuffer>> handler) {
+        links.registerHandler(kind.number(), handler);
     }
 
     /** Sends requests with this timeout. */

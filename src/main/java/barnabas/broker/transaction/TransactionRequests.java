@@ -12,6 +12,7 @@ import barnabas.model.TopicIdPartition;
 import barnabas.model.TopicPartition;
 import barnabas.partition.TransactionCoordination;
 import barnabas.replication.ReplicationLinks;
+import barnabas.replication.RequestKind;
 import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
@@ -57,10 +58,6 @@ public final class TransactionRequests implements TransactionCoordination {
             Consumer<TopicPartition> leaderFound,
             Runnable createsStateTopic) {}
 
-    static final byte JOIN = 1;
-    static final byte END = 2;
-    static final byte FIND = 3;
-
     /** Longer than a coordinator lets requests wait (rule X4). A broker that dies fails its requests at once. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -87,14 +84,14 @@ public final class TransactionRequests implements TransactionCoordination {
         this.leaders = leaders;
         this.local = local;
         this.calls = new LinkCalls(self, links::ask, timeout);
-        links.registerHandler(JOIN, body -> local.joins()
+        links.registerHandler(RequestKind.TRANSACTION_JOIN.number(), body -> local.joins()
                 .apply(TransactionRequestCodec.joinRequest(body))
                 .thenApply(TransactionRequestCodec::encode));
-        links.registerHandler(END, body -> {
+        links.registerHandler(RequestKind.TRANSACTION_END.number(), body -> {
             TransactionRequestCodec.End end = TransactionRequestCodec.end(body);
             return local.ends().apply(end.partition(), end.request()).thenApply(LinkFields::encode);
         });
-        links.registerHandler(FIND, body -> local.finds()
+        links.registerHandler(RequestKind.TRANSACTION_FIND.number(), body -> local.finds()
                 .apply(TransactionRequestCodec.openRequest(body))
                 .thenApply(TransactionRequestCodec::encode));
         links.addLeaderListener(this::onLeaderAnnounced);
@@ -111,7 +108,7 @@ public final class TransactionRequests implements TransactionCoordination {
         return calls.send(
                 coordinator.broker(),
                 () -> local.joins().apply(request),
-                JOIN,
+                RequestKind.TRANSACTION_JOIN,
                 () -> TransactionRequestCodec.encode(request),
                 TransactionRequestCodec::joinResult,
                 unreachable);
@@ -144,7 +141,7 @@ public final class TransactionRequests implements TransactionCoordination {
                     calls.send(
                             coordinator.broker(),
                             () -> local.finds().apply(request),
-                            FIND,
+                            RequestKind.TRANSACTION_FIND,
                             () -> TransactionRequestCodec.encode(request),
                             TransactionRequestCodec::openResult,
                             OpenTransactionsResult.NONE),
@@ -189,7 +186,7 @@ public final class TransactionRequests implements TransactionCoordination {
         calls.send(
                         leader.broker(),
                         () -> local.ends().apply(partition, addressed),
-                        END,
+                        RequestKind.TRANSACTION_END,
                         () -> TransactionRequestCodec.encode(new TransactionRequestCodec.End(partition, addressed)),
                         LinkFields::error,
                         Errors.NOT_LEADER_OR_FOLLOWER)

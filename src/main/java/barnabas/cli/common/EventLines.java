@@ -76,6 +76,8 @@ public final class EventLines {
                     THROTTLED,
                     SHARE_RECORDS_EXPIRED,
                     SHARE_PARTITION_FULL,
+                    SHARE_DELAY_SUSPECT,
+                    DEAD_LETTER_COPY_OMITTED,
                     DEAD_LETTERS_BLOCKED -> ", within " + duration(event.tookMs());
             default -> ", after " + duration(event.tookMs());
         };
@@ -115,6 +117,10 @@ public final class EventLines {
             case SHARE_RECORDS_EXPIRED -> "lost records" + times(details);
             case SHARE_PARTITION_FULL -> "was full" + times(details);
             case DEAD_LETTERS_BLOCKED -> "failed to write dead letters" + times(details);
+            case SHARE_RECORDS_DROPPED -> "dropped " + removeDetail(details, "records")
+                    + " records without dead letters";
+            case SHARE_DELAY_SUSPECT -> "found a suspect delay" + times(details);
+            case DEAD_LETTER_COPY_OMITTED -> "wrote a dead letter without its copy" + times(details);
             case CONFIG_CHANGED -> "has new settings (" + removeDetail(details, "keys") + ")";
             case REPLICAS_MOVED -> replicasMoved(details);
             case LEADER_MOVED -> "its leadership has moved" + from("broker ", details) + " to broker "

@@ -1,5 +1,6 @@
 package barnabas.cli.common;
 
+import barnabas.model.ShareWait;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,9 @@ public record QueueState(String group, int members, List<Partition> partitions) 
     /** The unfinished records by state. {@code unread} are those that the leader has not taken in yet. */
     public record Records(long unread, long available, long locked, long waiting, long delayed, long dead) {}
 
+    /** As {@code ShareWaiting} in {@code openapi.json}. */
+    public record Wait(ShareWait.Cause cause, String description) {}
+
     /** As {@code SharePartition} in {@code openapi.json}. */
     public record Partition(
             String topic,
@@ -28,7 +32,8 @@ public record QueueState(String group, int members, List<Partition> partitions) 
             @Nullable Records records,
             long expired,
             @Nullable String full,
-            @Nullable String deadLettersBlocked) {
+            @Nullable String deadLettersBlocked,
+            List<Wait> waits) {
         public String name() {
             return topic + "-" + partition;
         }
@@ -84,7 +89,8 @@ public record QueueState(String group, int members, List<Partition> partitions) 
                 json.hasNonNull("records") ? records(json.get("records")) : null,
                 json.path("expired").asLong(),
                 json.path("full").asText(null),
-                json.path("deadLettersBlocked").asText(null));
+                json.path("deadLettersBlocked").asText(null),
+                waits(json.path("waits")));
     }
 
     private static Records records(JsonNode json) {
@@ -95,5 +101,15 @@ public record QueueState(String group, int members, List<Partition> partitions) 
                 json.path("waiting").asLong(),
                 json.path("delayed").asLong(),
                 json.path("dead").asLong());
+    }
+
+    private static List<Wait> waits(JsonNode json) {
+        List<Wait> waits = new ArrayList<>();
+        for (JsonNode wait : json) {
+            ShareWait.Cause.of(wait.path("cause").asText())
+                    .ifPresent(cause ->
+                            waits.add(new Wait(cause, wait.path("description").asText())));
+        }
+        return waits;
     }
 }

@@ -48,7 +48,7 @@ final class GroupRedeliverCommand extends Subcommand {
     @Mixin
     private final ManagementOptions management = new ManagementOptions();
 
-    private SentBack total = new SentBack(0, 0, 0);
+    private SentBack total = new SentBack(0, 0, 0, 0);
 
     GroupRedeliverCommand(Terminal terminal) {
         super(terminal);
@@ -105,11 +105,20 @@ final class GroupRedeliverCommand extends Subcommand {
         total = new SentBack(
                 total.sent() + body.path("sent").asLong(),
                 total.gone() + body.path("gone").asLong(),
-                body.path("remaining").asLong());
+                body.path("remaining").asLong(),
+                total.goneWithCopy() + body.path("goneWithCopy").asLong());
     }
 
     private String text() {
         return (dryRun ? "Would send back: " : "Sent back: ") + total.sent() + ". Deleted from their topics: "
-                + total.gone() + ". Remaining: " + total.remaining() + ".\n";
+                + total.gone() + ". Remaining: " + total.remaining() + ".\n" + adviceOnCopies();
+    }
+
+    private String adviceOnCopies() {
+        return total.goneWithCopy() == 0
+                ? ""
+                : "The dead letters have copies of " + total.goneWithCopy()
+                        + " of the deleted records. To produce them again:\n"
+                        + "  barnabas consume DEAD_LETTER_TOPIC --partition P --from OFFSET --max N | barnabas produce TOPIC\n";
     }
 }

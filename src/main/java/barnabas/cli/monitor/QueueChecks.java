@@ -4,14 +4,8 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.QueueState;
-import barnabas.events.Event;
-import barnabas.events.EventKind;
 import barnabas.events.Printable;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -26,8 +20,6 @@ record QueueChecks(ManagementAddress management, DoctorReport findings) {
     /** The list waits for all brokers, and the doctor has reported those that cannot be reached. */
     private static final int LIST_MAX_MS = 5000;
 
-    private static final Duration RECENT = Duration.ofHours(1);
-
     void run(Admin admin) throws InterruptedException {
         String step = "queues";
         try {
@@ -40,7 +32,10 @@ record QueueChecks(ManagementAddress management, DoctorReport findings) {
             if (!groups.isEmpty()) {
                 checkGroups(groups);
                 step = "records that queues have lost";
-                checkExpired();
+                QueueLosses.find(
+                        management,
+                        null,
+                        (group, loss) -> findings.addProblem(name(group), loss.found(), loss.advice()));
             }
         } catch (ExecutionException | CommandFailure unavailable) {
             findings.addUnchecked(step, ErrorMessages.sentence(unavailable));
@@ -66,25 +61,6 @@ record QueueChecks(ManagementAddress management, DoctorReport findings) {
             findings.addUnchecked(
                     "queues", "the " + (groups.size() - GROUPS_MAX) + " share groups after the first " + GROUPS_MAX);
         }
-    }
-
-    /**
-     * Once a consumer has fetched, lost records leave no trace in the state of a group, so only the events show them
-     * (rule Q20).
-     */
-    private void checkExpired() throws InterruptedException {
-        Map<String, Event> latest = new TreeMap<>();
-        new EventQuery()
-                .with("kind", EventKind.SHARE_RECORDS_EXPIRED.label())
-                .with("since", Instant.now().minus(RECENT))
-                .ask(management)
-                .events()
-                .forEach(stored -> latest.put(String.valueOf(stored.event().group()), stored.event()));
-        latest.forEach((group, event) -> findings.addProblem(
-                name(group),
-                Printable.of("it has lost records within the last hour, last in " + event.topic() + "-"
-                        + event.partition() + ": " + event.cause()),
-                "raise the retention of the topic, or add consumers; `barnabas why --group` shows all losses"));
     }
 
     private static String name(String group) {

@@ -9,6 +9,7 @@ import barnabas.cli.common.QueueState;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.events.StoredEvent;
+import barnabas.model.ShareWait;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -18,6 +19,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,7 +74,9 @@ public final class WhyCommand extends Subcommand {
         CommandFailure unavailable = null;
         try {
             QueueState queue = QueueState.read(management, group);
-            terminal.print(queue == null ? "" : StuckQueue.text(queue));
+            if (queue != null) {
+                explainQueue(queue);
+            }
         } catch (CommandFailure e) {
             unavailable = e;
         }
@@ -83,6 +87,19 @@ public final class WhyCommand extends Subcommand {
         }
         printHistory("group " + group, history.events(), history.silent());
         return 0;
+    }
+
+    private void explainQueue(QueueState queue) throws IOException, InterruptedException {
+        terminal.print(StuckQueue.text(queue));
+        Optional<QueueState.Partition> blocked = queue.partitions().stream()
+                .filter(each -> each.waits().stream().anyMatch(wait -> wait.cause() == ShareWait.Cause.TRANSACTION))
+                .findFirst();
+        if (blocked.isPresent()) {
+            terminal.print(openTransactions(PartitionName.parse(blocked.get().name())));
+        }
+        StringBuilder losses = new StringBuilder();
+        QueueLosses.find(management, group, (name, loss) -> losses.append(loss.lines("Problem")));
+        terminal.print(losses.toString());
     }
 
     private int explainPartition() throws IOException, InterruptedException {

@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
 final class HeldLocks {
     private static final Logger LOG = LoggerFactory.getLogger("barnabas.client");
 
+    /** The buffer is meant to last for half a second. If it stands still, other members should get its records. */
+    private static final long BUFFERED_MS_MAX = 3000;
+
     private record Key(TopicIdPartition partition, long offset) {
         static Key of(RecordLock lock) {
             return new Key(lock.partition(), lock.offset());
@@ -146,10 +149,14 @@ final class HeldLocks {
         }
     }
 
-    /** Finds the locks that have expired, and those that are due for renewal. */
+    /** Finds the locks that have expired, are due for renewal, or have been in the buffer for too long. */
     void onTick(long nowMs) {
         List<RecordLock> expired = new ArrayList<>();
         for (RecordLock lock : locks.values()) {
+            // A release costs an attempt, so this happens to a record only once (rule Q36).
+            if (lock.buffered && lock.deliveryCount() == 1 && nowMs - lock.heldSinceMs >= BUFFERED_MS_MAX) {
+                releaseIfBuffered(lock);
+            }
             long ageMs = nowMs - lock.lockedAtMs;
             if (lock.acknowledged || lock.renewing || ageMs < lockMs / 2) {
                 continue;

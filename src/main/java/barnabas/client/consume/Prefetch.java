@@ -29,16 +29,14 @@ final class Prefetch {
         demanded = false;
     }
 
-    /**
-     * How many records of each broker the buffer should have. Any broker may have the next record, so a stream that
-     * waits asks each for one at least.
-     *
-     * @param buffered the records of all brokers
-     */
-    int perBroker(int brokers, int buffered, long nowMs) {
+    boolean isDemanded() {
+        return demanded;
+    }
+
+    /** How many records of each broker the buffer should have. With 0, the source has no buffer now. */
+    int perBroker(int brokers, long nowMs) {
         advance(nowMs);
-        int ahead = Math.min(recordsMax, (taken + takenBefore) / 2) / Math.max(1, brokers);
-        return ahead == 0 && demanded && buffered == 0 ? 1 : ahead;
+        return Math.min(recordsMax, (taken + takenBefore) / 2) / Math.max(1, brokers);
     }
 
     private void advance(long nowMs) {

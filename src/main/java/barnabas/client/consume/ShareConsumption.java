@@ -11,6 +11,7 @@ import barnabas.client.net.Loop;
 import barnabas.client.net.Metadata;
 import barnabas.client.net.Reply;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class ShareConsumption {
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final Loop loop;
-    private final ConsumeOptions options;
+
     private final ShareOptions share;
     private final Duration stallAfter;
     private final Set<String> topics;
@@ -54,6 +55,7 @@ public final class ShareConsumption {
     private final GroupSession group;
     private final MissingTopics missingTopics;
     private final Prefetch prefetch;
+    private final ShareFetcher fetcher;
     private final ShareSession.Member member;
     private final Set<TopicPartition> assigned = new HashSet<>();
 
@@ -62,6 +64,8 @@ public final class ShareConsumption {
 
     private final Map<Integer, ShareSession> sessions = new HashMap<>();
 
+    /** The brokers whose last session has ended without any response. */
+    private final Set<Integer> failedBrokers = new HashSet<>();
     /** By leader, the partitions to fetch. */
     private Map<Integer, Set<TopicIdPartition>> routes = Map.of();
 
@@ -84,12 +88,13 @@ public final class ShareConsumption {
             Set<String> topics,
             Listener listener) {
         this.loop = loop;
-        this.options = options;
+
         this.share = share;
         this.stallAfter = connection.stallAfter();
         this.topics = topics;
         this.listener = listener;
         this.prefetch = new Prefetch(share.bufferRecords());
+        this.fetcher = new ShareFetcher(prefetch, options);
         this.missingTopics = new MissingTopics(
                 new Subscribed(topics, null, Map.of(), null), options.waitsForTopics() || connection.createTopics());
         Events events = new Events();
@@ -196,6 +201,13 @@ public final class ShareConsumption {
         if (routesStale) {
             route();
         }
+        sessions.forEach((node, session) -> {
+            if (session.hasResponded()) {
+                failedBrokers.remove(node);
+            } else if (session.hasEnded() && routes.containsKey(node)) {
+                failedBrokers.add(node);
+            }
+        });
         sessions.values().removeIf(ShareSession::hasEnded);
         sessions.forEach((node, session) -> {
             session.flush();
@@ -213,13 +225,13 @@ public final class ShareConsumption {
     }
 
     private void fetch() {
-        int buffered = sessions.values().stream()
-                .mapToInt(session -> session.locks.buffered())
-                .sum();
-        int records = prefetch.perBroker(routes.size(), buffered, loop.nowMs());
-        routes.forEach((node, partitions) -> sessions.computeIfAbsent(
-                        node, any -> new ShareSession(node, member, share.maxProcessingTime()))
-                .fetch(partitions, records, options.bufferBytes() / routes.size()));
+        List<ShareFetcher.Leader> leaders = new ArrayList<>();
+        routes.forEach((node, partitions) -> {
+            ShareSession session =
+                    sessions.computeIfAbsent(node, any -> new ShareSession(node, member, share.maxProcessingTime()));
+            leaders.add(new ShareFetcher.Leader(session, partitions, failedBrokers.contains(node)));
+        });
+        fetcher.fetch(leaders, sessions.values(), loop.nowMs());
     }
 
     private void route() {

@@ -9,6 +9,7 @@ import barnabas.client.net.Failure.Remedy;
 import barnabas.client.net.Loop;
 import barnabas.client.net.Metadata;
 import barnabas.client.net.RequestFailure;
+import barnabas.model.LastDeliveryHint;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -58,6 +59,7 @@ final class ShareSession {
     private static final Logger LOG = LoggerFactory.getLogger("barnabas.client");
     private static final int CLOSING_EPOCH = -1;
     private static final int WAIT_MIN_MS = 5;
+    private static final long OVERDUE_MS = 3000;
 
     final HeldLocks locks;
     private final int node;
@@ -74,7 +76,12 @@ final class ShareSession {
     private boolean renewing;
     private boolean closing;
     private boolean ended;
-    private boolean foundNothing;
+    private boolean foundNothing = true;
+    private LastDeliveryHint sentHint = LastDeliveryHint.NONE;
+    private LastDeliveryHint receivedHint = LastDeliveryHint.NONE;
+    private long fetchDueMs;
+    private boolean fillsBuffer;
+    private boolean hasResponded;
     private long deliveredAtMs;
 
     ShareSession(int node, Member member, Duration maxProcessingTime) {
@@ -103,21 +110,68 @@ final class ShareSession {
         }
     }
 
+    boolean isFetching() {
+        return fetching;
+    }
+
+    boolean isFetchingOne() {
+        return fetching && !fillsBuffer;
+    }
+
+    boolean isFetchOverdue() {
+        return fetching && loop.nowMs() > fetchDueMs + OVERDUE_MS;
+    }
+
+    boolean hasResponded() {
+        return hasResponded;
+    }
+
+    /** Whether the newest response to a fetch, if any, had no records. */
+    boolean foundNothing() {
+        return foundNothing;
+    }
+
+    /** Whether the broker has a last delivery for this member, now or once it has no locks (rule Q39). */
+    boolean offersLastDelivery(boolean memberHasLocks) {
+        return receivedHint == LastDeliveryHint.DRAIN || (receivedHint == LastDeliveryHint.WAITING && !memberHasLocks);
+    }
+
+    boolean awaitsLastDelivery() {
+        return sentHint == LastDeliveryHint.REQUEST && fetching;
+    }
+
+    boolean holdsLastDelivery() {
+        return sentHint == LastDeliveryHint.REQUEST && !locks.isEmpty();
+    }
+
+    void fetchOne(Set<TopicIdPartition> wanted, int waitMsMax, LastDeliveryHint hint) {
+        fillsBuffer = false;
+        fetch(wanted, 1, options.bufferBytes(), Math.min(waitMsMax, waitMs()), hint);
+    }
+
     /** Fetches if at least half of this broker's part of the buffer is free. */
-    void fetch(Set<TopicIdPartition> wanted, int bufferRecords, long bufferBytes) {
+    void fillBuffer(Set<TopicIdPartition> wanted, int bufferRecords, long bufferBytes) {
         int room = bufferRecords - locks.buffered();
         long roomBytes = bufferBytes - locks.bufferedBytes();
         boolean full = locks.buffered() > 0 && (foundNothing || 2 * room < bufferRecords || roomBytes <= 0);
-        if (fetching || closing || ended || wanted.isEmpty() || room <= 0 || full) {
+        if (room > 0 && !full && !fetching) {
+            fillsBuffer = true;
+            fetch(wanted, room, roomBytes, waitMs(), LastDeliveryHint.DECLINE);
+        }
+    }
+
+    private void fetch(Set<TopicIdPartition> wanted, int records, long bytes, int waitMs, LastDeliveryHint hint) {
+        if (fetching || closing || ended) {
             return;
         }
-        int waitMs = waitMs();
-        ApiMessage request = calls.fetch(nextEpoch(), partitions, wanted, room)
+        ApiMessage request = calls.fetch(nextEpoch(), partitions, wanted, records)
                 .setMaxWaitMs(waitMs)
-                .setMaxBytes((int) Math.max(1, Math.min(options.maxBytes(), roomBytes)));
+                .setMaxBytes((int) Math.max(1, Math.min(options.maxBytes(), bytes)));
         partitions = wanted;
         fetching = true;
-        send(request, (response, version) -> onFetched((ShareFetchResponseData) response, version));
+        fetchDueMs = loop.nowMs() + waitMs;
+        sentHint = hint;
+        send(hint.addTo(request), (response, version) -> onFetched((ShareFetchResponseData) response, version));
     }
 
     /**
@@ -139,6 +193,8 @@ final class ShareSession {
             owner.onFailed(Failure.of(Remedy.GIVE_UP, message, new UnsupportedVersionException(message)));
         } else if (isAccepted(response.errorCode(), response.errorMessage())) {
             locks.onLockDuration(response.acquisitionLockTimeoutMs());
+            receivedHint = LastDeliveryHint.in(response);
+            hasResponded = true;
             foundNothing = true;
             Map<Uuid, String> names = new HashMap<>();
             partitions.forEach(partition -> names.put(partition.topicId(), partition.topic()));

@@ -60,6 +60,7 @@ public final class ActiveGroups implements StateMachine<GroupInput, Object, Writ
 
     private final Lead lead;
     private final Groups groups;
+    private final Supplier<MetadataImage> image;
     private final Events events;
     private final GroupRefusals refusals;
     private final OffsetTransactions transactions;
@@ -76,6 +77,7 @@ public final class ActiveGroups implements StateMachine<GroupInput, Object, Writ
                 () -> UUID.randomUUID().toString(),
                 () -> UUID.randomUUID().getLeastSignificantBits(),
                 new ImageTopics.Latest(parts.image())::get);
+        this.image = parts.image();
         this.events = parts.events();
         this.refusals = new GroupRefusals(events);
         this.transactions = new OffsetTransactions(parts.transactions(), lead.work());
@@ -113,6 +115,11 @@ public final class ActiveGroups implements StateMachine<GroupInput, Object, Writ
     @Override
     public void begin() {
         groups.serve(runtime.nowMs());
+        followFeatureLevel();
+    }
+
+    void followFeatureLevel() {
+        carryOut(groups.onFeatureLevel(image.get().featureLevel()));
     }
 
     // Requests

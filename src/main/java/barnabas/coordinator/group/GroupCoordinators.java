@@ -69,6 +69,11 @@ public final class GroupCoordinators {
         requests.tellAll(groups -> groups.topicDeleted(topicId));
     }
 
+    /** Called AFTER this broker has published the metadata with the new level. */
+    public void featureLevelRaised() {
+        requests.tellAll(ActiveGroups::followFeatureLevel);
+    }
+
     /**
      * Sends a request to the coordinator of a partition. {@link GroupRequest} names the class of the response. The
      * error is NOT_COORDINATOR if this broker is not the coordinator, and COORDINATOR_LOAD_IN_PROGRESS while it loads

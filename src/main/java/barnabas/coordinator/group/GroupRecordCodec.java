@@ -9,6 +9,7 @@ import barnabas.group.GroupRecord.ClassicGroupStored;
 import barnabas.group.GroupRecord.ClassicMemberStored;
 import barnabas.group.GroupRecord.OffsetCommitted;
 import barnabas.group.GroupRecord.OffsetForgotten;
+import barnabas.group.PartitionCountRecord;
 import barnabas.group.ShareMembership;
 import barnabas.group.ShareStateRecord;
 import barnabas.model.TopicPartition;
@@ -51,6 +52,9 @@ final class GroupRecordCodec {
         if (record instanceof ShareStateRecord state) {
             return ShareStateCodec.key(state);
         }
+        if (record instanceof PartitionCountRecord count) {
+            return ShareStateCodec.key(count);
+        }
         if (record instanceof ShareMembership membership) {
             return ShareMembershipCodec.key(membership.record());
         }
@@ -76,6 +80,9 @@ final class GroupRecordCodec {
     private static @Nullable ByteBuffer value(GroupRecord record) {
         if (record instanceof ShareStateRecord state) {
             return ShareStateCodec.value(state);
+        }
+        if (record instanceof PartitionCountRecord count) {
+            return ShareStateCodec.value(count);
         }
         if (record instanceof ShareMembership membership) {
             return ShareMembershipCodec.value(membership.record());

@@ -1,5 +1,7 @@
 package barnabas.coordinator.group;
 
+import barnabas.group.GroupRecord;
+import barnabas.group.PartitionCountRecord;
 import barnabas.group.ShareStateRecord;
 import barnabas.group.ShareStateRecord.Base;
 import barnabas.group.ShareStateRecord.Head;
@@ -19,10 +21,13 @@ import org.jspecify.annotations.Nullable;
  * base: version 2 | ranges
  * head: version 2 | token 8 | sequence 8 | start offset 8 | cursor 8 | unfinished 8 | ranges
  * </pre>
+ *
+ * <p>The key of a topic's partition count (rule Q41) ends with the topic id. Its value is {@code version 2 | count 4}.
  */
 final class ShareStateCodec {
     private static final short BASE = 1000;
     private static final short HEAD = 1001;
+    private static final short PARTITION_COUNT = 1002;
     private static final short VERSION = 0;
     private static final int KEY_BYTES = 2 * Short.BYTES + 2 * Long.BYTES + Integer.BYTES;
     private static final int HEAD_BYTES = 5 * Long.BYTES;
@@ -30,16 +35,33 @@ final class ShareStateCodec {
     private ShareStateCodec() {}
 
     static ByteBuffer key(ShareStateRecord record) {
-        byte[] group = record.group().getBytes(StandardCharsets.UTF_8);
-        Uuid topic = record.partition().topicId();
-        return ByteBuffer.allocate(KEY_BYTES + group.length)
-                .putShort(record instanceof Base ? BASE : HEAD)
-                .putShort((short) group.length)
-                .put(group)
-                .putLong(topic.getMostSignificantBits())
-                .putLong(topic.getLeastSignificantBits())
+        return keyPrefix(
+                        record instanceof Base ? BASE : HEAD,
+                        record.group(),
+                        record.partition().topicId())
                 .putInt(record.partition().partition())
                 .flip();
+    }
+
+    static ByteBuffer key(PartitionCountRecord record) {
+        return keyPrefix(PARTITION_COUNT, record.group(), record.topicId()).flip();
+    }
+
+    private static ByteBuffer keyPrefix(short type, String group, Uuid topic) {
+        byte[] name = group.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(KEY_BYTES + name.length)
+                .putShort(type)
+                .putShort((short) name.length)
+                .put(name)
+                .putLong(topic.getMostSignificantBits())
+                .putLong(topic.getLeastSignificantBits());
+    }
+
+    static @Nullable ByteBuffer value(PartitionCountRecord record) {
+        Integer partitions = record.partitions();
+        return partitions == null
+                ? null
+                : value(Integer.BYTES).putInt(partitions).flip();
     }
 
     static @Nullable ByteBuffer value(ShareStateRecord record) {
@@ -66,16 +88,20 @@ final class ShareStateCodec {
     }
 
     static boolean decodes(short type) {
-        return type == BASE || type == HEAD;
+        return type == BASE || type == HEAD || type == PARTITION_COUNT;
     }
 
     /** The position of {@code key} must be behind the type. The result keeps neither buffer in memory. */
-    static ShareStateRecord decode(short type, ByteBuffer key, @Nullable ByteBuffer value) {
+    static GroupRecord decode(short type, ByteBuffer key, @Nullable ByteBuffer value) {
         byte[] name = new byte[key.getShort()];
         key.get(name);
         String group = new String(name, StandardCharsets.UTF_8);
-        TopicIdPartition partition = new TopicIdPartition(new Uuid(key.getLong(), key.getLong()), key.getInt());
+        Uuid topic = new Uuid(key.getLong(), key.getLong());
         ByteBuffer fields = value == null ? null : behindVersion(value);
+        if (type == PARTITION_COUNT) {
+            return new PartitionCountRecord(group, topic, fields == null ? null : fields.getInt());
+        }
+        TopicIdPartition partition = new TopicIdPartition(topic, key.getInt());
         return type == BASE
                 ? new Base(group, partition, fields == null ? null : rest(fields))
                 : new Head(group, partition, fields == null ? null : head(fields));

@@ -3,6 +3,7 @@ package barnabas.gateway.admin;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
+import barnabas.gateway.Features;
 import barnabas.gateway.Reply;
 import barnabas.gateway.RequestTimeouts;
 import barnabas.metadata.Decision;
@@ -76,6 +77,14 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
                     List.copyOf(context.metadataVoters().get()),
                     update.maxVersionLevel(),
                     context.features());
+        }
+        // Scripts for Kafka switch share groups on like this. They are on already, so nothing changes (rule Q1).
+        int shareVersion =
+                Features.of(context.metadata().image().featureLevel()).shareVersion();
+        if (update.feature().equals(Features.SHARE_VERSION)
+                && update.maxVersionLevel() > 0
+                && update.maxVersionLevel() <= shareVersion) {
+            return Decision.withoutRecords(Outcome.DONE);
         }
         return Decision.withoutRecords(Outcome.refused(
                 Errors.INVALID_UPDATE_VERSION,

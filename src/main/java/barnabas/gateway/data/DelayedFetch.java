@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.IsolationLevel;
@@ -66,7 +67,7 @@ final class DelayedFetch {
     /** Something has changed since that read began. */
     private boolean readAgain;
 
-    private boolean answered;
+    private volatile boolean answered;
 
     /**
      * Creates a fetch. {@link #begin} starts it.
@@ -142,12 +143,27 @@ final class DelayedFetch {
         if (hot) {
             respondOrWait(pass, reader.read(pass, allowance), maxBytes);
         } else {
-            reading = true;
+            beginColdRead(pass, allowance);
+        }
+    }
+
+    private void beginColdRead(FetchWatch.Pass pass, FetchReader.Allowance allowance) {
+        reading = true;
+        try {
             coldReads.execute(() -> readCold(pass, allowance));
+        } catch (RejectedExecutionException full) {
+            // Like a fetch without memory for its response, it gets offsets and errors, but no records.
+            reading = false;
+            FetchReader.Allowance noBytes =
+                    new FetchReader.Allowance(0, false, isolation, request.rackId(), permissions);
+            respondOrWait(pass, reader.read(pass, noBytes), 0);
         }
     }
 
     private void readCold(FetchWatch.Pass pass, FetchReader.Allowance allowance) {
+        if (answered) {
+            return; // the client has gone while this read waited for a thread
+        }
         try {
             FetchReader.Found found = reader.read(pass, allowance);
             reply.execute(() -> {

@@ -73,6 +73,7 @@ public final class ShareCalls {
         Permissions may = request.permissions();
         ShareRequest share = new ShareRequest(
                 member,
+                may.client().principal().toString(),
                 connection,
                 call.epoch(),
                 call.fetch(),
@@ -84,7 +85,7 @@ public final class ShareCalls {
             reply.onClose(() -> queues.disconnected(connection));
         }
         if (call.fetch() != null) {
-            reply.onNext(() -> queues.hurry(group, ticket));
+            reply.onNext(() -> queues.stopWaiting(group, ticket));
             reply.onDisconnect(() -> queues.cancel(group, ticket, member));
         }
     }

@@ -6,6 +6,7 @@ import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
 import barnabas.metadata.BrokerImage;
 import barnabas.metrics.Meters;
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Acknowledgement;
 import barnabas.queue.ShareRequest;
@@ -74,6 +75,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
         int throttleMs = quota.throttleMs(request);
         ShareRequest.Fetch fetch = fetch(request, added, throttleMs > 0, reply.recordBytesAvailable() > 0);
         String listener = request.listener();
+        boolean wantsHints = LastDeliveryHint.in(body) != LastDeliveryHint.NONE;
         calls.handle(
                 api(),
                 request,
@@ -85,7 +87,11 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
                         acknowledgements,
                         body.isRenewAck()),
                 reply,
-                (response, batches) -> encode(response, batches, listener).setThrottleTimeMs(throttleMs));
+                (response, batches) -> {
+                    ShareFetchResponseData data =
+                            encode(response, batches, listener).setThrottleTimeMs(throttleMs);
+                    return wantsHints ? response.hint().addTo(data) : data;
+                });
     }
 
     /** A lock must not run out before its record is sent (rule Q4). A renewal returns no records (rule Q16). */
@@ -105,7 +111,8 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
                 wantsRecords && hasRoom ? Math.max(0, body.maxRecords()) : 0,
                 quota.limit(request, Math.max(0, body.maxBytes())),
                 wantsRecords ? Math.min(body.maxWaitMs(), hasRoom ? WAIT_MAX_MS : NO_ROOM_WAIT_MS) : 0,
-                body.shareAcquireMode() != RECORD_LIMIT);
+                body.shareAcquireMode() != RECORD_LIMIT,
+                LastDeliveryHint.in(body));
     }
 
     private ShareFetchResponseData encode(

@@ -141,7 +141,9 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                         "topics",
                         committedTopics(both.answer().body()),
                         "problems",
-                        QueuePages.problems(both.answer().body())));
+                        QueuePages.problems(both.answer().body()),
+                        "waits",
+                        QueuePages.waits(both.answer().body())));
     }
 
     /** The topics in which a group has offsets. */

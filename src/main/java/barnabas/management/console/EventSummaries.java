@@ -56,6 +56,7 @@ final class EventSummaries {
             "flush-log-failed",
             "data-at-risk",
             "share-records-expired",
+            "share-records-dropped",
             "dead-letters-blocked",
             "events-lost");
     private static final Set<String> WARNING = Set.of(
@@ -65,6 +66,8 @@ final class EventSummaries {
             "transaction-timed-out",
             "producer-fenced",
             "share-partition-full",
+            "share-delay-suspect",
+            "dead-letter-copy-omitted",
             "throttled",
             "request-refused",
             "access-denied",

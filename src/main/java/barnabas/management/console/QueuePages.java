@@ -1,8 +1,12 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +41,35 @@ record QueuePages(Api api, Pages pages) {
         return group.get("share") instanceof Map<?, ?> share && share.get("partitions") instanceof List<?> all
                 ? all.stream().map(each -> (Map<?, ?>) each).toList()
                 : List.of();
+    }
+
+    /** For each cause, the wait that ends first, so that the page shows when the next record is due. */
+    static List<Map<String, Object>> waits(Map<String, Object> group) {
+        record Wait(String partition, Map<?, ?> fields) {
+            long timeMs() {
+                return fields.get("timeMs") instanceof Number time ? time.longValue() : 0;
+            }
+        }
+        Map<String, List<Wait>> byCause = new TreeMap<>();
+        for (Map<?, ?> partition : partitions(group)) {
+            for (Object each : partition.get("waits") instanceof List<?> all ? all : List.of()) {
+                Wait wait = new Wait(partition.get("topic") + "-" + partition.get("partition"), (Map<?, ?>) each);
+                byCause.computeIfAbsent(String.valueOf(wait.fields().get("cause")), first -> new ArrayList<>())
+                        .add(wait);
+            }
+        }
+        return byCause.values().stream()
+                .map(alike -> {
+                    Wait first = Collections.min(alike, Comparator.comparingLong(Wait::timeMs));
+                    return Map.<String, Object>of(
+                            "partition",
+                            first.partition(),
+                            "description",
+                            String.valueOf(first.fields().get("description")),
+                            "more",
+                            alike.size() - 1);
+                })
+                .toList();
     }
 
     /** One notice for each kind of problem, because a missing topic blocks all partitions alike. */

@@ -54,6 +54,8 @@ final class ClusterLetters implements Redelivery.Cluster {
     /** What a dry run has learnt about the sources. */
     private final Map<TopicPartition, Extent> extents = new HashMap<>();
 
+    private final CompactedOffsets compacted;
+
     /** {@code requireRead} throws a {@link Refusal} if the visitor may not read a topic. */
     ClusterLetters(Parts parts, String group, TopicImage topic, boolean dryRun, Consumer<String> requireRead) {
         this.parts = parts;
@@ -61,6 +63,7 @@ final class ClusterLetters implements Redelivery.Cluster {
         this.topic = topic;
         this.dryRun = dryRun;
         this.requireRead = requireRead;
+        this.compacted = new CompactedOffsets(parts.cluster(), parts.records(), parts.blocking());
     }
 
     /** From the stored positions to the present ends. A partition whose leader does not respond refuses the request. */
@@ -116,7 +119,11 @@ final class ClusterLetters implements Redelivery.Cluster {
                             chunk.records().forEachRemaining(record -> {
                                 DeadLetterHeaders.Source source = DeadLetterHeaders.source(record.headers());
                                 if (source != null && source.group().equals(group)) {
-                                    letters.add(new Letter(record.offset(), source.partition(), source.offset()));
+                                    letters.add(new Letter(
+                                            record.offset(),
+                                            source.partition(),
+                                            source.offset(),
+                                            record.key() != null || record.value() != null));
                                 }
                             });
                             return new Letters(letters, chunk.nextOffset());
@@ -133,6 +140,16 @@ final class ClusterLetters implements Redelivery.Cluster {
         }
         requireRead.accept(now.name());
         TopicPartition partition = new TopicPartition(now.name(), source.partition());
+        return compacted
+                .firstRun(now, source.partition(), offsets)
+                .thenCompose(run -> run.isRemoved()
+                        ? CompletableFuture.completedFuture(
+                                new Redelivered(Errors.NONE, 0, run.offsets().size()))
+                        : sendToLeader(source, partition, run.offsets()));
+    }
+
+    private CompletionStage<Redelivered> sendToLeader(
+            PartitionId source, TopicPartition partition, List<Long> offsets) {
         if (dryRun) {
             return extent(partition).thenApply(log -> {
                 int there = (int) offsets.stream()

@@ -10,6 +10,7 @@ public final class DeadLetterViews {
      * @param gone their records are not in the log any more
      * @param remaining what is left for the next request. Records that there was no time to read count too, although
      *     they may belong to other groups
+     * @param goneWithCopy those of the gone records of which the dead letter has a copy
      */
-    public record SentBack(long sent, long gone, long remaining) {}
+    public record SentBack(long sent, long gone, long remaining, long goneWithCopy) {}
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Redelivery {
     /** The dead letter at {@code position} in its partition, for the record at {@code offset} in {@code source}. */
-    record Letter(long position, PartitionId source, long offset) {}
+    record Letter(long position, PartitionId source, long offset, boolean hasCopy) {}
 
     /** The group's dead letters before {@code next}, which is after the offset that was asked for. */
     record Letters(List<Letter> letters, long next) {}
@@ -58,6 +58,7 @@ final class Redelivery {
     private long untilNanos;
     private long sent;
     private long gone;
+    private long goneWithCopy;
     private long remaining;
 
     /** What has stopped a partition first. */
@@ -82,7 +83,7 @@ final class Redelivery {
                     }
                     return within(COUNTING_MAX, left, this::count);
                 })
-                .thenApply(done -> new SentBack(sent, gone, remaining));
+                .thenApply(done -> new SentBack(sent, gone, remaining, goneWithCopy));
     }
 
     private CompletionStage<Void> within(Duration time, List<Span> spans, Function<Span, CompletionStage<Void>> step) {
@@ -131,8 +132,9 @@ final class Redelivery {
             return CompletableFuture.completedFuture(from);
         }
         PartitionId source = letters.get(from).source();
+        boolean hasCopy = letters.get(from).hasCopy();
         List<Long> offsets = letters.subList(from, letters.size()).stream()
-                .takeWhile(letter -> letter.source().equals(source))
+                .takeWhile(letter -> letter.source().equals(source) && letter.hasCopy() == hasCopy)
                 .limit(max - sent)
                 .map(Letter::offset)
                 .toList();
@@ -141,6 +143,7 @@ final class Redelivery {
                         result -> {
                             sent += result.sent();
                             gone += result.gone();
+                            goneWithCopy += hasCopy ? result.gone() : 0;
                             int next = from + result.sent() + result.gone();
                             return next > from ? send(letters, next) : CompletableFuture.completedFuture(from);
                         },

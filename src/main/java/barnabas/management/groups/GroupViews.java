@@ -3,6 +3,7 @@ package barnabas.management.groups;
 import barnabas.metadata.TopicImage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The responses on consumer groups and share groups. Renaming a component renames a JSON field, and breaks clients. */
@@ -43,9 +44,10 @@ public final class GroupViews {
 
     /**
      * {@code start} is the first unfinished offset, and null if the group has not begun here. All that follows is from
-     * the partition's leader, and null if that does not answer. {@code oldestSeconds} is 0 if no record is due.
+     * the partition's leader, and null if that does not answer. {@code oldestSeconds} is 0 if no record is due,
+     * and null if the leader had no time to read it.
      * {@code records} is also null while no consumer fetches. {@code expired} counts the offsets that were deleted
-     * meanwhile, from {@code start} on. The last two name the cause of a problem, if there is one.
+     * meanwhile, from {@code start} on. {@code full} and {@code deadLettersBlocked} name the cause of a problem.
      */
     public record SharePartition(
             String topic,
@@ -58,20 +60,50 @@ public final class GroupViews {
             @Nullable ShareRecords records,
             long expired,
             @Nullable String full,
-            @Nullable String deadLettersBlocked) {
+            @Nullable String deadLettersBlocked,
+            List<ShareWaiting> waits) {
+        public SharePartition {
+            waits = Objects.requireNonNullElse(waits, List.of()); // an older broker sends none
+        }
+
         static final Comparator<SharePartition> IN_ORDER =
                 Comparator.comparing(SharePartition::topic).thenComparing(SharePartition::partition);
 
         static SharePartition withoutStatus(TopicImage topic, int partition, @Nullable Long start) {
             return new SharePartition(
-                    topic.name(), topic.id().toString(), partition, start, null, null, null, null, 0, null, null);
+                    topic.name(),
+                    topic.id().toString(),
+                    partition,
+                    start,
+                    null,
+                    null,
+                    null,
+                    null,
+                    0,
+                    null,
+                    null,
+                    List.of());
         }
 
         SharePartition blockedBecause(String cause) {
             return new SharePartition(
-                    topic, topicId, partition, start, end, lagRecords, oldestSeconds, records, expired, full, cause);
+                    topic,
+                    topicId,
+                    partition,
+                    start,
+                    end,
+                    lagRecords,
+                    oldestSeconds,
+                    records,
+                    expired,
+                    full,
+                    cause,
+                    waits);
         }
     }
+
+    /** A {@link barnabas.model.ShareWait}. {@code description} says the same in words. */
+    public record ShareWaiting(String cause, long records, long offset, @Nullable Long timeMs, String description) {}
 
     /** The lag by state. {@code unread} are the offsets from the cursor on. */
     public record ShareRecords(long unread, long available, long locked, long waiting, long delayed, long dead) {}

@@ -107,7 +107,7 @@ public final class SharesReader {
                 lag.startOffset(),
                 status.latestOffset(),
                 lag.lag(),
-                status.oldestDueMs() < 0 ? 0 : Math.max(0, nowMs - status.oldestDueMs()) / 1000.0,
+                ageSeconds(status.oldestDueMs(), nowMs),
                 open == null
                         ? null
                         : new GroupViews.ShareRecords(
@@ -120,6 +120,14 @@ public final class SharesReader {
                 // The event for these comes only when a consumer returns (rule Q20).
                 open == null ? Math.max(0, status.earliestOffset() - lag.startOffset()) : 0,
                 status.full(),
-                status.deadLettersBlocked());
+                status.deadLettersBlocked(),
+                status.waits().stream().map(WaitDescriptions::view).toList());
+    }
+
+    private static @Nullable Double ageSeconds(long dueMs, long nowMs) {
+        if (dueMs == ShareStatus.AGE_UNKNOWN) {
+            return null;
+        }
+        return dueMs == ShareStatus.NONE_DUE ? 0 : Math.max(0, nowMs - dueMs) / 1000.0;
     }
 }

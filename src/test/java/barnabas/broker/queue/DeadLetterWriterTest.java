@@ -7,6 +7,7 @@ import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.queue.DeadLetters.Written;
+import barnabas.events.Event;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataRecord.BrokerConfigChanged;
 import barnabas.metadata.MetadataRecord.GroupConfigChanged;
@@ -27,9 +28,12 @@ import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
 import java.nio.ByteBuffer;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -57,6 +61,8 @@ class DeadLetterWriterTest {
     private CompletionStage<Outcome> appended = CompletableFuture.completedFuture(Outcome.DONE);
 
     /** What the source returns in place of its log; null for the log. */
+    private final List<Event> events = new ArrayList<>();
+
     private FetchResult fetched;
 
     private final MemoryReplica source = new MemoryReplica(new TopicPartition("jobs", 5), SOURCE.topicId()) {
@@ -77,7 +83,8 @@ class DeadLetterWriterTest {
                 return appended;
             },
             Runnable::run,
-            Clock.systemUTC());
+            Clock.systemUTC(),
+            events::add);
 
     DeadLetterWriterTest() {
         List<PartitionImage> three = IntStream.range(0, 3)
@@ -231,13 +238,14 @@ class DeadLetterWriterTest {
     @Test
     void aBatchEndsAtTheTopicsLimitAndALargerCopyIsLeftOut() {
         setTopic("max.message.bytes", "2000");
-        produce("none", "a".repeat(1000), "b".repeat(2000), "c".repeat(1000));
+        produce("none", "a".repeat(1000), incompressible(4000), "c".repeat(1000));
 
-        assertThat(write(0, 1, 2)).isEqualTo(new Written(2, null));
-        assertThat(write(2)).isEqualTo(new Written(1, null));
+        assertThat(write(0, 1, 2)).isEqualTo(new Written(1, null));
+        assertThat(write(1, 2)).isEqualTo(new Written(2, null));
 
         assertThat(copies()).containsExactly("a".repeat(1000), "barnabas.copy.omitted=too large", "c".repeat(1000));
         assertThat(batches).allMatch(batch -> batch.remaining() <= 2000);
+        assertThat(events).extracting(Event::cause).containsExactly("the record at offset 1 is too large");
     }
 
     @Test
@@ -260,7 +268,7 @@ class DeadLetterWriterTest {
     @Test
     void noCopyIsLargerThanAMessageBetweenBrokers() {
         setTopic("max.message.bytes", "10000000");
-        produce("lz4", "a".repeat(DeadLetterBatch.BYTES_MAX), "b".repeat(DeadLetterBatch.BYTES_MAX - 1000));
+        produce("lz4", incompressible(2 * DeadLetterBatch.BYTES_MAX), "b".repeat(DeadLetterBatch.BYTES_MAX - 1000));
 
         write(0, 1);
 
@@ -317,5 +325,25 @@ class DeadLetterWriterTest {
         assertThat(all.stream().mapToInt(written -> written.join().count()).sum())
                 .isEqualTo(3);
         assertThat(write(0)).isEqualTo(new Written(1, null));
+    }
+
+    private static String incompressible(int length) {
+        byte[] bytes = new byte[length / 4 * 3];
+        new Random(1).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    @Test
+    void aCopyThatFitsOnlyCompressedIsCompressedUnlessItsTopicWouldExpandIt() {
+        String json = "{\"job\":\"large\"}".repeat(140_000);
+        produce("zstd", json, "next");
+
+        assertThat(write(0, 1)).isEqualTo(new Written(1, null));
+        assertThat(events).isEmpty();
+        setTopic("compression.type", "uncompressed");
+        write(0);
+
+        assertThat(copies().get(0).equals(json)).as("the copy is whole").isTrue();
+        assertThat(copies().get(1)).isEqualTo("barnabas.copy.omitted=too large");
     }
 }

@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.log.AbortedTransaction;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MetadataRecord;
 import barnabas.model.TopicIdPartition;
 import barnabas.model.TopicPartition;
 import barnabas.partition.FetchResult;
 import barnabas.partition.MemoryReplica;
 import barnabas.partition.Replica;
+import barnabas.queue.LogState;
 import barnabas.queue.OffsetRange;
 import barnabas.queue.Read;
 import barnabas.queue.RecordFacts;
@@ -20,6 +23,7 @@ import barnabas.records.CompactedBatch;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +32,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.IsolationLevel;
@@ -61,6 +67,15 @@ class LogReadsTest {
                     : new WireBytes.InMemory(next.getValue().duplicate());
             return new FetchResult(
                     Errors.NONE, bytes, 0, 0, 0, isolation == IsolationLevel.READ_COMMITTED ? aborted : null);
+        }
+
+        @Override
+        public void forEachHeader(long fromOffset, Predicate<BatchHeader> wantsMore) {
+            for (ByteBuffer batch : batches.tailMap(fromOffset).values()) {
+                if (!wantsMore.test(BatchHeader.read(batch, batch.position()))) {
+                    return;
+                }
+            }
         }
 
         @Override
@@ -147,7 +162,7 @@ class LogReadsTest {
         Read.Found found = read(1 << 20, 8, 19).found();
 
         assertThat(offsets(scan(0, 19, false, false))).isEqualTo(ranges(12, 12, 16, 16));
-        assertThat(found.contained()).isEqualTo(ranges(12, 12, 16, 16));
+        assertThat(found.inResponse()).isEqualTo(ranges(12, 12, 16, 16));
         assertThat(found.gone()).isEqualTo(ranges(8, 11, 13, 15, 17, 19));
     }
 
@@ -213,7 +228,7 @@ class LogReadsTest {
         assertThat(cache.memoryBytes()).isBetween(90_000L, 100_000L);
 
         cache.recordMemoryChanged(90_000);
-        assertThat(read(1 << 20, 0, 999).found().contained()).isEqualTo(ranges(0, 999));
+        assertThat(read(1 << 20, 0, 999).found().inResponse()).isEqualTo(ranges(0, 999));
         assertThat(cache.memoryBytes()).isLessThanOrEqualTo(100_000L);
     }
 
@@ -240,7 +255,7 @@ class LogReadsTest {
         assertThat(read.found())
                 .hasSize(300)
                 .allMatch(part -> part.gone().isEmpty())
-                .filteredOn(part -> !part.contained().isEmpty())
+                .filteredOn(part -> !part.inResponse().isEmpty())
                 .hasSize(2);
         assertThat(fetches).isEqualTo(3);
     }
@@ -291,5 +306,44 @@ class LogReadsTest {
         }
 
         assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+    }
+
+    private long oldestDueMs(RecordAges.Cache known, String delayHeaders) throws IOException {
+        MetadataImage image = MetadataImage.EMPTY.replay(
+                new MetadataRecord.GroupConfigChanged("workers", Map.of("barnabas.share.delay.headers", delayHeaders)));
+        LogReads reads = new LogReads(partition -> replica, Runnable::run, new BatchCache(1 << 20));
+        return new RecordAges(reads, known, new QueueConfigs(Map.of(), 1).of(image, "workers"), 5000)
+                .oldestDueMs(LOG.partition(), replica, new LogState(Errors.NONE, "jobs", 1, true, 0, 10, 10), 0);
+    }
+
+    /** Rule Q37. */
+    @Test
+    void anAgeNeedsOnlyTheHeaderOfABatchOrWithDelaysOneRead() throws IOException {
+        append(0, "none", 10);
+        RecordAges.Cache known = new RecordAges.Cache();
+
+        assertThat(oldestDueMs(known, "false")).isEqualTo(1009);
+        assertThat(fetches).isZero();
+        assertThat(List.of(oldestDueMs(known, "true"), oldestDueMs(known, "true")))
+                .containsOnly(1009L);
+        assertThat(fetches).isOne();
+    }
+
+    @Test
+    void aReadThatTheFullPoolRejectsReachesNothingAndLosesNothing() {
+        append(0, "none", 10);
+        hot = false;
+        LogReads reads = new LogReads(
+                partition -> replica,
+                work -> {
+                    throw new RejectedExecutionException();
+                },
+                cache);
+
+        assertThat(reads.scan(LOG, ranges(3, 9), 10, false, false).join().end()).isEqualTo(3);
+        assertThat(reads.read(List.of(new LogReads.Part(LOG, ranges(3, 9))), 1000, true)
+                        .join()
+                        .found())
+                .containsExactly(new Read.Found(false, List.of(), List.of()));
     }
 }

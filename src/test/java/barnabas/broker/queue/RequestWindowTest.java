@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.model.BrokerId;
 import barnabas.replication.NoReplicationLinks;
 import barnabas.replication.NoResponseException;
+import barnabas.replication.RequestKind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ class RequestWindowTest {
 
     private List<CompletableFuture<ByteBuffer>> ask(int count, int bytes) {
         ByteBuffer body = ByteBuffer.allocate(bytes);
-        return Stream.generate(() -> window.ask(ShareRequests.SAVE, body, Duration.ofSeconds(5))
+        return Stream.generate(() -> window.ask(RequestKind.SHARE_SAVE.number(), body, Duration.ofSeconds(5))
                         .toCompletableFuture())
                 .limit(count)
                 .toList();

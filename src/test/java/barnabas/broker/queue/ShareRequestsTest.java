@@ -17,6 +17,7 @@ import barnabas.model.OpenedShare;
 import barnabas.model.PartitionId;
 import barnabas.model.ShareState;
 import barnabas.model.ShareStatus;
+import barnabas.model.ShareWait;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
 import barnabas.replication.NoReplicationLinks;
@@ -37,6 +38,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -139,14 +141,17 @@ class ShareRequestsTest {
 
     private static ShareStatus statusFor(long start, int problemLength) {
         return start == 0
-                ? new ShareStatus(1, 2, -1, null, null, null)
+                ? new ShareStatus(1, 2, -1, null, null, null, List.of())
                 : new ShareStatus(
                         1,
                         2,
                         3,
                         new ShareStatus.Records(start, 5, 6, 7, 8, 9, 10),
                         "f".repeat(problemLength),
-                        "b".repeat(problemLength));
+                        "b".repeat(problemLength),
+                        Stream.of(ShareWait.Cause.values())
+                                .map(cause -> new ShareWait(cause, 1, start, 3))
+                                .toList());
     }
 
     private static ByteBuffer bytes(int count) {
@@ -226,10 +231,11 @@ class ShareRequestsTest {
 
     @Test
     void eachLeaderIsAskedForItsStatusesInAsFewRequestsAsFit() {
+        setLevel(FeatureLevel.SHARE_WAITS);
         Map<TopicIdPartition, Long> starts = new HashMap<>();
         Map<TopicIdPartition, ShareStatus> expected = new HashMap<>();
         for (int number = 0; number < 210; number++) {
-            boolean isRemote = number < 200;
+            boolean isRemote = number < 2 * ShareRequestCodec.STATUSES_MAX;
             leads(isRemote ? 2 : 1, number);
             starts.put(new TopicIdPartition(JOBS, number), (long) number);
             expected.put(new TopicIdPartition(JOBS, number), statusFor(number, isRemote ? 500 : 5000));
@@ -266,5 +272,13 @@ class ShareRequestsTest {
         assertThat(one.all.redeliver(LONGEST_NAME, FIRST, offsets))
                 .isCompletedWithValue(new Redelivered(Errors.NONE, 9999, 1));
         assertThat(two.received).containsExactly(List.of(LONGEST_NAME, FIRST, offsets.subList(0, 10_000)));
+    }
+
+    @Test
+    void belowFeatureLevelFourAStatusTravelsWithoutItsWaits() {
+        leads(2, 0);
+
+        assertThat(one.all.status(GROUP, Map.of(FIRST, 1L)))
+                .isCompletedWithValue(Map.of(FIRST, statusFor(1, 500).withWaits(List.of())));
     }
 }

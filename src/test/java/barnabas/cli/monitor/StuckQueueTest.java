@@ -13,7 +13,7 @@ class StuckQueueTest {
     private static final Records LOCKED = new Records(0, 0, 10, 0, 0, 0);
 
     private static Partition due(int partition, double seconds, @Nullable Records records) {
-        return new Partition("mails", "id", partition, 0L, 10L, 10L, seconds, records, 0, null, null);
+        return new Partition("mails", "id", partition, 0L, 10L, 10L, seconds, records, 0, null, null, List.of());
     }
 
     private static String text(int members, Partition... partitions) {
@@ -22,7 +22,7 @@ class StuckQueueTest {
 
     @Test
     void aQueueThatMovesOrHasNotBegunHasNoObstacle() {
-        Partition notBegun = new Partition("mails", "id", 1, null, null, null, null, null, 0, null, null);
+        Partition notBegun = new Partition("mails", "id", 1, null, null, null, null, null, 0, null, null, List.of());
 
         assertThat(text(2, due(0, 299, LOCKED), notBegun))
                 .isEqualTo("Share group mailers has 2 members, and a lag of 10 records in 2 partitions.\n");
@@ -40,8 +40,8 @@ class StuckQueueTest {
 
     @Test
     void blockedDeadLettersAreNamedRatherThanTheFullPartitionThatTheyCause() {
-        Partition both =
-                new Partition("mails", "id", 0, 0L, 10L, 10L, 660.0, LOCKED, 0, "10000 are open", "no \u001b[2Jtopic");
+        Partition both = new Partition(
+                "mails", "id", 0, 0L, 10L, 10L, 660.0, LOCKED, 0, "10000 are open", "no \u001b[2Jtopic", List.of());
 
         assertThat(text(1, both))
                 .contains("dead letters of mails-0 cannot be written: no ")
@@ -50,15 +50,21 @@ class StuckQueueTest {
 
     @Test
     void partitionsWithTheSameObstacleShareALine() {
-        Partition silent = new Partition("mails", "id", 3, 0L, null, null, null, null, 0, null, null);
+        Partition silent = new Partition("mails", "id", 3, 0L, null, null, null, null, 0, null, null, List.of());
 
         assertThat(text(0, due(0, 660, null), due(1, 700, null), due(2, 800, null), silent)
                         .lines())
                 .containsExactly(
-                        "Share group mailers has 0 members, and a lag of 30 records in 4 partitions.",
+                        "Share group mailers has 0 members, and a lag of at least 30 records in 4 partitions.",
                         "Problem: a record of mails-0 has been due for 11 min; likewise in 2 more partitions",
                         "  -> the group has no members: start a consumer, or delete the group",
                         "Problem: the leader of mails-3 does not answer",
                         "  -> `barnabas why` with the partition shows the reason");
+    }
+
+    @Test
+    void theLagOfSilentLeadersIsUnknownAndNotZero() {
+        assertThat(text(1, new Partition("mails", "id", 3, 0L, null, null, null, null, 0, null, null, List.of())))
+                .contains("and an unknown lag in 1 partitions");
     }
 }

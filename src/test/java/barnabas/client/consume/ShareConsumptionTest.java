@@ -13,6 +13,7 @@ import barnabas.client.net.ManualLoop;
 import barnabas.client.net.Reply;
 import barnabas.client.net.TestMetadata;
 import barnabas.client.net.TestOptions;
+import barnabas.model.LastDeliveryHint;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +55,8 @@ class ShareConsumptionTest {
     private int leader = 1;
     private List<Integer> assignment = List.of(0);
     private Errors heartbeatError = Errors.NONE;
+    private short deliveryCount = 1;
+    private LastDeliveryHint hint = LastDeliveryHint.NONE;
     private ShareConsumption consumption;
 
     @BeforeEach
@@ -118,7 +121,7 @@ class ShareConsumptionTest {
                 .add(new ShareFetchResponseData.ShareFetchableTopicResponse()
                         .setTopicId(TOPIC)
                         .setPartitions(List.of(data)));
-        fetch.answer(response);
+        fetch.answer(hint.addTo(response));
         loop.settle();
     }
 
@@ -132,7 +135,7 @@ class ShareConsumptionTest {
                         .setAcquiredRecords(List.of(new ShareFetchResponseData.AcquiredRecords()
                                 .setFirstOffset(first)
                                 .setLastOffset(last)
-                                .setDeliveryCount((short) 1))));
+                                .setDeliveryCount(deliveryCount))));
     }
 
     private void take(int index) {
@@ -142,6 +145,8 @@ class ShareConsumptionTest {
 
     /** The stream takes the records from offset 0 on, slowly enough that nothing is fetched ahead. */
     private void emit(int records) {
+        deliveryCount = 2; // so they may stay in the buffer
+
         lock(demand(), 0, records - 1, batch(0, records));
         for (int index = 0; index < records; index++) {
             take(index);
@@ -272,6 +277,8 @@ class ShareConsumptionTest {
 
     @Test
     void locksAreRenewedAtHalfTimeUntilTheProcessingTimeIsOver() {
+        deliveryCount = 2; // a first delivery would leave the buffer sooner
+
         lock(demand(), 0, 1, batch(0, 2));
         take(0);
         loop.pass(Duration.ofMillis(4900));
@@ -404,5 +411,40 @@ class ShareConsumptionTest {
             assertThat(failure.message()).startsWith("the cluster has no share groups");
             assertThat(failure.remedy()).isEqualTo(Remedy.GIVE_UP);
         });
+    }
+
+    @Test
+    void aBufferThatStandsStillIsGivenBack() {
+        lock(demand(), 0, 2, batch(0, 3));
+        take(0);
+
+        loop.pass(Duration.ofSeconds(3));
+
+        assertThat(answerAcknowledgements(Errors.NONE)).isEqualTo("release 1-2");
+    }
+
+    /** Rule Q39. */
+    @Test
+    void aLastDeliveryIsAcceptedOnlyWithoutLocksAndNothingIsFetchedBesideIt() {
+        emit(1);
+        hint = LastDeliveryHint.DRAIN;
+        answer(demand(), new ShareFetchResponseData.PartitionData());
+        Asked whileBusy = brokers.next();
+        assertThat(LastDeliveryHint.in(whileBusy.body())).isEqualTo(LastDeliveryHint.DECLINE);
+        acknowledge(0, ACCEPT);
+        answer(whileBusy, new ShareFetchResponseData.PartitionData());
+        answerAcknowledgements(Errors.NONE);
+        answer(brokers.next(), new ShareFetchResponseData.PartitionData());
+
+        Asked whenEmpty = brokers.next();
+        assertThat(LastDeliveryHint.in(whenEmpty.body())).isEqualTo(LastDeliveryHint.REQUEST);
+        hint = LastDeliveryHint.NONE;
+        lock(whenEmpty, 1, 1, batch(1, 1));
+        take(1);
+        assertThat(demand()).isNull();
+
+        acknowledge(1, ACCEPT);
+        answerAcknowledgements(Errors.NONE);
+        assertThat(LastDeliveryHint.in(brokers.next().body())).isEqualTo(LastDeliveryHint.DECLINE);
     }
 }

@@ -68,8 +68,9 @@ class ShareGroupProtocolTest {
                 String group, Map<TopicIdPartition, Long> startOffsets) {
             return CompletableFuture.completedFuture(Map.of(
                     new TopicIdPartition(JOBS, 0),
-                            new ShareStatus(0, 100, -1, new ShareStatus.Records(20, 70, 1, 1, 1, 1, 1), null, null),
-                    new TopicIdPartition(JOBS, 1), new ShareStatus(0, 100, -1, null, null, null)));
+                            new ShareStatus(
+                                    0, 100, -1, new ShareStatus.Records(20, 70, 1, 1, 1, 1, 1), null, null, List.of()),
+                    new TopicIdPartition(JOBS, 1), new ShareStatus(0, 100, -1, null, null, null, List.of())));
         }
     }
 

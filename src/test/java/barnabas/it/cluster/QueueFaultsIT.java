@@ -9,6 +9,8 @@ import barnabas.it.cluster.history.QueueHistory.Job;
 import barnabas.it.cluster.history.QueueHistory.Place;
 import barnabas.it.cluster.history.QueueHistory.Rules;
 import barnabas.it.cluster.history.Verdict;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,6 @@ class QueueFaultsIT {
     /** The other partitions are busy. This one is empty for half of the time, and then gets records in each fault. */
     private static final int QUIET = PARTITIONS - 1;
 
-    /** More than partitions, or no two members would share one. */
     private static final int MEMBERS = 4;
 
     private static final Duration GOES_ON_MAX = Duration.ofSeconds(60);
@@ -177,7 +178,7 @@ class QueueFaultsIT {
         }
     }
 
-    private static void check(Cluster cluster, List<WorkingGroup> groups) {
+    private static void check(Cluster cluster, List<WorkingGroup> groups) throws Exception {
         List<Job> log = readAll(cluster, TOPIC).stream().map(JobWriter::job).toList();
         List<ConsumerRecord<byte[], byte[]>> letters = readAll(cluster, DEAD_LETTERS);
         Map<String, Map<Anomaly, List<String>>> anomalies = new TreeMap<>();
@@ -190,6 +191,7 @@ class QueueFaultsIT {
                                             Integer.parseInt(header(letter, "partition")),
                                             Long.parseLong(header(letter, "offset"))),
                                     Integer.parseInt(header(letter, "delivery.count"))));
+            readDropEvents(cluster, group);
             System.out.println(group);
             Map<Anomaly, List<String>> found = group.history().check(log);
             found.forEach((anomaly, examples) ->
@@ -211,5 +213,22 @@ class QueueFaultsIT {
 
     private static String header(ConsumerRecord<byte[], byte[]> letter, String name) {
         return new String(letter.headers().lastHeader("__dlq.errors." + name).value(), UTF_8);
+    }
+
+    private static void readDropEvents(Cluster cluster, WorkingGroup group) throws Exception {
+        for (Node node : cluster.nodes()) {
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                String events = cluster.broker(node.id())
+                        .get("/api/events?kind=share-records-dropped&limit=1000&broker=" + node.id() + "&group="
+                                + group.name() + "&topic=" + TOPIC + "&partition=" + partition);
+                for (JsonNode details : new ObjectMapper().readTree(events).findValues("details")) {
+                    group.history()
+                            .dropped(
+                                    partition,
+                                    details.path("firstOffset").asLong(),
+                                    details.path("lastOffset").asLong());
+                }
+            }
+        }
     }
 }

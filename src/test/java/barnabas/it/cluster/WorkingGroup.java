@@ -104,9 +104,12 @@ final class WorkingGroup extends ChangingGroup {
             try {
                 consumer.subscribe(List.of(topic));
                 boolean isAlive = true;
+                long emptyPoll = joined;
                 while (isAlive && !isLeaving()) {
+                    long polled = System.nanoTime();
                     ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
-                    isAlive = records.isEmpty() || work(consumer, records, joined);
+                    emptyPoll = records.isEmpty() ? polled : emptyPoll;
+                    isAlive = records.isEmpty() || work(consumer, records, joined, emptyPoll);
                 }
             } finally {
                 // Without time to close, a consumer just drops its connections, as a process that has crashed.
@@ -115,6 +118,10 @@ final class WorkingGroup extends ChangingGroup {
         }
     }
 
+    /**
+     * With a record limit, a consumer waits at each empty broker in turn, and may get fewer records than are written.
+     * The member of a calm group is alone and is never replaced, so it must not have one.
+     */
     private ShareConsumer<byte[], byte[]> consumer() {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
@@ -124,9 +131,9 @@ final class WorkingGroup extends ChangingGroup {
                 "share.acknowledgement.mode",
                 "explicit",
                 "share.acquire.mode",
-                random.nextBoolean() ? "record_limit" : "batch_optimized",
+                !isCalm && random.nextBoolean() ? "record_limit" : "batch_optimized",
                 "max.poll.records",
-                1 + random.nextInt(30),
+                isCalm ? 500 : 1 + random.nextInt(30),
                 "fetch.max.wait.ms",
                 100,
                 "request.timeout.ms",
@@ -149,7 +156,11 @@ final class WorkingGroup extends ChangingGroup {
     }
 
     /** Acknowledges the records of a poll, and records what became of them. Returns false if the member crashes. */
-    private boolean work(ShareConsumer<byte[], byte[]> consumer, ConsumerRecords<byte[], byte[]> records, long joined)
+    private boolean work(
+            ShareConsumer<byte[], byte[]> consumer,
+            ConsumerRecords<byte[], byte[]> records,
+            long joined,
+            long emptyPoll)
             throws InterruptedException {
         long received = System.nanoTime();
         long receivedMs = System.currentTimeMillis();
@@ -168,7 +179,7 @@ final class WorkingGroup extends ChangingGroup {
         }
         long sent = System.nanoTime();
         Set<Integer> confirmed = crashes ? Set.of() : commit(consumer);
-        Times times = new Times(joined, received, sent, System.nanoTime());
+        Times times = new Times(joined, emptyPoll, received, sent, System.nanoTime());
         for (ConsumerRecord<byte[], byte[]> record : records) {
             Job job = JobWriter.job(record);
             history.delivered(new Delivery(

@@ -95,8 +95,11 @@ class RedeliveryIT {
                 .all());
 
         assertThat(redeliver(" --dry-run"))
-                .isEqualTo("Would send back: 3. Deleted from their topics: 1. Remaining: 0.\n");
-        assertThat(redeliver(" --max 2")).isEqualTo("Sent back: 2. Deleted from their topics: 1. Remaining: 1.\n");
+                .startsWith(
+                        "Would send back: 3. Deleted from their topics: 1. Remaining: 0.\nThe dead letters have copies of 1 ");
+        assertThat(redeliver(" --max 2"))
+                .startsWith(
+                        "Sent back: 2. Deleted from their topics: 1. Remaining: 1.\nThe dead letters have copies of 1 ");
         assertThat(worker.accept(2))
                 .extracting(ConsumerRecord::offset)
                 .containsExactly(first.get(2).offset(), first.get(3).offset());

@@ -60,7 +60,8 @@ class RedeliveryTest implements Redelivery.Cluster {
                         .mapToObj(at -> new Letter(
                                 at,
                                 new PartitionId(log.get(at).substring(0, 1), 0, Uuid.ONE_UUID),
-                                Long.parseLong(log.get(at).substring(1))))
+                                Long.parseLong(log.get(at).substring(1)),
+                                false))
                         .toList(),
                 next));
     }
@@ -110,8 +111,8 @@ class RedeliveryTest implements Redelivery.Cluster {
         partition("c1");
         gone.add("a2");
 
-        assertThat(run()).isEqualTo(new SentBack(5, 1, 0));
-        assertThat(run()).isEqualTo(new SentBack(0, 0, 0));
+        assertThat(run()).isEqualTo(new SentBack(5, 1, 0, 0));
+        assertThat(run()).isEqualTo(new SentBack(0, 0, 0, 0));
 
         assertThat(sent).containsExactly("a1", "a3", "b1", "a4", "c1");
         assertThat(positions).isEqualTo(Map.of(0, 11L, 1, 1L));
@@ -124,8 +125,8 @@ class RedeliveryTest implements Redelivery.Cluster {
         partition("- c1");
         gone.add("a1");
 
-        assertThat(run(2)).isEqualTo(new SentBack(2, 1, 3));
-        assertThat(run()).isEqualTo(new SentBack(3, 0, 0));
+        assertThat(run(2)).isEqualTo(new SentBack(2, 1, 3, 0));
+        assertThat(run()).isEqualTo(new SentBack(3, 0, 0, 0));
         assertThat(sent).containsExactly("a2", "a3", "a4", "a5", "c1");
     }
 
@@ -135,9 +136,9 @@ class RedeliveryTest implements Redelivery.Cluster {
         partition("c1");
         stillDead.add("a2");
 
-        assertThat(run()).isEqualTo(new SentBack(3, 0, 3));
+        assertThat(run()).isEqualTo(new SentBack(3, 0, 3, 0));
         stillDead.clear();
-        assertThat(run()).isEqualTo(new SentBack(3, 0, 0));
+        assertThat(run()).isEqualTo(new SentBack(3, 0, 0, 0));
 
         assertThat(sent).containsExactly("a1", "b1", "c1", "a2", "b2", "b3");
     }
@@ -147,7 +148,7 @@ class RedeliveryTest implements Redelivery.Cluster {
         partition("a1 a2 a3 a4 a5");
         onRequest = () -> partitions.get(0).add("a1");
 
-        assertThat(run()).isEqualTo(new SentBack(5, 0, 0));
+        assertThat(run()).isEqualTo(new SentBack(5, 0, 0, 0));
         assertThat(positions).containsEntry(0, 5L);
     }
 
@@ -158,7 +159,7 @@ class RedeliveryTest implements Redelivery.Cluster {
         partition("d1");
         broken.addAll(List.of("b", "read 1"));
 
-        assertThat(run()).as("what cannot be read counts in full").isEqualTo(new SentBack(2, 0, 5));
+        assertThat(run()).as("what cannot be read counts in full").isEqualTo(new SentBack(2, 0, 5, 0));
         assertThatThrownBy(this::run).cause().hasMessage("b is broken");
         assertThat(positions).isEqualTo(Map.of(0, 1L, 2, 1L));
     }
@@ -179,7 +180,7 @@ class RedeliveryTest implements Redelivery.Cluster {
 
         assertThat(run())
                 .as("two letters are counted, and four offsets are not read")
-                .isEqualTo(new SentBack(1, 0, 6));
+                .isEqualTo(new SentBack(1, 0, 6, 0));
         assertThat(positions).containsEntry(0, 1L);
     }
 }

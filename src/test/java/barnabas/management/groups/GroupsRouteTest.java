@@ -332,7 +332,18 @@ class GroupsRouteTest {
                 true);
         wire.verifySerialization(new GroupsResponder.Described(Errors.NONE, DESCRIBED), true);
         GroupViews.SharePartition open = new GroupViews.SharePartition(
-                "orders", "id", 0, 1L, 2L, 3L, 4.5, new GroupViews.ShareRecords(1, 2, 3, 4, 5, 6), 7, "full", null);
+                "orders",
+                "id",
+                0,
+                1L,
+                2L,
+                3L,
+                4.5,
+                new GroupViews.ShareRecords(1, 2, 3, 4, 5, 6),
+                7,
+                "full",
+                null,
+                List.of(new GroupViews.ShareWaiting("key", 1, 2, null, "waits")));
         wire.verifySerialization(
                 new GroupsResponder.Described(
                         Errors.NONE, DESCRIBED.with(new GroupViews.Share("dlq.orders", List.of(open)))),

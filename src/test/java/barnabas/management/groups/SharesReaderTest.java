@@ -35,7 +35,7 @@ class SharesReaderTest {
         metadata.publish(MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
                 MAILS.topicId(), "mails", List.of(new PartitionImage(0, List.of(new BrokerId(1)))), Map.of())));
         FakeShareLeaders leaders = new FakeShareLeaders();
-        leaders.statuses.put(MAILS, new ShareStatus(2, 7, -1, null, null, null));
+        leaders.statuses.put(MAILS, new ShareStatus(2, 7, -1, null, null, null, List.of()));
         Deque<Runnable> answers = new ArrayDeque<>();
         List<GroupView> groups =
                 IntStream.range(0, 100).mapToObj(SharesReaderTest::group).toList();

@@ -16,7 +16,7 @@ import barnabas.queue.QueueStatus;
 import barnabas.queue.QueueStep;
 import barnabas.queue.Read;
 import barnabas.queue.Scan;
-import barnabas.queue.SharePartition;
+import barnabas.queue.SharePartitionRef;
 import barnabas.queue.ShareRequest;
 import barnabas.queue.ShareResponse;
 import barnabas.simulation.World;
@@ -103,6 +103,12 @@ final class Broker implements QueueHost {
         return deliveries.status(Set.of(partition.key)).get(partition.key);
     }
 
+    /** Of an open share partition. */
+    long startOffset(TopicIdPartition key) {
+        QueueStatus status = deliveries.status(Set.of(key)).get(key);
+        return status == null ? 0 : status.records().startOffset();
+    }
+
     // The host
 
     @Override
@@ -149,10 +155,10 @@ final class Broker implements QueueHost {
         return ticket;
     }
 
-    void hurry(long ticket) {
+    void stopWaiting(long ticket) {
         run(() -> {
-            model.requests.hurry(ticket);
-            deliveries.hurry(ticket);
+            model.requests.stopWaiting(ticket);
+            deliveries.stopWaiting(ticket);
         });
     }
 
@@ -166,7 +172,7 @@ final class Broker implements QueueHost {
     void disconnected(long connection) {
         run(() -> {
             model.requests.disconnected(connection);
-            deliveries.disconnected(connection);
+            deliveries.onDisconnected(connection);
         });
     }
 
@@ -189,8 +195,9 @@ final class Broker implements QueueHost {
     void configure() {
         run(() -> {
             for (ShareModel share : model.all()) {
-                QueueStatus status =
-                        deliveries.status(Set.of(share.share.key())).get(share.share.key());
+                QueueStatus status = deliveries
+                        .status(Set.of(share.share.topicIdPartition()))
+                        .get(share.share.topicIdPartition());
                 if (status != null) {
                     share.sawCursor(status.records().cursor());
                 }
@@ -204,7 +211,7 @@ final class Broker implements QueueHost {
     /** Only the first change after a look is reported. */
     void logChanged(Partition partition) {
         if (watched.remove(partition.key)) {
-            later(world.between(0, 1), () -> run(() -> deliveries.logChanged(partition.key)));
+            later(world.between(0, 1), () -> run(() -> deliveries.onLogChanged(partition.key)));
         }
     }
 
@@ -276,7 +283,7 @@ final class Broker implements QueueHost {
             ticks = 0;
         }
         model.all().forEach(ShareModel::passTime);
-        deliveries.at(now);
+        deliveries.advanceTime(now);
         for (List<Runnable> next = List.of(event); !next.isEmpty(); next = List.copyOf(results)) {
             results.clear();
             next.forEach(Runnable::run);
@@ -284,7 +291,7 @@ final class Broker implements QueueHost {
             require(++steps < STEPS_MAX && ticks < TICKS_MAX, "QI8: the leader spins", this, steps, ticks);
         }
         require(sessions == model.requests.sessions(), "Q2: the sessions are miscounted", this);
-        long wakeMs = deliveries.wakeMs();
+        long wakeMs = deliveries.nextTimerMs();
         if (wakeMs < timerMs) {
             timerMs = wakeMs;
             later(wakeMs - now.ms(), () -> {
@@ -318,26 +325,35 @@ final class Broker implements QueueHost {
     }
 
     private void open(QueueStep.Open open) {
-        ask(open.of(), new ShareStateRequest.Open(Simulation.GROUP, open.of().key(), open.offset()), response -> {
-            OpenedShare answer = (OpenedShare) response;
-            model.opened(open.of(), answer);
-            deliveries.opened(open, answer);
-            return answer.state() != null
-                    && simulation.partition(open.of().key()).stateAt(this).ready();
-        });
+        ask(
+                open.partition(),
+                new ShareStateRequest.Open(Simulation.GROUP, open.partition().topicIdPartition(), open.offset()),
+                response -> {
+                    OpenedShare answer = (OpenedShare) response;
+                    model.opened(open.partition(), answer);
+                    deliveries.onOpened(open, answer);
+                    return answer.state() != null
+                            && simulation
+                                    .partition(open.partition().topicIdPartition())
+                                    .stateAt(this)
+                                    .ready();
+                });
     }
 
     private void save(QueueStep.Save save) {
-        ask(save.of(), new ShareStateRequest.Save(Simulation.GROUP, save.of().key(), save.state()), result -> {
-            model.saved(save.of(), (Errors) result);
-            deliveries.saved(save, (Errors) result);
-            return result == Errors.NONE;
-        });
+        ask(
+                save.partition(),
+                new ShareStateRequest.Save(Simulation.GROUP, save.partition().topicIdPartition(), save.state()),
+                result -> {
+                    model.saved(save.partition(), (Errors) result);
+                    deliveries.onSaved(save, (Errors) result);
+                    return result == Errors.NONE;
+                });
     }
 
     /** @param report returns false if the leader may pause now */
-    private void ask(SharePartition share, ShareStateRequest request, Predicate<Object> report) {
-        WaitCheck wait = waitsOf(share.key());
+    private void ask(SharePartitionRef share, ShareStateRequest request, Predicate<Object> report) {
+        WaitCheck wait = waitsOf(share.topicIdPartition());
         wait.workBegins();
         int began = starts;
         simulation.coordinator.call(request, Math.max(0, stalledUntilMs - world.nowMs()), response -> {
@@ -355,7 +371,7 @@ final class Broker implements QueueHost {
 
     private void write(QueueStep.Letters letters) {
         List<DeadRecord> records = letters.records();
-        Partition partition = simulation.partition(letters.of().key());
+        Partition partition = simulation.partition(letters.partition().topicIdPartition());
         boolean fails = simulation.network.fails() || world.nowMs() < partition.lettersFailUntilMs;
         int count = fails ? world.index(records.size()) : (int) world.between(1, records.size());
         // A write that has failed may be in the topic all the same.
@@ -363,42 +379,46 @@ final class Broker implements QueueHost {
             simulation.count(Situation.DEAD_LETTER);
             partition.deadLetters.add(letter.offset());
         }
-        finish(letters.of(), () -> {
+        finish(letters.partition(), () -> {
             for (DeadRecord letter : records.subList(0, count)) {
-                Entry entry = model.of(letters.of()).at(letter.offset());
-                entry.state = Entry.State.FINISHED;
-                entry.needsNoLetter = false;
+                model.of(letters.partition()).finishDead(letter);
             }
-            deliveries.written(letters, count, fails ? "the topic has no leader" : null);
+            deliveries.onLettersWritten(letters, count, fails ? "the topic has no leader" : null);
         });
     }
 
     private void scan(Scan scan) {
-        long limit = reach(scan.of(), scan.readCommitted(), scan.from());
-        Scan.Result result = simulation.partition(scan.of().key()).log.scan(scan, limit, simulation.network.fails());
-        finish(scan.of(), () -> {
+        long limit = reach(scan.partition(), scan.readCommitted(), scan.from());
+        Scan.Result result = simulation
+                .partition(scan.partition().topicIdPartition())
+                .log
+                .scan(scan, limit, simulation.network.fails());
+        finish(scan.partition(), () -> {
             simulation.trace(this, result);
-            deliveries.scanned(scan, result);
+            deliveries.onScanned(scan, result);
         });
     }
 
     private void read(Read read) {
         List<Read.Found> found = new ArrayList<>();
         for (Read.Part part : read.parts()) {
-            long limit = reach(part.of(), false, part.ranges().get(0).first());
-            found.add(simulation.partition(part.of().key()).log.read(part.ranges(), limit, simulation.network.fails()));
+            long limit = reach(part.partition(), false, part.ranges().get(0).first());
+            found.add(simulation
+                    .partition(part.partition().topicIdPartition())
+                    .log
+                    .read(part.ranges(), limit, simulation.network.fails()));
         }
-        finish(read.parts().get(0).of(), () -> {
+        finish(read.parts().get(0).partition(), () -> {
             for (int index = 0; index < found.size(); index++) {
-                model.of(read.parts().get(index).of()).read(read.ticket(), found.get(index));
+                model.of(read.parts().get(index).partition()).read(read.ticket(), found.get(index));
             }
-            deliveries.read(read, found);
+            deliveries.onRead(read, found);
         });
     }
 
     /** The offset at which a scan or a read ends. */
-    private long reach(SharePartition share, boolean readCommitted, long from) {
-        Partition partition = simulation.partition(share.key());
+    private long reach(SharePartitionRef share, boolean readCommitted, long from) {
+        Partition partition = simulation.partition(share.topicIdPartition());
         if (!partition.isLedBy(this, share)) {
             return from;
         }
@@ -408,8 +428,8 @@ final class Broker implements QueueHost {
     }
 
     /** Reports the result of work on a log: before the next step, or from another thread. */
-    private void finish(SharePartition share, Runnable report) {
-        WaitCheck wait = waitsOf(share.key());
+    private void finish(SharePartitionRef share, Runnable report) {
+        WaitCheck wait = waitsOf(share.topicIdPartition());
         wait.workBegins();
         Runnable result = () -> {
             wait.workEnds();

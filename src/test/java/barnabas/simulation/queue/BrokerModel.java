@@ -7,7 +7,7 @@ import barnabas.model.OpenedShare;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.QueueStep;
 import barnabas.queue.Redelivered;
-import barnabas.queue.SharePartition;
+import barnabas.queue.SharePartitionRef;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,9 +26,9 @@ final class BrokerModel {
     private final Broker broker;
 
     /** The share partitions that have sent the last OPEN, unless they were dropped since. */
-    private final Map<TopicIdPartition, SharePartition> newest = new LinkedHashMap<>();
+    private final Map<TopicIdPartition, SharePartitionRef> newest = new LinkedHashMap<>();
 
-    private final Map<SharePartition, ShareModel> models = new HashMap<>();
+    private final Map<SharePartitionRef, ShareModel> models = new HashMap<>();
     private final Map<Long, SendingBack> sendingBack = new HashMap<>();
     private final Map<TopicIdPartition, ShareModel> lastSaved = new HashMap<>();
 
@@ -52,7 +52,7 @@ final class BrokerModel {
         return model != null && model.partition.isLedBy(broker, model.share) ? model : null;
     }
 
-    ShareModel of(SharePartition share) {
+    ShareModel of(SharePartitionRef share) {
         return requireNonNull(models.get(share), "a share partition works before it is open");
     }
 
@@ -60,7 +60,7 @@ final class BrokerModel {
         return requests.isIdle() && sendingBack.isEmpty();
     }
 
-    void opened(SharePartition share, OpenedShare answer) {
+    void opened(SharePartitionRef share, OpenedShare answer) {
         if (answer.state() != null) {
             Snapshot snapshot = simulation.store.opened(answer.state());
             ShareModel model = new ShareModel(simulation, broker, share, snapshot);
@@ -74,11 +74,11 @@ final class BrokerModel {
         }
     }
 
-    void saved(SharePartition share, Errors result) {
-        lastSaved.put(share.key(), of(share));
+    void saved(SharePartitionRef share, Errors result) {
+        lastSaved.put(share.topicIdPartition(), of(share));
         if (result == Errors.FENCED_STATE_EPOCH) {
             simulation.count(Situation.FENCED_SAVE);
-            newest.remove(share.key(), share);
+            newest.remove(share.topicIdPartition(), share);
         }
     }
 
@@ -93,25 +93,33 @@ final class BrokerModel {
 
     private void expectReturns(ShareModel model) {
         sendingBack.values().stream()
-                .filter(request -> request.key().equals(model.share.key()))
+                .filter(request -> request.key().equals(model.share.topicIdPartition()))
                 .forEach(request -> model.mayReturn.addAll(request.offsets()));
     }
 
     void judge(QueueStep step) {
-        step.opens().forEach(open -> newest.put(open.of().key(), open.of()));
+        step.opens().forEach(open -> newest.put(open.partition().topicIdPartition(), open.partition()));
+        step.dropped().forEach(this::dropped);
         step.reads().forEach(requests::locked);
         for (QueueStep.Save save : step.saves()) {
-            ShareModel model = of(save.of());
+            ShareModel model = of(save.partition());
             simulation.store.sent(SaveCheck.judge(simulation, model, save.state()));
             model.mayReturn.clear();
             expectReturns(model);
         }
-        step.letters().forEach(letters -> letters.records().forEach(of(letters.of())::checkLetter));
+        step.letters().forEach(letters -> letters.records().forEach(of(letters.partition())::checkLetter));
         step.responses().forEach(requests::answered);
         step.redeliveries().forEach(this::sentBack);
         step.notices()
                 .forEach(notice ->
                         simulation.count(Situation.valueOf(notice.kind().name())));
+    }
+
+    private void dropped(QueueStep.Dropped dropped) {
+        require(broker.settings().deadLetterTopic() == null, "QI2: records are dropped that need letters", dropped);
+        simulation.count(Situation.DROPPED_RECORDS);
+        dropped.records().forEach(of(dropped.partition())::checkLetter);
+        dropped.records().forEach(of(dropped.partition())::finishDead);
     }
 
     private void sentBack(QueueStep.Redelivery answer) {

@@ -38,7 +38,7 @@ final class Connection {
     void send(ShareRequest request, Consumer<ShareResponse> reply) {
         arrive(() -> {
             simulation.trace(broker, request);
-            List.copyOf(unanswered).forEach(broker::hurry);
+            List.copyOf(unanswered).forEach(broker::stopWaiting);
             unanswered.add(broker.handle(
                     request,
                     response -> simulation.world.after(simulation.network.delayMs(), () -> {

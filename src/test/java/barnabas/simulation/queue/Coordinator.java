@@ -15,6 +15,7 @@ import barnabas.group.ShareStateRequest;
 import barnabas.group.Step;
 import barnabas.group.Topics;
 import barnabas.group.Write;
+import barnabas.model.FeatureLevel;
 import barnabas.model.ShareState;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Deliveries;
@@ -222,8 +223,9 @@ final class Coordinator {
         groups = load();
         checkStates(groups);
         serves = true;
+        carryOut(groups.onFeatureLevel(FeatureLevel.NEWEST));
         simulation.brokers.forEach(
-                broker -> simulation.network.deliver(() -> broker.tell(Deliveries::coordinatorFound)));
+                broker -> simulation.network.deliver(() -> broker.tell(Deliveries::onCoordinatorFound)));
     }
 
     /** Keeps the newest record of each key among the first ones. */

@@ -120,7 +120,7 @@ final class DataLog {
         for (OffsetRange range : scan.ranges()) {
             for (long offset = range.first(); offset <= range.last(); offset = end) {
                 if (offset >= limit || offset < start || found >= scan.records()) {
-                    return new Scan.Result(failsThere && offset >= limit, spans, offset, 0);
+                    return new Scan.Result(failsThere && offset >= limit, spans, offset, 0, List.of());
                 }
                 end = Math.min(Math.min(range.last(), at(offset).batchLast) + 1, limit);
                 if (!(scan.readCommitted() && at(offset).isAborted())) {
@@ -128,7 +128,7 @@ final class DataLog {
                 }
             }
         }
-        return new Scan.Result(false, spans, end, 0);
+        return new Scan.Result(false, spans, end, 0, List.of());
     }
 
     /** Describes a part of one batch, and returns the number of its records. */

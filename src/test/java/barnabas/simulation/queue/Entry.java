@@ -26,7 +26,7 @@ final class Entry {
     DeadCause cause = DeadCause.REJECTED;
     long endedMs = -1;
 
-    /** It is dead, but the group had no dead-letter topic since, or it was deleted before it died. */
+    /** It is dead, but it was deleted before it died. */
     boolean needsNoLetter;
 
     // The settings that the group has had since the cursor passed this offset. Changes do not reach back.

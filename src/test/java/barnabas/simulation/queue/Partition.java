@@ -2,7 +2,7 @@ package barnabas.simulation.queue;
 
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.LogState;
-import barnabas.queue.SharePartition;
+import barnabas.queue.SharePartitionRef;
 import barnabas.simulation.World;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +69,7 @@ final class Partition {
     }
 
     /** Whether a broker believes that it leads in the epoch of a share partition. */
-    boolean isLedBy(Broker broker, SharePartition share) {
+    boolean isLedBy(Broker broker, SharePartitionRef share) {
         Lead lead = leads.get(broker);
         return lead != null && lead.epoch == share.leaderEpoch();
     }

@@ -21,7 +21,7 @@ class QueueMutationTest {
         Q7_IGNORES_THE_SEQUENCE_NUMBER(STATES, "void save(", "save.state().sequence() <= current.sequence()", "false"),
         Q7_SAVE_IGNORES_WRITES_UNDER_WAY(STATES, "void save(", "entry.latest", "entry.committed"),
         Q7_OPEN_IGNORES_WRITES_UNDER_WAY(STATES, "void open(", "entry.latest", "entry.committed"),
-        Q8_TRUSTS_DROP("queue.Deliveries", "void checkToken(", "open != null", "false"),
+        Q8_TRUSTS_DROP("queue.Deliveries", "void saveToDetectReset(", "open != null", "false"),
         Q11_DELIVERS_BEFORE_THE_START_IS_DURABLE(
                 STATES,
                 "void open(",
@@ -31,21 +31,29 @@ class QueueMutationTest {
                 if (before == null) out.answer(ticket, answer.response());
                 out.write(new Write(group, false, records(open.partition(), state), before == null ? List.of() : List.of(answer)));
                 """),
-        Q11_SETS_THE_CURSOR_BACK_TO_AN_OLD_END("queue.SharePartition", "Errors opened(", " || !log.ready()", ""),
-        Q13_LOCKS_WITHOUT_A_LEASE("queue.Fetches", "boolean lookAt(", "!log.ready()", "false"),
-        Q13_MISSES_NEW_RECORDS("queue.Deliveries", "void logChanged(", "fetches.hasWaiting()", "false"),
-        Q14_NAMES_WHAT_WAS_NOT_READ("queue.Locks", "> deliver(", "ticket, found.contained(),", "ticket, locked,"),
+        Q11_SETS_THE_CURSOR_BACK_TO_AN_OLD_END("queue.SharePartition", "Errors onOpened(", " || !log.ready()", ""),
+        Q13_LOCKS_WITHOUT_A_LEASE("queue.Fetches", "boolean lockInPartition(", "!log.ready()", "false"),
+        Q13_MISSES_NEW_RECORDS("queue.Deliveries", "void onLogChanged(", "fetches.hasWaiting()", "false"),
+        Q14_NAMES_WHAT_WAS_NOT_READ("queue.Locks", "> deliver(", "ticket, found.inResponse(),", "ticket, locked,"),
         Q17_CONFIRMS_WITH_AN_EARLIER_SAVE(
-                "queue.Saves", "void committed(", " && waiters.getFirst().change() <= savedChange", ""),
-        Q18_DOES_NOT_REPEAT_THE_BASE("queue.Saves", "void failed(", "? base : null", "? base : base"),
+                "queue.Saves", "void onCommitted(", " && waiters.getFirst().change() <= savedChange", ""),
+        Q18_DOES_NOT_REPEAT_THE_BASE("queue.Saves", "void onFailed(", "? base : null", "? base : base"),
         Q22_LOCKS_BEFORE_IT_HAS_ALL_KEYS("queue.OpenRecords", "boolean mayLock(", "missingKeys == 0 && ", ""),
         Q23_FREES_A_KEY_BEFORE_THE_SAVE(
-                "queue.KeyOrder", "void chooseNext(", "line.locked == 0 && line.unsavedEnds == 0", "line.locked == 0"),
+                "queue.KeyOrder",
+                "void chooseNext(",
+                "queue.locked == 0 && queue.unsavedEnds == 0",
+                "queue.locked == 0"),
         Q26_FORGETS_THE_MARK("queue.DelayedRecords", "void rebuild(", " && sortsAfterMark(due)", ""),
         Q26_DELAYS_A_RECORD_BEFORE_THE_MARK("queue.Intake", "boolean takeIn(", "delayed.sortsAfterMark(due)", "true"),
         Q30_WRITES_A_LETTER_BEFORE_THE_SAVE(
-                "queue.DeadRecords", "> nextBatch(", "run.diedInChange <= saves.savedChange()", "true"),
-        Q30_FINISHES_WITHOUT_A_LETTER("queue.Deliveries", "void written(", ".subList(0, count)", "");
+                "queue.DeadRecords", "> savedAsDead(", "run.diedInChange <= saves.savedChange()", "true"),
+        Q30_FINISHES_WITHOUT_A_LETTER("queue.Deliveries", "void onLettersWritten(", ".subList(0, count)", ""),
+        Q39_GIVES_A_LAST_DELIVERY_TO_A_BUSY_MEMBER(
+                "queue.LockCounts", "boolean hasLocks(", "all.containsKey(member)", "false"),
+        Q39_GIVES_RECORDS_BESIDE_A_LAST_DELIVERY(
+                "queue.LockCounts", "boolean holdsLastDelivery(", "lastDeliveries.containsKey(member)", "false"),
+        Q40_DROPS_WITHOUT_AN_EVENT("queue.DeadRecords", "void dropIfDue(", "context.step().dropped().add", "List.of");
 
         private final String type;
         private final String method;

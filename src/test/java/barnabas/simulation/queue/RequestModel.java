@@ -3,6 +3,7 @@ package barnabas.simulation.queue;
 import static barnabas.simulation.queue.Invariants.require;
 import static java.util.Objects.requireNonNull;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Acknowledgement;
 import barnabas.queue.LogState;
@@ -14,9 +15,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Follows the sessions and requests of one broker, and says what their responses must be. */
@@ -90,10 +93,31 @@ final class RequestModel {
         return calls.isEmpty();
     }
 
-    /** The oldest fetch that waits for records of a partition. */
+    private boolean holdsLock(String member, Predicate<ShareModel.Lock> which) {
+        return simulation.partitions.stream()
+                .map(partition -> shares.current(partition.key))
+                .filter(Objects::nonNull)
+                .flatMap(model -> model.locks.values().stream())
+                .anyMatch(lock -> lock.member().equals(member) && which.test(lock));
+    }
+
+    /** Whether rule Q39 may keep a fetch from records. */
+    private boolean mayBeHeldBack(Call call) {
+        String member = call.request.member();
+        LastDeliveryHint hint = requireNonNull(call.request.fetch()).hint();
+        boolean isBusy = hint == LastDeliveryHint.DECLINE
+                || shares.all().stream().anyMatch(model -> !model.lockedWith(
+                                lock -> lock.member().equals(member))
+                        .isEmpty());
+        return hint == LastDeliveryHint.REQUEST
+                || (isBusy && shares.all().stream().anyMatch(ShareModel::hasLastDelivery));
+    }
+
+    /** The oldest fetch that waits for records of a partition, and may have any of them. */
     OptionalLong waitingFor(TopicIdPartition key) {
         return calls.entrySet().stream()
                 .filter(call -> call.getValue().waitsForRecords()
+                        && !mayBeHeldBack(call.getValue())
                         && sessionOf(call.getValue()).partitions.contains(key))
                 .mapToLong(Map.Entry::getKey)
                 .findFirst();
@@ -123,6 +147,9 @@ final class RequestModel {
             if (request.epoch() <= ShareRequest.OPENS) {
                 giveUpAll(request.member());
             }
+            calls.values().stream()
+                    .filter(earlier -> earlier.request.member().equals(request.member()))
+                    .forEach(earlier -> earlier.isHurried = true);
             request.acknowledgements().forEach((key, batches) -> acknowledge(call, key, batches));
             if (request.epoch() == ShareRequest.CLOSES) {
                 close(request.member());
@@ -141,7 +168,7 @@ final class RequestModel {
             simulation.countIf(session != null, Situation.REPLACED_SESSION);
             session = new Session(request.connection());
             sessions.put(request.member(), session);
-        } else if (session == null || session.connection != request.connection()) {
+        } else if (session == null) {
             return Errors.SHARE_SESSION_NOT_FOUND;
         } else if (request.epoch() == session.epoch) {
             session.epoch++;
@@ -165,17 +192,21 @@ final class RequestModel {
             }
         }
         ShareModel model = shares.current(key);
+        boolean needsSave = types.values().stream().anyMatch(type -> type != Acknowledgement.Type.RENEW);
+        if (model != null) {
+            model.skipFinished(types.keySet(), broker.startOffset(key));
+        }
         List<Entry> changed = model == null ? null : model.acknowledge(call.request.member(), types);
         if (model == null || changed == null) {
             Errors ofLog = simulation.partition(key).stateAt(broker).error();
             call.refused.put(key, ofLog == Errors.NONE ? Errors.INVALID_RECORD_STATE : ofLog);
             simulation.count(Situation.REFUSED_ACKNOWLEDGEMENT);
-        } else if (!changed.isEmpty()) {
+        } else if (needsSave) {
             call.applied.put(key, new Applied(model, model.change, changed));
         }
     }
 
-    void hurry(long ticket) {
+    void stopWaiting(long ticket) {
         Call call = calls.get(ticket);
         if (call != null) {
             call.isHurried = true;
@@ -231,11 +262,16 @@ final class RequestModel {
         Call call = requireNonNull(calls.get(read.ticket()), "a request locks after its response");
         require(call.locked.isEmpty() && !call.isGivenUp, "Q13: a request locks after its end", call.request);
         sessionOf(call).lastDelivery = read.ticket();
+        boolean hadLocks = holdsLock(call.request.member(), any -> true);
+        require(
+                !holdsLock(call.request.member(), ShareModel.Lock::isLastDelivery),
+                "QI9: a member gets records beside a last delivery",
+                read);
         long records = 0;
         boolean hasLastDelivery = false;
         for (Read.Part part : read.parts()) {
-            TopicIdPartition key = part.of().key();
-            ShareModel model = shares.of(part.of());
+            TopicIdPartition key = part.partition().topicIdPartition();
+            ShareModel model = shares.of(part.partition());
             LogState log = model.partition.stateAt(broker);
             require(log.ready() && model.equals(shares.current(key)), "QI3: a leader locks without a lease", model);
             require(call.locked.put(key, model) == null, "Q14: a response has a partition twice", model);
@@ -257,7 +293,10 @@ final class RequestModel {
         }
         ShareRequest.Fetch fetch = requireNonNull(call.request.fetch());
         require(fetch.wholeBatches() || records <= fetch.maxRecords(), "Q13: a fetch exceeds its record limit", read);
-        require(!hasLastDelivery || records == 1, "Q19: a record is not alone on its last delivery", read);
+        require(
+                !hasLastDelivery || (records == 1 && !hadLocks && fetch.hint() != LastDeliveryHint.DECLINE),
+                "QI9: a last delivery goes to a member with other records",
+                read);
         simulation.countIf(hasLastDelivery, Situation.LAST_DELIVERY);
     }
 
@@ -266,8 +305,10 @@ final class RequestModel {
         require(response.outcome().error() == call.error, "Q2: a request has the wrong outcome", call.error, response);
         // An error shortens the wait, even if it is over by then.
         boolean hadError = !response.partitions().isEmpty();
+        boolean isDrained = response.hint() == LastDeliveryHint.DRAIN;
+        simulation.countIf(isDrained, Situation.DRAINED_SESSION);
         require(
-                !call.waitsForRecords() || hadError || broker.now().ms() >= call.deadlineMs(),
+                !call.waitsForRecords() || hadError || isDrained || broker.now().ms() >= call.deadlineMs(),
                 "QI8: an empty fetch ends early",
                 response);
         if (call.error == Errors.NONE) {

@@ -118,7 +118,7 @@ final class SaveCheck {
 
     private void compareUnlisted(Entry entry) {
         if (entry.state == Entry.State.DEAD) {
-            require(entry.needsNoLetter, "QI2: a dead record is finished without its letter", entry, model);
+            require(entry.needsNoLetter, "QI10: a dead record is finished without a letter or an event", entry, model);
             entry.state = Entry.State.FINISHED;
             entry.needsNoLetter = false;
         } else if (log.isGone(entry.offset) || model.maySkip(entry)) {

@@ -8,7 +8,7 @@ import barnabas.queue.DeadRecord;
 import barnabas.queue.Now;
 import barnabas.queue.QueueSettings;
 import barnabas.queue.Read;
-import barnabas.queue.SharePartition;
+import barnabas.queue.SharePartitionRef;
 import barnabas.queue.Span;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * single offsets. It does not decide when the cursor moves or what is locked next, but judges that afterwards.
  */
 final class ShareModel {
-    record Lock(String member, long ticket, long untilMs) {}
+    record Lock(String member, long ticket, long untilMs, boolean isLastDelivery) {}
 
-    final SharePartition share;
+    final SharePartitionRef share;
     final Partition partition;
     final Broker broker;
     final Confirmations confirmed;
@@ -54,11 +54,11 @@ final class ShareModel {
 
     private long latestWallMs;
 
-    ShareModel(Simulation simulation, Broker broker, SharePartition share, Snapshot opened) {
+    ShareModel(Simulation simulation, Broker broker, SharePartitionRef share, Snapshot opened) {
         this.simulation = simulation;
         this.broker = broker;
         this.share = share;
-        this.partition = simulation.partition(share.key());
+        this.partition = simulation.partition(share.topicIdPartition());
         this.log = partition.log;
         this.confirmed = opened.confirmed();
         this.base = Objects.requireNonNull(opened.state().base());
@@ -92,6 +92,15 @@ final class ShareModel {
     /** Whether the leader may have passed over this record of an aborted transaction. */
     boolean maySkip(Entry entry) {
         return log.at(entry.offset).isAborted() && entry.hadReadCommitted && !entry.isOpen;
+    }
+
+    private boolean isOnLastDelivery(Entry entry) {
+        return entry.isUnfinished() && entry.attempts + 1 >= settings().deliveryLimit();
+    }
+
+    boolean hasLastDelivery() {
+        return entries.stream().anyMatch(this::isOnLastDelivery)
+                || locks.values().stream().anyMatch(Lock::isLastDelivery);
     }
 
     // What the leader shows
@@ -156,7 +165,7 @@ final class ShareModel {
         simulation.countIf(!entry.hadNoDelayHeaders && log.at(offset).hasTime(), Situation.DELIVERY_AFTER_ITS_DELAY);
         entry.backoffWallMs = 0;
         locks.put(
-                offset, new Lock(member, ticket, broker.now().ms() + settings().lockMs()));
+                offset, new Lock(member, ticket, broker.now().ms() + settings().lockMs(), isOnLastDelivery(entry)));
         require(locks.size() <= settings().locksMax(), "QI8: there are too many locks", this);
     }
 
@@ -204,6 +213,21 @@ final class ShareModel {
                 this);
     }
 
+    /** The record has its dead letter or its event. */
+    void finishDead(DeadRecord dead) {
+        at(dead.offset()).state = Entry.State.FINISHED;
+        at(dead.offset()).needsNoLetter = false;
+    }
+
+    /** Removes the acknowledged offsets below the start offset (rule Q16). */
+    void skipFinished(Set<Long> acknowledged, long startOffset) {
+        require(
+                locks.keySet().stream().allMatch(offset -> offset >= startOffset),
+                "Q9: a locked record is below the start offset",
+                this);
+        simulation.countIf(acknowledged.removeIf(offset -> offset < startOffset), Situation.SKIPPED_ACKNOWLEDGEMENT);
+    }
+
     // What happens to the leader
 
     void passTime() {
@@ -218,7 +242,7 @@ final class ShareModel {
     void settingsChanged() {
         for (Entry entry : entries.subList(0, (int) cursor)) {
             noteSettings(entry);
-            entry.needsNoLetter |= entry.state == Entry.State.DEAD && settings().deadLetterTopic() == null;
+
             if (entry.isUnfinished() && !locks.containsKey(entry.offset)) {
                 applyLimit(entry);
                 entry.needsNoLetter |= entry.state == Entry.State.DEAD && entry.offset < log.start();
@@ -244,7 +268,7 @@ final class ShareModel {
 
     void read(long ticket, Read.Found found) {
         List<Long> gone = DataLog.offsets(found.gone());
-        List<Long> contained = DataLog.offsets(found.contained());
+        List<Long> contained = DataLog.offsets(found.inResponse());
         for (Entry entry : lockedWith(lock -> lock.ticket() == ticket)) {
             if (gone.contains(entry.offset)) {
                 simulation.count(Situation.LOCK_OF_A_COMPACTED_RECORD);
@@ -289,7 +313,8 @@ final class ShareModel {
                             (same, lock) -> new Lock(
                                     member,
                                     lock.ticket(),
-                                    broker.now().ms() + settings().lockMs()));
+                                    broker.now().ms() + settings().lockMs(),
+                                    isOnLastDelivery(entry)));
                 }
             }
             if (type != Acknowledgement.Type.RENEW) {
@@ -319,7 +344,7 @@ final class ShareModel {
 
     private void kill(Entry entry, DeadCause cause) {
         entry.cause = cause;
-        end(entry, settings().deadLetterTopic() == null ? Entry.State.FINISHED : Entry.State.DEAD);
+        end(entry, Entry.State.DEAD);
     }
 
     private void end(Entry entry, Entry.State state) {

@@ -118,7 +118,7 @@ final class WaitCheck {
 
     private boolean cursorMayPass(long offset) {
         QueueSettings settings = broker.settings();
-        return offset < partition.stateAt(broker).end(settings)
+        return offset < partition.stateAt(broker).readableEnd(settings)
                 && (!partition.log.at(offset).hasTime() || isDue(offset))
                 && (settings.delayMs() == 0 || hasCome(partition.log.at(offset).timestamp + settings.delayMs()));
     }

@@ -1,5 +1,6 @@
 package barnabas.simulation.queue;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Acknowledgement;
 import barnabas.queue.ShareRequest;
@@ -27,6 +28,9 @@ final class Worker {
     private final Broker broker;
     private final String member;
     private final boolean takesWholeBatches;
+    /** Like a share source (rule Q39). */
+    private final boolean sendsHints;
+
     private final Map<TopicIdPartition, TreeSet<Long>> held = new LinkedHashMap<>();
     private final Set<TopicIdPartition> inSession = new LinkedHashSet<>();
 
@@ -42,6 +46,7 @@ final class Worker {
 
     private long sentMs;
     private boolean isStopped;
+    private boolean knowsOfLastDelivery;
 
     Worker(Simulation simulation, Broker broker, String member) {
         this.simulation = simulation;
@@ -49,6 +54,7 @@ final class Worker {
         this.broker = broker;
         this.member = member;
         this.takesWholeBatches = world.chance(0.5);
+        this.sendsHints = world.chance(0.3);
         this.connection = new Connection(simulation, broker, member);
     }
 
@@ -103,22 +109,30 @@ final class Worker {
         }
         if (!inSession.isEmpty() || !forgotten.isEmpty()) {
             int records = (int) world.between(1, world.chance(0.5) ? 3 : 20);
-            int waitMs = world.chance(0.1) ? 0 : (int) world.between(100, 1500);
+            int waitMs = world.chance(0.1) ? 0 : (int) world.between(100, sendsHints ? 300 : 1500);
             Map<TopicIdPartition, List<Acknowledgement.Batch>> acknowledged =
                     epoch == ShareRequest.OPENS ? Map.of() : acknowledgements();
             send(
                     epoch++,
-                    new ShareRequest.Fetch(added, forgotten, records, Integer.MAX_VALUE, waitMs, takesWholeBatches),
+                    new ShareRequest.Fetch(
+                            added, forgotten, records, Integer.MAX_VALUE, waitMs, takesWholeBatches, nextHint()),
                     acknowledged);
         }
+    }
+
+    private LastDeliveryHint nextHint() {
+        if (!sendsHints) {
+            return LastDeliveryHint.NONE;
+        }
+        return knowsOfLastDelivery && held.isEmpty() ? LastDeliveryHint.REQUEST : LastDeliveryHint.DECLINE;
     }
 
     private void send(
             int withEpoch,
             ShareRequest.@Nullable Fetch fetch,
             Map<TopicIdPartition, List<Acknowledgement.Batch>> acknowledged) {
-        ShareRequest request =
-                new ShareRequest(member, connection.number, withEpoch, fetch, acknowledged, true, topic -> true);
+        ShareRequest request = new ShareRequest(
+                member, "User:worker", connection.number, withEpoch, fetch, acknowledged, true, topic -> true);
         sentMs = world.nowMs();
         for (int copies = simulation.network.fails() && world.chance(0.3) ? 2 : 1; copies > 0; copies--) {
             unanswered++;
@@ -128,6 +142,7 @@ final class Worker {
 
     private void onResponse(ShareResponse response) {
         unanswered--;
+        knowsOfLastDelivery = response.hint() != LastDeliveryHint.NONE;
         if (!response.outcome().succeeded()) {
             epoch = ShareRequest.OPENS;
         }

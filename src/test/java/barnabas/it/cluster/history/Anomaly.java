@@ -44,8 +44,10 @@ public enum Anomaly {
     DELIVERED_AFTER_END,
     /** A share group has finished a record that was neither accepted, nor rejected, nor out of attempts. */
     LOST_JOB,
-    /** A record was rejected or out of attempts, but has no dead letter. */
+    /** A record was rejected or out of attempts, but has no dead letter or, if its group writes none, no event. */
     LOST_DEAD_LETTER,
+    /** A consumer held a record on its last delivery together with another one of the same broker. */
+    LAST_DELIVERY_NOT_ALONE,
     /** A record has a dead letter although it was accepted, or was not rejected and had attempts left. */
     WRONG_DEAD_LETTER,
     /** With order per key, a record was delivered before an earlier one of its key had ended. */

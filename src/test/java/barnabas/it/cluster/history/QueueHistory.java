@@ -1,5 +1,6 @@
 package barnabas.it.cluster.history;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,13 +8,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 
 /**
- * What the consumers of one share group saw, checked against the invariants QI1, QI2 and QI5. Thread-safe.
+ * What the consumers of one share group saw, checked against the invariants QI1, QI2, QI5, QI9 and QI10. Thread-safe.
  *
  * <p>A client does not see when a record is locked: a paused leader may send it long after the next leader has finished
- * it. So the checks only use what a delivery proves, see {@link Delivery#heldAfter}.
+ * it. So the checks only use what a delivery proves, see {@link #provesLock}.
  */
 public final class QueueHistory {
     /** The group's settings that decide what is an anomaly. */
@@ -32,10 +35,11 @@ public final class QueueHistory {
      * The moments of a delivery, on one monotonic clock.
      *
      * @param joined when its consumer was created
+     * @param emptyPoll BEFORE the last poll without records, so the record has arrived later
      * @param sent BEFORE the acknowledgement was sent, or the consumer crashed
      * @param answered AFTER its result was known
      */
-    public record Times(long joined, long received, long sent, long answered) {}
+    public record Times(long joined, long emptyPoll, long received, long sent, long answered) {}
 
     /**
      * One delivery of a record.
@@ -46,21 +50,22 @@ public final class QueueHistory {
      */
     public record Delivery(
             Job job, int count, long receivedMs, AcknowledgeType type, boolean isConfirmed, Times times) {
-        /** The record was locked for this delivery at some moment after this one. */
-        long heldAfter() {
-            return isConfirmed ? times.sent() : times.joined();
-        }
 
         boolean ends() {
             return type == AcknowledgeType.ACCEPT || type == AcknowledgeType.REJECT;
         }
     }
 
+    /** Half of the shortest lock that the tests use. */
+    private static final long SLOW_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final Rules rules;
     private final Map<Place, List<Delivery>> deliveries = new HashMap<>();
 
     /** The delivery count in each dead letter. */
     private final Map<Place, Integer> deadLetters = new HashMap<>();
+
+    private final Set<Place> inEvents = new HashSet<>();
 
     public QueueHistory(Rules rules) {
         this.rules = rules;
@@ -74,6 +79,11 @@ public final class QueueHistory {
 
     public synchronized void deadLetter(Place of, int deliveryCount) {
         deadLetters.merge(of, deliveryCount, Math::max);
+    }
+
+    /** An event says that records between these offsets were dropped. */
+    public synchronized void dropped(int partition, long first, long last) {
+        LongStream.rangeClosed(first, last).forEach(offset -> inEvents.add(new Place(partition, offset)));
     }
 
     /**
@@ -95,6 +105,7 @@ public final class QueueHistory {
                 findings.add(Anomaly.EARLY_DELIVERY, story(job));
             }
         }
+        checkLastDeliveries(findings);
         if (rules.isOrdered()) {
             checkOrder(log, findings);
         }
@@ -106,12 +117,13 @@ public final class QueueHistory {
         List<Delivery> ends = of(job).stream()
                 .filter(delivery -> delivery.isConfirmed() && delivery.ends())
                 .toList();
-        if (ends.size() > 1
+        if (ends.stream().filter(this::provesLock).count() > 1
                 || ends.stream().anyMatch(end -> isHeldAfter(job, end.times().answered()))) {
             findings.add(Anomaly.DELIVERED_AFTER_END, story(job));
         }
         if (deadLetters.containsKey(job.place())) {
-            boolean isAccepted = ends.stream().anyMatch(end -> end.type() == AcknowledgeType.ACCEPT);
+            boolean isAccepted =
+                    ends.stream().filter(this::provesLock).anyMatch(end -> end.type() == AcknowledgeType.ACCEPT);
             boolean isRejected = possibleEnds(job).stream().anyMatch(end -> end.type() == AcknowledgeType.REJECT);
             if (isAccepted || !(isRejected || mayBeExhausted(job))) {
                 findings.add(Anomaly.WRONG_DEAD_LETTER, story(job));
@@ -119,13 +131,12 @@ public final class QueueHistory {
         }
     }
 
-    /** Invariant QI2. */
+    /** Invariants QI2 and QI10. */
     private void checkNotLost(Job job, Findings findings) {
         List<Delivery> ends = possibleEnds(job);
         if (ends.isEmpty() && !mayBeExhausted(job)) {
             findings.add(Anomaly.LOST_JOB, story(job));
-        } else if (rules.hasDeadLetters()
-                && !deadLetters.containsKey(job.place())
+        } else if (!(rules.hasDeadLetters() ? deadLetters.keySet() : inEvents).contains(job.place())
                 && ends.stream().noneMatch(end -> end.type() == AcknowledgeType.ACCEPT)) {
             findings.add(Anomaly.LOST_DEAD_LETTER, story(job));
         }
@@ -173,7 +184,39 @@ public final class QueueHistory {
     }
 
     private boolean isHeldAfter(Job job, long moment) {
-        return of(job).stream().anyMatch(delivery -> delivery.heldAfter() > moment);
+        return of(job).stream()
+                .anyMatch(delivery -> (provesLock(delivery)
+                                ? delivery.times().sent()
+                                : delivery.times().joined())
+                        > moment);
+    }
+
+    /**
+     * Whether the record was still locked when its acknowledgement was sent. A leader also confirms one for a finished
+     * record (rule Q16). That needs a later delivery, or an expired lock that has used up the attempts.
+     */
+    private boolean provesLock(Delivery delivery) {
+        Times times = delivery.times();
+        boolean mayHaveLaterDelivery = of(delivery.job()).stream()
+                .filter(other -> !other.equals(delivery))
+                .anyMatch(other ->
+                        other.count() > delivery.count() || other.times().received() > times.emptyPoll());
+        boolean mayHaveExpired = times.answered() - times.emptyPoll() > SLOW_NANOS && mayBeExhausted(delivery.job());
+        return delivery.isConfirmed() && !mayHaveLaterDelivery && !mayHaveExpired;
+    }
+
+    /** Invariant QI9. A consumer does not see brokers, but the records of one poll and partition have the same one. */
+    private void checkLastDeliveries(Findings findings) {
+        deliveries.values().stream()
+                .flatMap(List::stream)
+                .filter(this::provesLock)
+                .collect(Collectors.groupingBy(delivery ->
+                        List.of(delivery.times(), delivery.job().place().partition())))
+                .values()
+                .stream()
+                .filter(together -> together.size() > 1
+                        && together.stream().anyMatch(each -> each.count() >= rules.deliveryLimit()))
+                .forEach(together -> findings.add(Anomaly.LAST_DELIVERY_NOT_ALONE, together.toString()));
     }
 
     private boolean isDelayed(Job job) {

@@ -29,7 +29,7 @@ class QueueHistoryTest {
 
     /** Received at this time, acknowledged one later, and answered two later. */
     private void delivered(Job job, int count, AcknowledgeType type, boolean isConfirmed, long at) {
-        history.delivered(new Delivery(job, count, at, type, isConfirmed, new Times(0, at, at + 1, at + 2)));
+        history.delivered(new Delivery(job, count, at, type, isConfirmed, new Times(0, at, at, at + 1, at + 2)));
     }
 
     private void confirmed(Job job, AcknowledgeType type, long at) {
@@ -76,7 +76,7 @@ class QueueHistoryTest {
     @Test
     void aDeliveryToAConsumerThatJoinedAfterTheEndIsFound() {
         confirmed(FIRST, ACCEPT, 10);
-        history.delivered(new Delivery(FIRST, 1, 30, null, false, new Times(20, 30, 31, 32)));
+        history.delivered(new Delivery(FIRST, 1, 30, null, false, new Times(20, 30, 30, 31, 32)));
         assertThat(anomalies(FIRST)).containsExactly(Anomaly.DELIVERED_AFTER_END);
     }
 
@@ -163,11 +163,32 @@ class QueueHistoryTest {
     }
 
     @Test
-    void aGroupWithoutSettingsNeedsNoOrderNoDelayAndNoDeadLetters() {
+    void aGroupWithoutSettingsNeedsNoOrderNoDelayAndEventsInPlaceOfDeadLetters() {
         history = new QueueHistory(PLAIN);
         Job delayed = job(1, "a", 1000);
         confirmed(delayed, ACCEPT, 10);
         confirmed(FIRST, REJECT, 20);
+        assertThat(anomalies(FIRST, delayed)).containsExactly(Anomaly.LOST_DEAD_LETTER);
+        history.dropped(0, 0, 0);
         assertThat(anomalies(FIRST, delayed)).isEmpty();
+    }
+
+    @Test
+    void aLateAcknowledgementOfAFinishedRecordMayBeConfirmedButALaterDeliveryIsFound() {
+        history.delivered(new Delivery(FIRST, 1, 10, ACCEPT, true, new Times(0, 10, 10, 30, 31)));
+        delivered(FIRST, 2, ACCEPT, true, 20);
+        assertThat(anomalies(FIRST)).isEmpty();
+
+        delivered(FIRST, 2, ACCEPT, true, 40);
+        assertThat(anomalies(FIRST)).containsExactly(Anomaly.DELIVERED_AFTER_END);
+    }
+
+    @Test
+    void aLastDeliveryBesideAnotherRecordIsFound() {
+        Job other = job(1, "b", 0);
+        delivered(FIRST, LIMIT, ACCEPT, true, 10);
+        confirmed(other, ACCEPT, 10);
+
+        assertThat(anomalies(FIRST, other)).containsExactly(Anomaly.LAST_DELIVERY_NOT_ALONE);
     }
 }

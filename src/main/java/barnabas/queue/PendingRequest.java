@@ -1,5 +1,6 @@
 package barnabas.queue;
 
+import barnabas.model.LastDeliveryHint;
 import barnabas.model.Outcome;
 import barnabas.model.TopicIdPartition;
 import java.util.ArrayList;
@@ -20,21 +21,11 @@ import org.jspecify.annotations.Nullable;
  * confirming --its acknowledgements are saved--> waiting --it has locked records--> reading --> answered
  * </pre>
  */
-final class PendingShare {
-    final long ticket;
-    final long beganMs;
-
+final class PendingRequest {
+    private final long ticket;
+    private final long beganMs;
     /** Null if the request was refused. */
-    final @Nullable ShareSession session;
-
-    /** When it is answered without records. */
-    long deadlineMs;
-
-    /** The partitions whose acknowledgements are not confirmed yet. */
-    int unconfirmed;
-
-    /** It has passed over a partition that will not report a change, so it has to look at all of them again. */
-    boolean looksAgain;
+    private final @Nullable ShareSession session;
 
     private final ShareRequest request;
     private final Outcome outcome;
@@ -45,8 +36,15 @@ final class PendingShare {
 
     /** The records that the scans under way may bring. */
     private long expectedRecords;
+    /** When it is answered without records. */
+    private long deadlineMs;
+    /** One for each partition whose acknowledgements wait, and one until all have been applied. */
+    private int awaitedConfirmations = 1;
 
-    PendingShare(long ticket, ShareRequest request, Outcome outcome, @Nullable ShareSession session, long nowMs) {
+    private boolean needsRetry;
+    private LastDeliveryHint hint = LastDeliveryHint.NONE;
+
+    PendingRequest(long ticket, ShareRequest request, Outcome outcome, @Nullable ShareSession session, long nowMs) {
         ShareRequest.Fetch fetch = request.fetch();
         boolean fetches = fetch != null && session != null && request.epoch() != ShareRequest.CLOSES;
         boolean waits = fetches || outcome.error() == Errors.SHARE_SESSION_LIMIT_REACHED;
@@ -57,6 +55,22 @@ final class PendingShare {
         this.beganMs = nowMs;
         this.deadlineMs = nowMs + (fetch != null && waits ? fetch.maxWaitMs() : 0);
         this.missingRecords = fetch != null && fetches ? fetch.maxRecords() : 0;
+    }
+
+    long ticket() {
+        return ticket;
+    }
+
+    long beganMs() {
+        return beganMs;
+    }
+
+    long deadlineMs() {
+        return deadlineMs;
+    }
+
+    @Nullable ShareSession session() {
+        return session;
     }
 
     String member() {
@@ -74,6 +88,27 @@ final class PendingShare {
         return !request.acknowledgements().isEmpty();
     }
 
+    void expectConfirmation() {
+        awaitedConfirmations++;
+    }
+
+    /** Returns whether it was the last one. */
+    boolean countConfirmation() {
+        return --awaitedConfirmations == 0;
+    }
+
+    boolean declinesLastDeliveries() {
+        return request.fetch() != null && request.fetch().hint() == LastDeliveryHint.DECLINE;
+    }
+
+    boolean wantsOnlyLastDelivery() {
+        return request.fetch() != null && request.fetch().hint() == LastDeliveryHint.REQUEST;
+    }
+
+    void setHint(LastDeliveryHint newHint) {
+        hint = newHint;
+    }
+
     boolean takesWholeBatches() {
         return request.fetch() != null && request.fetch().wholeBatches();
     }
@@ -82,40 +117,49 @@ final class PendingShare {
         return missingRecords;
     }
 
-    boolean isEmpty() {
-        return locked.isEmpty();
+    boolean hasRecords() {
+        return !locked.isEmpty();
     }
 
-    void endBy(long ms) {
+    void shortenDeadlineTo(long ms) {
         deadlineMs = Math.min(deadlineMs, ms);
     }
 
     /** It gets no further records, and does not wait. */
-    void giveUp() {
+    void abort() {
         missingRecords = 0;
-        endBy(beganMs);
+        shortenDeadlineTo(beganMs);
     }
 
     /** Begins a scan, unless others are likely to fill the fetch. A fetch must not scan hundreds of partitions. */
-    void scanWith(LongSupplier scan) {
+    void scanUnlessEnoughExpected(LongSupplier scan) {
         if (expectedRecords < missingRecords) {
             expectedRecords += scan.getAsLong();
         } else {
-            looksAgain = true;
+            needsRetry = true;
         }
     }
 
-    boolean expectsRecords() {
+    boolean awaitsScan() {
         return expectedRecords > 0;
     }
 
-    void beginLook() {
+    void resetExpectedRecords() {
         expectedRecords = 0;
     }
 
-    void add(SharePartition partition, Locks.Locked records) {
-        locked.add(new Read.Part(partition, records.ranges()));
-        missingRecords = records.alone() ? 0 : missingRecords - records.count();
+    /** Whether it has skipped a partition that will not report a change, so that it has to try all of them again. */
+    boolean needsRetry() {
+        return needsRetry;
+    }
+
+    void setNeedsRetry(boolean needed) {
+        needsRetry = needed;
+    }
+
+    void addLocked(SharePartitionRef partition, List<OffsetRange> ranges) {
+        locked.add(new Read.Part(partition, ranges));
+        missingRecords -= ranges.stream().mapToLong(OffsetRange::size).sum();
     }
 
     List<Read.Part> locked() {
@@ -144,6 +188,6 @@ final class PendingShare {
     }
 
     ShareResponse toResponse(long lockMs) {
-        return new ShareResponse(ticket, outcome, lockMs, results);
+        return new ShareResponse(ticket, outcome, lockMs, results, hint);
     }
 }

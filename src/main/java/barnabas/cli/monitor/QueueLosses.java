@@ -1,0 +1,101 @@
+package barnabas.cli.monitor;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ManagementAddress;
+import barnabas.cli.monitor.StuckQueue.Obstacle;
+import barnabas.events.Event;
+import barnabas.events.EventKind;
+import barnabas.events.Printable;
+import barnabas.events.StoredEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What share groups have lost within the last hour. It leaves no trace in their state, so only events show it. */
+final class QueueLosses {
+    private static final Duration RECENT = Duration.ofHours(1);
+    private static final int EVENTS_MAX = 1000;
+
+    private enum Loss {
+        EXPIRED(
+                EventKind.SHARE_RECORDS_EXPIRED,
+                "lost records",
+                "raise the retention of the topic, or add consumers; `barnabas why --group` shows all losses"),
+        DROPPED(
+                EventKind.SHARE_RECORDS_DROPPED,
+                "dropped records without dead letters",
+                "set errors.deadletterqueue.topic.name and barnabas.share.backoff.ms with `barnabas group config`;"
+                        + " `barnabas consume --from OFFSET` still shows the records"),
+        SUSPECT_DELAY(
+                EventKind.SHARE_DELAY_SUSPECT,
+                "found suspect delays",
+                "correct the header in the producer, or raise the retention of the topic"),
+        OMITTED_COPY(
+                EventKind.DEAD_LETTER_COPY_OMITTED,
+                "written dead letters without their copies",
+                "`barnabas group redeliver` needs no copies, as long as the records are in their topic");
+
+        private final EventKind kind;
+        private final String what;
+        private final String advice;
+
+        Loss(EventKind kind, String what, String advice) {
+            this.kind = kind;
+            this.what = what;
+            this.advice = advice;
+        }
+    }
+
+    private QueueLosses() {}
+
+    /**
+     * Reports one obstacle for each group and kind of loss.
+     *
+     * @param group null for all groups
+     */
+    static void find(ManagementAddress management, @Nullable String group, BiConsumer<String, Obstacle> report)
+            throws InterruptedException {
+        // One query for each kind, so that a frequent one hides no other.
+        for (Loss loss : Loss.values()) {
+            recentEvents(management, group, loss.kind).stream()
+                    .map(StoredEvent::event)
+                    .collect(Collectors.groupingBy(
+                            event -> String.valueOf(event.group()), TreeMap::new, Collectors.toList()))
+                    .forEach((name, events) -> report.accept(name, describe(loss, events)));
+        }
+    }
+
+    private static List<StoredEvent> recentEvents(ManagementAddress management, @Nullable String group, EventKind kind)
+            throws InterruptedException {
+        try {
+            return new EventQuery()
+                    .with("group", group)
+                    .with("kind", kind.label())
+                    .with("since", Instant.now().minus(RECENT))
+                    .with("limit", EVENTS_MAX)
+                    .ask(management)
+                    .events();
+        } catch (CommandFailure refused) {
+            if (String.valueOf(refused.getMessage()).startsWith("kind=")) {
+                return List.of(); // a broker of an older version does not know this kind
+            }
+            throw refused;
+        }
+    }
+
+    private static Obstacle describe(Loss loss, List<Event> events) {
+        Event last = events.get(events.size() - 1);
+        long records = events.stream()
+                .mapToLong(event -> Long.parseLong(event.details().getOrDefault("records", "0")))
+                .sum();
+        return new Obstacle(
+                Printable.of("it has " + loss.what + " within the last hour"
+                        + (records == 0 ? "" : " (at least " + records + ")") + ", last in " + last.topic() + "-"
+                        + last.partition() + ": " + last.cause()),
+                loss.advice);
+    }
+}
