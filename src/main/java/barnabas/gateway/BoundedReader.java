@@ -1,5 +1,6 @@
 package barnabas.gateway;
 
+import barnabas.model.LastDeliveryHint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.protocol.Readable;
@@ -19,6 +20,7 @@ final class BoundedReader implements Readable {
     static final int FIELDS_MAX = 1_000_000;
 
     private final ByteBuffer buffer;
+    private boolean hasHint;
     private int fieldsLeft = FIELDS_MAX;
 
     BoundedReader(ByteBuffer buffer) {
@@ -100,10 +102,15 @@ final class BoundedReader implements Readable {
         throw new UnsupportedOperationException("slices of a request are not supported");
     }
 
+    /** Keeps one field of one byte at most, the {@link LastDeliveryHint}. */
     @Override
     public @Nullable List<RawTaggedField> readUnknownTaggedField(
             @Nullable List<RawTaggedField> fields, int tag, int size) {
         countField(size);
+        if (tag == LastDeliveryHint.TAG && size == 1 && !hasHint) {
+            hasHint = true;
+            return List.of(new RawTaggedField(tag, new byte[] {buffer.get()}));
+        }
         buffer.position(buffer.position() + size);
         return fields;
     }

@@ -20,7 +20,7 @@ public enum LastDeliveryHint {
     DRAIN(4);
 
     /** Kafka numbers its tags from 0 on. */
-    private static final int TAG = 20_000;
+    public static final int TAG = 20_000;
 
     private final byte code;
 

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -78,13 +79,45 @@ class ShareGroupTest {
     @Test
     void aMemberLosesAPartitionWithoutRevokingIt() {
         var first = share.join("a", "jobs");
-        var second = share.join("b", "jobs");
+        share.join("b", "jobs");
+        share.join("c", "jobs");
+        var last = share.join("d", "jobs");
         var next = share.send(heartbeat("a", first.memberEpoch()));
 
         assertThat(assigned(first)).containsExactlyInAnyOrder(JOBS_0, JOBS_1);
-        assertThat(assigned(second)).hasSize(1);
-        assertThat(assigned(next)).hasSize(1).doesNotContainAnyElementsOf(assigned(second));
-        assertThat(next.memberEpoch()).isEqualTo(second.memberEpoch());
+        assertThat(assigned(last)).hasSize(1);
+        assertThat(assigned(next)).hasSize(1);
+        assertThat(next.memberEpoch()).isEqualTo(last.memberEpoch());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 7, 24})
+    void eachPartitionHasTwoMembersAndNoMemberFarMoreThanItsPartWhileMembersComeAndGo(int partitions) {
+        groups.topics = ShareGroupFixture.TOPICS.with("jobs", partitions);
+        Random random = new Random(partitions);
+        Set<String> members = new TreeSet<>(Set.of("a", "b"));
+        members.forEach(member -> share.join(member, "jobs"));
+        for (int change = 0; change < 100; change++) {
+            String member = "m" + random.nextInt(8);
+            if (members.remove(member)) {
+                share.leave(member);
+            } else {
+                members.add(member);
+                share.join(member, "jobs");
+            }
+
+            List<Set<TopicIdPartition>> all = members.stream()
+                    .map(each -> assigned(share.join(each, "jobs")))
+                    .toList();
+
+            assertThat(all.stream()
+                            .flatMap(Set::stream)
+                            .collect(Collectors.groupingBy(each -> each, Collectors.counting()))
+                            .values())
+                    .hasSize(partitions)
+                    .allMatch(count -> count >= 2);
+            assertThat(all).allMatch(own -> !own.isEmpty() && own.size() <= 2 * partitions / members.size() + 2);
+        }
     }
 
     @Test
@@ -100,7 +133,7 @@ class ShareGroupTest {
     @Test
     void aMemberThatHasMissedAResponseGetsItsAssignmentAndOtherEpochsAreFenced() {
         int before = share.join("a", "jobs").memberEpoch();
-        share.join("b", "jobs");
+        List.of("b", "c", "d").forEach(member -> share.join(member, "jobs"));
         var missed = share.send(heartbeat("a", before));
 
         assertThat(share.send(heartbeat("a", before))).isEqualTo(missed);
