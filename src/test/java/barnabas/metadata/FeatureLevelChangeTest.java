@@ -64,7 +64,7 @@ class FeatureLevelChangeTest {
         MetadataImage raised = THREE.replay(new FeatureLevelRaised(2));
         Map<Integer, Integer> all = Map.of(1, 9, 2, 9, 3, 9);
         assertThat(raise(raised, 1, all).answer().message()).contains("cannot be lowered from 2 to 1");
-        assertThat(raise(raised, 4, all).answer().message()).contains("Feature level 4 is not known");
+        assertThat(raise(raised, 9, all).answer().message()).contains("Feature level 9 is not known");
         assertThat(raise(raised, 2, all)).isEqualTo(Decision.withoutRecords(Outcome.DONE));
     }
 

@@ -1,5 +1,7 @@
 package barnabas.management.deadletters;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
 /** The responses on dead letters. Renaming a component renames a JSON field, and breaks clients. */
 public final class DeadLetterViews {
     private DeadLetterViews() {}
@@ -10,7 +12,8 @@ public final class DeadLetterViews {
      * @param gone their records are not in the log any more
      * @param remaining what is left for the next request. Records that there was no time to read count too, although
      *     they may belong to other groups
-     * @param goneWithCopy those of the gone records of which the dead letter has a copy
+     * @param goneWithCopy those of the gone records of which the dead letter has a copy. Left out if 0
      */
-    public record SentBack(long sent, long gone, long remaining, long goneWithCopy) {}
+    public record SentBack(
+            long sent, long gone, long remaining, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long goneWithCopy) {}
 }

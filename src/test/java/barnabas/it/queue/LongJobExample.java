@@ -17,7 +17,7 @@ import org.apache.kafka.clients.consumer.ShareConsumer;
 
 /** The example of docs/operating/queues.md. The value of a job is its duration in milliseconds. */
 final class LongJobExample implements AutoCloseable {
-    private final Map<List<?>, Future<?>> running = new HashMap<>();
+    private final Map<String, Future<?>> running = new HashMap<>();
     private final ExecutorService pool = Executors.newSingleThreadExecutor();
     private final List<ConsumerRecord<String, String>> handled = new CopyOnWriteArrayList<>();
 
@@ -25,8 +25,8 @@ final class LongJobExample implements AutoCloseable {
     List<ConsumerRecord<String, String>> poll(ShareConsumer<String, String> consumer) throws InterruptedException {
         // begin
         for (ConsumerRecord<String, String> job : consumer.poll(Duration.ofSeconds(1))) {
-            Future<?> work = running.computeIfAbsent(
-                    List.of(job.topic(), job.partition(), job.offset()), id -> pool.submit(() -> handle(job)));
+            String id = job.topic() + "-" + job.partition() + "@" + job.offset();
+            Future<?> work = running.computeIfAbsent(id, absent -> pool.submit(() -> handle(job)));
             AcknowledgeType outcome = AcknowledgeType.ACCEPT;
             try {
                 work.get(1, TimeUnit.SECONDS);
@@ -37,7 +37,7 @@ final class LongJobExample implements AutoCloseable {
             }
             consumer.acknowledge(job, outcome);
             if (outcome != AcknowledgeType.RENEW) {
-                running.values().remove(work);
+                running.remove(id);
             }
         }
         // end
