@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finishes the dead records of one share partition, AFTER they have left a trace: their dead letters (rule Q30), or else
- * an event (rule Q40).
+ * Finishes the dead records of one share partition, AFTER they have left a trace: their dead letters (rule Q30), or
+ * else an event (rule Q40).
  */
 final class DeadRecords {
     private static final int BATCH_MAX = 500;
@@ -59,7 +59,7 @@ final class DeadRecords {
     private void dropIfDue() {
         int openMax = context.host().hasMemory()
                 ? context.limits().openMax()
-                : context.limits().openMin();
+                : context.limits().openMaxWithoutMemory();
         boolean isDue = records.count(Run.State.DEAD) >= openMax / 2 || context.isDueElseSetTimer(nextDropMs);
         List<DeadRecord> dropped = isDue ? savedAsDead(Integer.MAX_VALUE) : List.of();
         if (dropped.isEmpty()) {
@@ -76,8 +76,8 @@ final class DeadRecords {
 
     private void finish(List<DeadRecord> reported) {
         for (DeadRecord record : reported) {
-            records.within(record.offset(), record.offset())
-                    .forEach(run -> records.finish(run, saves.recordUrgentChange()));
+            records.splitToRange(record.offset(), record.offset())
+                    .forEach(run -> records.finish(run, saves.markChangedUrgently()));
         }
     }
 
@@ -87,7 +87,7 @@ final class DeadRecords {
         for (Run run : records.dead()) {
             boolean saved = run.diedInChange <= saves.savedChange();
             for (long offset = run.first; saved && offset <= run.last && batch.size() < recordsMax; offset++) {
-                batch.add(new DeadRecord(offset, run.attempts, run.cause));
+                batch.add(new DeadRecord(offset, run.failedAttempts, run.cause));
             }
         }
         return batch;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class DelayedRecords {
     private final DueHeap heap = new DueHeap();
     private final Intervals intervals;
-    private @Nullable DueTime mark;
+    /** The mark of rule Q26. */
+    private @Nullable DueTime lastDequeued;
 
     /** The offsets that a new leader has yet to read. Until it has, no record leaves the heap. */
     private long unreadFrom;
@@ -25,7 +26,7 @@ final class DelayedRecords {
     DelayedRecords(SavedDelays saved, long cursor, int intervalsMax) {
         List<OffsetRange> stored = clip(saved.intervals(), 0, cursor);
         this.intervals = new Intervals(intervalsMax, stored);
-        this.mark = saved.mark();
+        this.lastDequeued = saved.mark();
         this.unreadRecords = saved.count();
         this.unreadTo = stored.isEmpty() ? 0 : stored.get(stored.size() - 1).last() + 1;
         readUpTo(0);
@@ -39,7 +40,7 @@ final class DelayedRecords {
     }
 
     SavedDelays toSave() {
-        return isEmpty() ? SavedDelays.NONE : new SavedDelays(size(), mark, intervals.ranges());
+        return isEmpty() ? SavedDelays.NONE : new SavedDelays(size(), lastDequeued, intervals.ranges());
     }
 
     long size() {
@@ -60,8 +61,8 @@ final class DelayedRecords {
     }
 
     /** Whether a record has to pass through the heap. A new leader would take it for delayed. */
-    boolean sortsAfterMark(DueTime due) {
-        return mark == null || due.compareTo(mark) > 0;
+    boolean isAfterLastDequeued(DueTime due) {
+        return lastDequeued == null || due.compareTo(lastDequeued) > 0;
     }
 
     void add(DueTime due) {
@@ -75,11 +76,11 @@ final class DelayedRecords {
     }
 
     void removeNext() {
-        mark = heap.first();
+        lastDequeued = heap.first();
         heap.removeFirst();
-        intervals.remove(mark.offset());
+        intervals.remove(lastDequeued.offset());
         intervals.removeEmpty();
-        forgetMarkIfEmpty();
+        forgetLastDequeuedIfEmpty();
     }
 
     /** Removes the records below an offset, and returns their number. */
@@ -127,7 +128,7 @@ final class DelayedRecords {
         for (Span span : found.spans()) {
             DueTime due = new DueTime(span.dueMs(), span.first());
             boolean unread = span.first() >= unreadFrom;
-            if (unread && span.dueMs() != Span.NO_TIME && sortsAfterMark(due) && !isOpen.test(span.first())) {
+            if (unread && span.dueMs() != Span.NO_TIME && isAfterLastDequeued(due) && !isOpen.test(span.first())) {
                 add(due);
                 unreadRecords = Math.max(0, unreadRecords - 1);
             }
@@ -142,12 +143,12 @@ final class DelayedRecords {
             unreadRecords = 0;
             intervals.removeEmpty();
         }
-        forgetMarkIfEmpty();
+        forgetLastDequeuedIfEmpty();
     }
 
-    private void forgetMarkIfEmpty() {
+    private void forgetLastDequeuedIfEmpty() {
         if (isEmpty()) {
-            mark = null;
+            lastDequeued = null;
         }
     }
 }

@@ -29,7 +29,7 @@ public final class Deliveries {
     private final Redeliveries redeliveries;
     private final Map<Long, PendingRequest> unanswered = new LinkedHashMap<>();
     /** Those whose acknowledgements are confirmed, and that have not tried to lock records yet. */
-    private final ArrayDeque<PendingRequest> confirmed = new ArrayDeque<>();
+    private final ArrayDeque<PendingRequest> readyToFetch = new ArrayDeque<>();
 
     private boolean fetchesNeedRetry;
 
@@ -60,8 +60,8 @@ public final class Deliveries {
             fetches.retryAndExpire();
             serveWaitingRequests();
         }
-        while (!confirmed.isEmpty()) {
-            fetches.add(confirmed.removeFirst());
+        while (!readyToFetch.isEmpty()) {
+            fetches.add(readyToFetch.removeFirst());
             serveWaitingRequests();
         }
         return context.takeStep();
@@ -144,7 +144,7 @@ public final class Deliveries {
 
     private void countConfirmation(PendingRequest pending) {
         if (pending.countConfirmation()) {
-            confirmed.add(pending);
+            readyToFetch.add(pending);
         }
     }
 
@@ -212,7 +212,7 @@ public final class Deliveries {
     private void saveToDetectReset(TopicIdPartition partition) {
         OpenPartition open = partitions.findOpen(partition);
         if (open != null) {
-            open.saves().recordUrgentChange();
+            open.saves().markChangedUrgently();
             partitions.markChanged(partition);
         }
     }

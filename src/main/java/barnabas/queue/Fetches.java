@@ -63,7 +63,7 @@ final class Fetches {
         List<PendingRequest> tried = new ArrayList<>();
         for (PendingRequest fetch : waiting) {
             ShareSession session = fetch.session();
-            if (session != null && session.has(partition) && fetch.missingRecords() > 0) {
+            if (session != null && session.has(partition) && fetch.remainingRecords() > 0) {
                 fetch.resetExpectedRecords();
                 tried.add(fetch);
                 boolean mayHaveMore = lockInPartition(fetch, session, partition);
@@ -104,12 +104,12 @@ final class Fetches {
         fetch.setHint(LastDeliveryHint.NONE);
         fetch.resetExpectedRecords();
         ShareSession session = fetch.session();
-        if (session != null && fetch.missingRecords() > 0) {
+        if (session != null && fetch.remainingRecords() > 0) {
             lastDeliveries.onFetch(fetch, session);
             session.visitRoundRobin(partition -> {
                 lockInPartition(fetch, session, partition);
                 partitions.startPendingWork(partition);
-                return fetch.missingRecords() > 0;
+                return fetch.remainingRecords() > 0;
             });
         }
     }
@@ -129,7 +129,7 @@ final class Fetches {
         }
         session.markTopicSeen(partition.topicId());
         // Only a leader with a lease locks (rule Q13). If it gets none in time, the client should look for another.
-        if (!log.ready()) {
+        if (!log.canServe()) {
             fetch.setFetched(partition, Errors.NOT_LEADER_OR_FOLLOWER, List.of());
             fetch.setNeedsRetry(true);
             context.setTimer(context.nowMs() + LEASE_POLL_MS);
@@ -196,7 +196,8 @@ final class Fetches {
             OpenPartition open = partitions.findOpen(part.partition());
             if (open != null) {
                 TopicIdPartition partition = part.partition().topicIdPartition();
-                List<ShareResponse.Delivered> delivered = open.locks().deliver(fetch.ticket(), part.ranges(), result);
+                List<ShareResponse.Delivered> delivered =
+                        open.locks().keepLocksInResponse(fetch.ticket(), part.ranges(), result);
                 boolean failed = result.failed() && delivered.isEmpty();
                 fetch.setFetched(partition, failed ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE, delivered);
                 if (!result.inResponse().equals(part.ranges())) {

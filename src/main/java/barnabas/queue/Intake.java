@@ -87,7 +87,7 @@ final class Intake {
     }
 
     private long shortfall(long wanted) {
-        return wanted - records.readyCount() - records.missingKeys();
+        return wanted - records.readyCount() - records.unreadKeyCount();
     }
 
     private boolean isDue(@Nullable DueTime due) {
@@ -102,7 +102,7 @@ final class Intake {
         long offset = Objects.requireNonNull(delayed.next()).offset();
         delayed.removeNext();
         records.add(new Run(offset, offset));
-        saves.recordChange();
+        saves.markChanged();
         insideBatch = false;
         return true;
     }
@@ -113,10 +113,10 @@ final class Intake {
         if (span == null || waitsForGroupDelay(span)) {
             return false;
         }
-        boolean headersCount = context.settings().delayHeaders() || !delayed.isEmpty();
-        if (headersCount && span.dueMs() != Span.NO_TIME) {
+        boolean honoursDelayHeaders = context.settings().delayHeaders() || !delayed.isEmpty();
+        if (honoursDelayHeaders && span.dueMs() != Span.NO_TIME) {
             DueTime due = new DueTime(span.dueMs(), span.first());
-            if (delayed.sortsAfterMark(due)) {
+            if (delayed.isAfterLastDequeued(due)) {
                 return delay(span, due);
             }
             if (!isDue(due)) {
@@ -130,7 +130,7 @@ final class Intake {
         long last = span.first() + count - 1;
         records.add(
                 context.settings().keyOrder()
-                        ? Run.withKey(span.first(), last, span.key())
+                        ? Run.withKey(span.first(), last, span.keyHash())
                         : new Run(span.first(), last));
         advance(span, count);
         return true;
@@ -139,28 +139,30 @@ final class Intake {
     private boolean waitsForGroupDelay(Span span) {
         long delayMs = context.settings().delayMs();
         return delayMs > 0
-                && !context.isDueByWallClockElseSetTimer(Math.min(span.newestMs(), Long.MAX_VALUE - delayMs) + delayMs);
+                && !context.isDueByWallClockElseSetTimer(
+                        Math.min(span.batchMaxTimestamp(), Long.MAX_VALUE - delayMs) + delayMs);
     }
 
     private boolean delay(Span span, DueTime due) {
         if (delayed.size() >= context.limits().delayedMax()) {
             return reportFull("it has " + delayed.size() + " delayed records, which is the limit");
         }
-        if (delayed.size() >= context.limits().openMin() && !context.host().hasMemory()) {
+        if (delayed.size() >= context.limits().openMaxWithoutMemory()
+                && !context.host().hasMemory()) {
             return reportOutOfMemory();
         }
         delayed.add(due);
-        saves.recordChange();
+        saves.markChanged();
         advance(span, 1);
         if (due.equals(delayed.next()) && isDue(due) && openDelayed()) {
-            records.setKey(due.offset(), span.key()); // this spares reading it again
+            records.setKey(due.offset(), span.keyHash()); // this spares reading it again
         }
         return true;
     }
 
     private long roomToOpen() {
         boolean hasMemory = context.host().hasMemory();
-        long room = (hasMemory ? context.limits().openMax() : context.limits().openMin()) - records.size();
+        long room = (hasMemory ? context.limits().openMax() : context.limits().openMaxWithoutMemory()) - records.size();
         if (room > 0) {
             return room;
         }
@@ -173,8 +175,8 @@ final class Intake {
     }
 
     private String describeOpen() {
-        return records.count(Run.State.WAITING) + " wait for their back-off, " + records.count(Run.State.AVAILABLE)
-                + " for an earlier record of their key, and " + records.count(Run.State.DEAD)
+        return records.count(Run.State.BACKING_OFF) + " wait for their back-off, " + records.count(Run.State.AVAILABLE)
+                + " for a member or an earlier record of their key, and " + records.count(Run.State.DEAD)
                 + " for their dead letters";
     }
 
@@ -209,7 +211,7 @@ final class Intake {
         long next = ahead.isEmpty() ? scannedEnd : ahead.getFirst().first();
         if (next > cursor) {
             cursor = next;
-            saves.recordChange();
+            saves.markChanged();
         }
     }
 

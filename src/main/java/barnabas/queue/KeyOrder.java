@@ -35,17 +35,17 @@ final class KeyOrder {
     }
 
     void add(Run record) {
-        KeyQueue queue = queueOf(record.key);
+        KeyQueue queue = queueOf(record.keyHash);
         queue.records.add(-1 - Collections.binarySearch(queue.records, record, Run.BY_OFFSET), record);
         queue.locked += record.state == Run.State.LOCKED ? 1 : 0;
-        chooseNext(record.key, queue);
+        chooseNext(record.keyHash, queue);
     }
 
     void remove(Run record) {
-        KeyQueue queue = queueOf(record.key);
+        KeyQueue queue = queueOf(record.keyHash);
         queue.records.remove(Collections.binarySearch(queue.records, record, Run.BY_OFFSET));
         queue.locked -= record.state == Run.State.LOCKED ? 1 : 0;
-        chooseNext(record.key, queue);
+        chooseNext(record.keyHash, queue);
     }
 
     /** A record of this key has ended. The next one has to wait until that change is saved (rule Q23). */

@@ -54,7 +54,7 @@ final class Locks {
     }
 
     /** Keeps the locks of what a response contains, and returns that. All its other locks end (rule Q14). */
-    List<ShareResponse.Delivered> deliver(long ticket, List<OffsetRange> locked, Read.Found found) {
+    List<ShareResponse.Delivered> keepLocksInResponse(long ticket, List<OffsetRange> locked, Read.Found found) {
         forEachLocked(ticket, found.gone(), this::finishCompacted);
         List<ShareResponse.Delivered> delivered = new ArrayList<>();
         forEachLocked(ticket, found.inResponse(), run -> addTo(delivered, run));
@@ -72,7 +72,7 @@ final class Locks {
     }
 
     private void finishCompacted(Run run) {
-        records.finish(run, saves.recordChange());
+        records.finish(run, saves.markChanged());
         context.reportNotice(
                 partition,
                 QueueStep.Notice.Kind.RECORDS_EXPIRED,
@@ -83,10 +83,12 @@ final class Locks {
     private static void addTo(List<ShareResponse.Delivered> delivered, Run run) {
         int end = delivered.size() - 1;
         ShareResponse.Delivered previous = end < 0 ? null : delivered.get(end);
-        if (previous != null && previous.last() + 1 == run.first && previous.deliveryCount() == run.attempts + 1) {
-            delivered.set(end, new ShareResponse.Delivered(previous.first(), run.last, run.attempts + 1));
+        if (previous != null
+                && previous.last() + 1 == run.first
+                && previous.deliveryCount() == run.failedAttempts + 1) {
+            delivered.set(end, new ShareResponse.Delivered(previous.first(), run.last, run.failedAttempts + 1));
         } else {
-            delivered.add(new ShareResponse.Delivered(run.first, run.last, run.attempts + 1));
+            delivered.add(new ShareResponse.Delivered(run.first, run.last, run.failedAttempts + 1));
         }
     }
 
@@ -97,16 +99,16 @@ final class Locks {
 
     /** Ends a lock without an attempt. The limit of deliveries may have been lowered while the record was locked. */
     private void unlockWithoutAttempt(Run run) {
-        if (run.attempts >= context.settings().deliveryLimit()) {
-            exhaust(run, run.attempts);
+        if (run.failedAttempts >= context.settings().deliveryLimit()) {
+            exhaust(run, run.failedAttempts);
         } else {
-            records.makeAvailable(run, run.attempts);
+            records.makeAvailable(run, run.failedAttempts);
         }
     }
 
     private void forEachLocked(long ticket, List<OffsetRange> ranges, Consumer<Run> action) {
         for (OffsetRange range : ranges) {
-            for (Run run : records.within(range.first(), range.last())) {
+            for (Run run : records.splitToRange(range.first(), range.last())) {
                 if (run.isLockedFor(ticket)) {
                     action.accept(run);
                 }
@@ -119,7 +121,7 @@ final class Locks {
         Outcome outcome = check(member, acknowledgements);
         if (outcome.succeeded()) {
             for (Acknowledgement each : acknowledgements) {
-                records.within(each.first(), each.last()).forEach(run -> apply(each.type(), run));
+                records.splitToRange(each.first(), each.last()).forEach(run -> apply(each.type(), run));
             }
         }
         return outcome;
@@ -130,7 +132,7 @@ final class Locks {
             if (!records.isLockedBy(member, each.first(), each.last())) {
                 return notLocked(each);
             }
-            if (each.type() == Acknowledgement.Type.RENEW && !context.settings().renewals()) {
+            if (each.type() == Acknowledgement.Type.RENEW && !context.settings().allowsRenewals()) {
                 return Outcome.refused(
                         Errors.INVALID_RECORD_STATE, "The group has share.renew.acknowledge.enable=false.");
             }
@@ -147,15 +149,15 @@ final class Locks {
 
     private void apply(Acknowledgement.Type type, Run run) {
         switch (type) {
-            case GAP -> records.finish(run, saves.recordChange());
+            case GAP -> records.finish(run, saves.markChanged());
             case ACCEPT -> {
                 context.reportOutcome(partition, Settlement.ACCEPTED, run.size());
-                records.finish(run, saves.recordChange());
+                records.finish(run, saves.markChanged());
             }
             case RELEASE -> failAttempt(run, Settlement.RELEASED);
             case REJECT -> {
                 context.reportOutcome(partition, Settlement.REJECTED, run.size());
-                records.markDead(run, run.attempts + 1, DeadCause.REJECTED, saves.recordUrgentChange());
+                records.markDead(run, run.failedAttempts + 1, DeadCause.REJECTED, saves.markChangedUrgently());
             }
             case RENEW -> records.lock(
                     run,
@@ -182,7 +184,7 @@ final class Locks {
             if (run.state == Run.State.LOCKED) {
                 failAttempt(run, Settlement.TIMED_OUT);
             } else {
-                records.makeAvailable(run, run.attempts);
+                records.makeAvailable(run, run.failedAttempts);
             }
         }
     }
@@ -190,9 +192,9 @@ final class Locks {
     /** Rules Q19 and Q24. */
     private void failAttempt(Run run, Settlement how) {
         context.reportOutcome(partition, how, run.size());
-        int attempts = run.attempts + 1;
+        int attempts = run.failedAttempts + 1;
         long backoffMs = backoffMs(attempts);
-        saves.recordChange();
+        saves.markChanged();
         if (attempts >= context.settings().deliveryLimit()) {
             exhaust(run, attempts);
         } else if (backoffMs > 0) {
@@ -211,14 +213,14 @@ final class Locks {
 
     private void exhaust(Run run, int attempts) {
         context.reportOutcome(partition, Settlement.EXHAUSTED, run.size());
-        records.markDead(run, attempts, DeadCause.OUT_OF_ATTEMPTS, saves.recordUrgentChange());
+        records.markDead(run, attempts, DeadCause.OUT_OF_ATTEMPTS, saves.markChangedUrgently());
     }
 
     /** The limit of deliveries may be lower than when the records had their attempts. */
     void applyDeliveryLimit() {
         for (Run run : List.copyOf(records.all())) {
-            if (awaitsDelivery(run) && run.attempts >= context.settings().deliveryLimit()) {
-                exhaust(run, run.attempts);
+            if (awaitsDelivery(run) && run.failedAttempts >= context.settings().deliveryLimit()) {
+                exhaust(run, run.failedAttempts);
             }
         }
     }
@@ -230,16 +232,16 @@ final class Locks {
             return 0;
         }
         long count = 0;
-        for (Run run : records.within(first.first, logStart - 1)) {
+        for (Run run : records.splitToRange(first.first, logStart - 1)) {
             if (awaitsDelivery(run)) {
                 count += run.size();
-                records.finish(run, saves.recordChange());
+                records.finish(run, saves.markChanged());
             }
         }
         return count;
     }
 
     private static boolean awaitsDelivery(Run run) {
-        return run.state == Run.State.AVAILABLE || run.state == Run.State.WAITING;
+        return run.state == Run.State.AVAILABLE || run.state == Run.State.BACKING_OFF;
     }
 }

@@ -43,7 +43,7 @@ final class OpenPartition {
             }
         }
         if (cursor < state.cursor()) {
-            saves.recordUrgentChange();
+            saves.markChangedUrgently();
         }
         locks.applyDeliveryLimit();
     }
@@ -67,7 +67,7 @@ final class OpenPartition {
     void onSettingsChanged(QueueSettings before) {
         records.setDeliveryLimit(context.settings().deliveryLimit());
         if (before.keyOrder() != context.settings().keyOrder()) {
-            records.setKeyOrder(context.settings().keyOrder(), saves.recordUrgentChange());
+            records.setKeyOrder(context.settings().keyOrder(), saves.markChangedUrgently());
         }
         intake.discardScanned();
         locks.applyDeliveryLimit();
@@ -77,9 +77,9 @@ final class OpenPartition {
     /** Rule Q20. */
     void followLogStart(long logStart) {
         long lost = locks.finishBelow(logStart) + delayed.removeBelow(logStart) + intake.skipTo(logStart);
-        rereads.skipTo(logStart);
+        rereads.markKeylessBelow(logStart);
         if (lost > 0) {
-            saves.recordChange();
+            saves.markChanged();
             context.reportOutcome(partition, Settlement.EXPIRED, lost);
             context.reportNotice(
                     partition,
@@ -105,7 +105,7 @@ final class OpenPartition {
     /** Locks other records for a fetch (rule Q13). The leader has a lease. */
     List<OffsetRange> lock(PendingRequest fetch, int sessions, LogState log) {
         long allowed = locks.allowance(sessions);
-        long wanted = Math.min(fetch.missingRecords(), allowed);
+        long wanted = Math.min(fetch.remainingRecords(), allowed);
         if (wanted <= 0 || !records.mayLock()) {
             return List.of();
         }
@@ -155,7 +155,7 @@ final class OpenPartition {
         for (long offset : offsets) {
             Run open = records.at(offset);
             boolean finished = open == null && offset < intake.cursor() && !stillDelayed.contains(offset);
-            if (offset < log.earliest() || offset >= log.latest()) {
+            if (offset < log.earliestOffset() || offset >= log.latestOffset()) {
                 gone++;
                 continue;
             }
@@ -210,7 +210,7 @@ final class OpenPartition {
         }
     }
 
-    /** Whether nothing would be lost or left undone if it were dropped (rule Q21). */
+    /** Whether it has no locks, no dead records, and no save that could succeed (rule Q21). */
     boolean isIdle() {
         return saves.isIdle() && records.dead().isEmpty() && records.count(Run.State.LOCKED) == 0;
     }
@@ -233,7 +233,7 @@ final class OpenPartition {
                         intake.cursor(),
                         records.count(Run.State.AVAILABLE),
                         records.count(Run.State.LOCKED),
-                        records.count(Run.State.WAITING),
+                        records.count(Run.State.BACKING_OFF),
                         delayed.size(),
                         records.count(Run.State.DEAD)),
                 oldestOpen,

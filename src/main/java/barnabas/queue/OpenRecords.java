@@ -26,17 +26,17 @@ final class OpenRecords {
     private final TreeSet<Run> dead = new TreeSet<>(Run.BY_OFFSET);
 
     /** With order per key, those whose keys have to be read. */
-    private final TreeSet<Run> withoutKeys = new TreeSet<>(Run.BY_OFFSET);
+    private final TreeSet<Run> withUnreadKeys = new TreeSet<>(Run.BY_OFFSET);
 
     private long size;
     private long locked;
-    private long waiting;
+    private long backingOff;
     private long deadRecords;
-    private long missingKeys;
+    private long unreadKeyCount;
     private boolean ordered;
 
     /** A record whose key is unknown has ended in this change, so all keys are held until it is saved. */
-    private long unknownKeyEnded;
+    private long allKeysHeldUntilChange;
 
     private long savedChange;
 
@@ -52,9 +52,9 @@ final class OpenRecords {
 
     long count(Run.State state) {
         return switch (state) {
-            case AVAILABLE -> size - locked - waiting - deadRecords;
+            case AVAILABLE -> size - locked - backingOff - deadRecords;
             case LOCKED -> locked;
-            case WAITING -> waiting;
+            case BACKING_OFF -> backingOff;
             case DEAD -> deadRecords;
         };
     }
@@ -89,7 +89,7 @@ final class OpenRecords {
 
     /** Whether all that the order of keys depends on is known and saved (rules Q22, Q23). */
     boolean mayLock() {
-        return missingKeys == 0 && unknownKeyEnded <= savedChange;
+        return unreadKeyCount == 0 && allKeysHeldUntilChange <= savedChange;
     }
 
     /** Without last deliveries. */
@@ -114,13 +114,13 @@ final class OpenRecords {
         return keys.longestWait();
     }
 
-    long missingKeys() {
-        return missingKeys;
+    long unreadKeyCount() {
+        return unreadKeyCount;
     }
 
     /** Ascending. */
-    Collection<Run> withoutKeys() {
-        return withoutKeys;
+    Collection<Run> withUnreadKeys() {
+        return withUnreadKeys;
     }
 
     boolean isLockedBy(String member, long first, long last) {
@@ -136,7 +136,7 @@ final class OpenRecords {
     }
 
     /** The runs of exactly these offsets, ascending. Runs that reach beyond them are split. */
-    List<Run> within(long first, long last) {
+    List<Run> splitToRange(long first, long last) {
         splitAt(first);
         splitAt(last + 1);
         return new ArrayList<>(runs.subMap(first, true, last, true).values());
@@ -170,42 +170,42 @@ final class OpenRecords {
     void makeAvailable(Run run, int attempts) {
         unindex(run);
         run.state = Run.State.AVAILABLE;
-        run.attempts = attempts;
+        run.failedAttempts = attempts;
         index(run);
     }
 
     void backOff(Run run, int attempts, long untilMs, long untilWallMs) {
         unindex(run);
-        run.state = Run.State.WAITING;
-        run.attempts = attempts;
+        run.state = Run.State.BACKING_OFF;
+        run.failedAttempts = attempts;
         run.untilMs = untilMs;
         run.untilWallMs = untilWallMs;
         index(run);
     }
 
     void markDead(Run run, int attempts, DeadCause cause, long change) {
-        end(run, change);
+        unindexAndHoldKey(run, change);
         run.state = Run.State.DEAD;
-        run.attempts = attempts;
+        run.failedAttempts = attempts;
         run.cause = cause;
         run.diedInChange = change;
         index(run);
     }
 
     void finish(Run run, long change) {
-        end(run, change);
+        unindexAndHoldKey(run, change);
         runs.remove(run.first);
     }
 
-    private void end(Run run, long change) {
+    private void unindexAndHoldKey(Run run, long change) {
         unindex(run);
         if (!ordered || run.state == Run.State.DEAD) {
             return;
         }
         if (!run.keyIsKnown) {
-            unknownKeyEnded = change;
-        } else if (run.key != Span.NO_KEY) {
-            keys.holdUntilSaved(run.key, change);
+            allKeysHeldUntilChange = change;
+        } else if (run.keyHash != Span.NO_KEY) {
+            keys.holdUntilSaved(run.keyHash, change);
         }
     }
 
@@ -218,10 +218,10 @@ final class OpenRecords {
     void setKey(long offset, long key) {
         Run run = at(offset);
         if (ordered && run != null && !run.keyIsKnown && run.state != Run.State.DEAD) {
-            Run record = within(offset, offset).get(0);
+            Run record = splitToRange(offset, offset).get(0);
             unindex(record);
             record.keyIsKnown = true;
-            record.key = key;
+            record.keyHash = key;
             index(record);
         }
     }
@@ -234,7 +234,7 @@ final class OpenRecords {
     void setKeyOrder(boolean byKey, long lastChange) {
         runs.values().forEach(this::unindex);
         ordered = byKey;
-        unknownKeyEnded = byKey ? lastChange : 0;
+        allKeysHeldUntilChange = byKey ? lastChange : 0;
         for (Run run : runs.values()) {
             run.keyIsKnown = false;
             index(run);
@@ -260,9 +260,9 @@ final class OpenRecords {
             expiring.add(run);
         }
         if (ordered && !run.keyIsKnown) {
-            withoutKeys.add(run);
-            missingKeys += run.size();
-        } else if (ordered && run.key != Span.NO_KEY) {
+            withUnreadKeys.add(run);
+            unreadKeyCount += run.size();
+        } else if (ordered && run.keyHash != Span.NO_KEY) {
             keys.add(run);
         } else if (run.state == Run.State.AVAILABLE) {
             ready.add(run);
@@ -279,9 +279,9 @@ final class OpenRecords {
             expiring.remove(run);
         }
         if (ordered && !run.keyIsKnown) {
-            withoutKeys.remove(run);
-            missingKeys -= run.size();
-        } else if (ordered && run.key != Span.NO_KEY) {
+            withUnreadKeys.remove(run);
+            unreadKeyCount -= run.size();
+        } else if (ordered && run.keyHash != Span.NO_KEY) {
             keys.remove(run);
         } else if (run.state == Run.State.AVAILABLE) {
             ready.remove(run);
@@ -291,7 +291,7 @@ final class OpenRecords {
     private void count(Run run, long records) {
         size += records;
         countLocks(run, records);
-        waiting += run.state == Run.State.WAITING ? records : 0;
+        backingOff += run.state == Run.State.BACKING_OFF ? records : 0;
         deadRecords += run.state == Run.State.DEAD ? records : 0;
     }
 

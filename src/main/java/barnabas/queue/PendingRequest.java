@@ -32,7 +32,7 @@ final class PendingRequest {
     private final Map<TopicIdPartition, ShareResponse.Partition> results = new LinkedHashMap<>();
     private final Map<Uuid, Boolean> readable = new HashMap<>();
     private final List<Read.Part> locked = new ArrayList<>();
-    private long missingRecords;
+    private long remainingRecords;
 
     /** The records that the scans under way may bring. */
     private long expectedRecords;
@@ -54,7 +54,7 @@ final class PendingRequest {
         this.session = session;
         this.beganMs = nowMs;
         this.deadlineMs = nowMs + (fetch != null && waits ? fetch.maxWaitMs() : 0);
-        this.missingRecords = fetch != null && fetches ? fetch.maxRecords() : 0;
+        this.remainingRecords = fetch != null && fetches ? fetch.maxRecords() : 0;
     }
 
     long ticket() {
@@ -113,8 +113,8 @@ final class PendingRequest {
         return request.fetch() != null && request.fetch().wholeBatches();
     }
 
-    long missingRecords() {
-        return missingRecords;
+    long remainingRecords() {
+        return remainingRecords;
     }
 
     boolean hasRecords() {
@@ -127,13 +127,13 @@ final class PendingRequest {
 
     /** It gets no further records, and does not wait. */
     void abort() {
-        missingRecords = 0;
+        remainingRecords = 0;
         shortenDeadlineTo(beganMs);
     }
 
     /** Begins a scan, unless others are likely to fill the fetch. A fetch must not scan hundreds of partitions. */
     void scanUnlessEnoughExpected(LongSupplier scan) {
-        if (expectedRecords < missingRecords) {
+        if (expectedRecords < remainingRecords) {
             expectedRecords += scan.getAsLong();
         } else {
             needsRetry = true;
@@ -159,7 +159,7 @@ final class PendingRequest {
 
     void addLocked(SharePartitionRef partition, List<OffsetRange> ranges) {
         locked.add(new Read.Part(partition, ranges));
-        missingRecords -= ranges.stream().mapToLong(OffsetRange::size).sum();
+        remainingRecords -= ranges.stream().mapToLong(OffsetRange::size).sum();
     }
 
     List<Read.Part> locked() {

@@ -12,8 +12,8 @@ public interface QueueHost {
 
     void sessionClosed();
 
-    /** Whether cursors may take in more records (rule Q33). */
+    /** Whether cursors may take in more than a few records (rule Q33). */
     boolean hasMemory();
 
-    void memoryChanged(long bytes);
+    void memoryChanged(long deltaBytes);
 }

@@ -18,7 +18,7 @@ public record QueueSettings(
         long lockMs,
         int deliveryLimit,
         int locksMax,
-        boolean renewals,
+        boolean allowsRenewals,
         boolean keyOrder,
         long backoffMs,
         long backoffMaxMs,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The state of an open share partition, for operators (rule Q37).
  *
  * @param oldestOffset the first available, locked or waiting record, or else the cursor
- * @param nextDueMs the time of the first delayed record; {@link Now#NEVER} if there is none
+ * @param nextDueMs the time of the first delayed record; {@link Now#NEVER} if none is known
  * @param fullReason why the cursor waits at a limit
  * @param deadLettersBlocked why dead letters cannot be written
  */

@@ -25,7 +25,7 @@ final class ReadyRecords {
     }
 
     boolean isLastDelivery(Run run) {
-        return run.attempts + 1 >= deliveryLimit;
+        return run.failedAttempts + 1 >= deliveryLimit;
     }
 
     void add(Run run) {

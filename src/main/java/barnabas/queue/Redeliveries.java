@@ -41,7 +41,7 @@ final class Redeliveries {
 
     private boolean tryRedeliver(Request request) {
         LogState log = partitions.syncWithLog(request.partition());
-        if (!log.ready()) {
+        if (!log.canServe()) {
             Errors error = log.error() == Errors.NONE ? Errors.NOT_LEADER_OR_FOLLOWER : log.error();
             return answer(request, Redelivered.refused(error));
         }

@@ -27,9 +27,9 @@ final class Rereads {
 
     void scanWhatIsMissing() {
         int recordsMax = context.limits().scanRecordsMax();
-        if (records.missingKeys() > 0 && keys.mayBegin()) {
+        if (records.unreadKeyCount() > 0 && keys.mayBegin()) {
             List<OffsetRange> ranges = new ArrayList<>();
-            records.withoutKeys().forEach(run -> OffsetRange.append(ranges, run.first, run.last));
+            records.withUnreadKeys().forEach(run -> OffsetRange.append(ranges, run.first, run.last));
             keys.begin(new Scan(partition, ranges, recordsMax, false, true, false));
         }
         if (delayed.isRebuilding() && delays.mayBegin()) {
@@ -41,7 +41,7 @@ final class Rereads {
     void onScanned(Scan scan, Scan.Result result) {
         if (keys.end(scan, result)) {
             for (Span span : result.spans()) {
-                setKeys(span.first(), span.last(), span.key());
+                setKeys(span.first(), span.last(), span.keyHash());
             }
             // The others have no records any more. The read for a response will finish them (rule Q14).
             scan.ranges()
@@ -52,9 +52,9 @@ final class Rereads {
     }
 
     /** The keys of deleted records cannot be read, and must not keep the others from being locked. */
-    void skipTo(long logStart) {
-        if (records.missingKeys() > 0) {
-            List<Run> deleted = records.withoutKeys().stream()
+    void markKeylessBelow(long logStart) {
+        if (records.unreadKeyCount() > 0) {
+            List<Run> deleted = records.withUnreadKeys().stream()
                     .takeWhile(run -> run.first < logStart)
                     .toList();
             deleted.forEach(run -> setKeys(run.first, Math.min(run.last, logStart - 1), Span.NO_KEY));

@@ -14,14 +14,14 @@ final class Run {
     enum State {
         AVAILABLE,
         LOCKED,
-        WAITING,
+        BACKING_OFF,
         DEAD
     }
 
     final long first;
     long last;
     State state = State.AVAILABLE;
-    int attempts;
+    int failedAttempts;
 
     /** Who has the lock. */
     String member = "";
@@ -43,36 +43,36 @@ final class Run {
     long diedInChange;
 
     boolean keyIsKnown;
-    long key = Span.NO_KEY;
+    long keyHash = Span.NO_KEY;
 
     Run(long first, long last) {
         this.first = first;
         this.last = last;
     }
 
-    static Run withKey(long first, long last, long key) {
+    static Run withKey(long first, long last, long keyHash) {
         Run run = new Run(first, last);
         run.keyIsKnown = true;
-        run.key = key;
+        run.keyHash = keyHash;
         return run;
     }
 
-    static Run available(long first, long last, int attempts) {
+    static Run available(long first, long last, int failedAttempts) {
         Run run = new Run(first, last);
-        run.attempts = attempts;
+        run.failedAttempts = failedAttempts;
         return run;
     }
 
-    static Run waiting(long first, long last, int attempts, long untilWallMs, Now now) {
-        Run run = available(first, last, attempts);
-        run.state = State.WAITING;
+    static Run backingOff(long first, long last, int failedAttempts, long untilWallMs, Now now) {
+        Run run = available(first, last, failedAttempts);
+        run.state = State.BACKING_OFF;
         run.untilWallMs = untilWallMs;
         run.untilMs = now.ms() + untilWallMs - now.wallMs();
         return run;
     }
 
-    static Run dead(long first, long last, int attempts, DeadCause cause) {
-        Run run = available(first, last, attempts);
+    static Run dead(long first, long last, int failedAttempts, DeadCause cause) {
+        Run run = available(first, last, failedAttempts);
         run.state = State.DEAD;
         run.cause = cause;
         return run;
@@ -87,7 +87,7 @@ final class Run {
         Run rest = new Run(offset, last);
         last = offset - 1;
         rest.state = state;
-        rest.attempts = attempts;
+        rest.failedAttempts = failedAttempts;
         rest.member = member;
         rest.ticket = ticket;
         rest.isLastDelivery = isLastDelivery;

@@ -29,11 +29,11 @@ public record SavedRange(long first, long last, State state, int attempts, long 
             State state =
                     switch (run.state) {
                         case AVAILABLE, LOCKED -> State.AVAILABLE;
-                        case WAITING -> State.WAITING;
+                        case BACKING_OFF -> State.WAITING;
                         case DEAD -> run.cause == DeadCause.REJECTED ? State.REJECTED : State.OUT_OF_ATTEMPTS;
                     };
             long untilMs = state == State.WAITING ? run.untilWallMs : 0;
-            append(ranges, new SavedRange(run.first, run.last, state, run.attempts, untilMs));
+            append(ranges, new SavedRange(run.first, run.last, state, run.failedAttempts, untilMs));
         }
         return ranges;
     }
@@ -43,7 +43,7 @@ public record SavedRange(long first, long last, State state, int attempts, long 
         long end = Math.min(last, cursor - 1);
         return switch (state) {
             case AVAILABLE -> Run.available(first, end, attempts);
-            case WAITING -> Run.waiting(first, end, attempts, Math.min(untilMs, now.wallMs() + backoffMaxMs), now);
+            case WAITING -> Run.backingOff(first, end, attempts, Math.min(untilMs, now.wallMs() + backoffMaxMs), now);
             case REJECTED -> Run.dead(first, end, attempts, DeadCause.REJECTED);
             case OUT_OF_ATTEMPTS -> Run.dead(first, end, attempts, DeadCause.OUT_OF_ATTEMPTS);
             case FINISHED -> throw new IllegalStateException("range=" + this + " is not open");

@@ -45,20 +45,20 @@ final class Saves {
     }
 
     /** Returns the number of a new change. With order per key, the next record of a key may wait for it (rule Q23). */
-    long recordChange() {
+    long markChanged() {
         dueMs = Math.min(dueMs, context.nowMs() + (context.settings().keyOrder() ? 0 : LAZY_MS));
         return ++lastChange;
     }
 
     /** Returns the number of a new change that is saved at once. */
-    long recordUrgentChange() {
+    long markChangedUrgently() {
         dueMs = Math.min(dueMs, context.nowMs());
         return ++lastChange;
     }
 
     /** Calls {@code confirm} once: with NONE when all changes up to now are committed, or else with an error. */
     void whenSaved(Consumer<Errors> confirm) {
-        waiters.add(new Waiter(recordUrgentChange(), context.nowMs() + CONFIRMATION_TIMEOUT_MS, confirm));
+        waiters.add(new Waiter(markChangedUrgently(), context.nowMs() + CONFIRMATION_TIMEOUT_MS, confirm));
     }
 
     long savedChange() {

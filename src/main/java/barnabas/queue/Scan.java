@@ -6,17 +6,17 @@ import java.util.List;
  * A question for the log: which records are there at these offsets? Control batches are no records.
  *
  * @param ranges ascending
- * @param records the scan may end when it has found so many. It may also end earlier
+ * @param maxRecords the scan may end when it has found so many. It may also end earlier
  * @param readCommitted whether aborted batches are no records either
- * @param opensBatches whether keys and headers are needed
+ * @param needsKeysAndHeaders whether keys and headers are needed
  * @param isAtCursor false if the records were taken in before
  */
 public record Scan(
         SharePartitionRef partition,
         List<OffsetRange> ranges,
-        int records,
+        int maxRecords,
         boolean readCommitted,
-        boolean opensBatches,
+        boolean needsKeysAndHeaders,
         boolean isAtCursor) {
 
     /**

@@ -29,7 +29,9 @@ final class SharePartition {
         QueueSettings.Start start = context.settings().start();
         this.openRequest = new QueueStep.Open(
                 ref,
-                start instanceof QueueSettings.Start.Earliest ? log.earliest() : log.readableEnd(context.settings()),
+                start instanceof QueueSettings.Start.Earliest
+                        ? log.earliestOffset()
+                        : log.readableEnd(context.settings()),
                 start instanceof QueueSettings.Start.ByDuration by
                         ? Math.max(0, context.now().wallMs() - by.ms())
                         : -1);
@@ -57,11 +59,11 @@ final class SharePartition {
         ShareState state = answer.state();
         // Without a lease, the log may have grown under another leader. This one has the newest token, and would save a
         // cursor that it has wrongly set back (rule Q11).
-        if (state == null || !log.ready()) {
+        if (state == null || !log.canServe()) {
             pausedUntilMs = context.nowMs() + backoff.next().toMillis();
             return state == null ? answer.error() : Errors.NOT_LEADER_OR_FOLLOWER;
         }
-        open = new OpenPartition(context, ref, state, SavedRecords.of(state), log.latest());
+        open = new OpenPartition(context, ref, state, SavedRecords.of(state), log.latestOffset());
         return Errors.NONE;
     }
 

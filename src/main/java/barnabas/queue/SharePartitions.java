@@ -83,12 +83,12 @@ final class SharePartitions {
                         || log.leaderEpoch() != share.ref().leaderEpoch())) {
             drop(partition);
         } else if (open != null) {
-            open.followLogStart(log.earliest());
+            open.followLogStart(log.earliestOffset());
         }
         return log;
     }
 
-    /** Returns the error if it has not opened. */
+    /** Returns why it has not opened. NONE also if it was dropped meanwhile. */
     Errors onOpened(SharePartitionRef ref, OpenedShare answer) {
         LogState log = syncWithLog(ref.topicIdPartition());
         changed.add(ref.topicIdPartition());

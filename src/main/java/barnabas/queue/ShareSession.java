@@ -108,7 +108,7 @@ final class ShareSession {
         firstInNextTurn = partition;
     }
 
-    /** Offers its partitions in turns, until {@code wantsMore} returns false. The next turn begins behind that one. */
+    /** Offers its partitions in turns, until {@code wantsMore} returns false. The next turn begins after that one. */
     void visitRoundRobin(Predicate<TopicIdPartition> wantsMore) {
         if (firstInNextTurn != null) {
             turn = Math.max(0, partitions.indexOf(firstInNextTurn));

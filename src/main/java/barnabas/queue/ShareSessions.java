@@ -48,7 +48,7 @@ final class ShareSessions {
                 .toList();
     }
 
-    /** Opens or continues the session of a request. After an error, only a request with epoch 0 can go on. */
+    /** Opens or continues the session of a request. An error leaves the session as it is. */
     Outcome openOrContinue(ShareRequest request) {
         ShareRequest.Fetch fetch = request.fetch();
         ShareSession session = byMember.get(request.member());

@@ -36,10 +36,10 @@ final class WaitCauses {
     }
 
     private static Optional<ShareWait> backOff(OpenRecords records) {
-        return inState(records, Run.State.WAITING)
+        return inState(records, Run.State.BACKING_OFF)
                 .min(Run.BY_TIME)
-                .map(run ->
-                        new ShareWait(Cause.BACK_OFF, records.count(Run.State.WAITING), run.first, run.untilWallMs));
+                .map(run -> new ShareWait(
+                        Cause.BACK_OFF, records.count(Run.State.BACKING_OFF), run.first, run.untilWallMs));
     }
 
     private static Optional<ShareWait> headerDelay(DelayedRecords delayed) {

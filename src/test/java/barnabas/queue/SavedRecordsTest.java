@@ -49,7 +49,7 @@ class SavedRecordsTest {
         List<Run> runs = new ArrayList<>();
         for (long first = from + random.nextInt(3); first < 60; first += random.nextInt(3)) {
             Run run = new Run(first, first + random.nextInt(4));
-            run.attempts = random.nextInt(2);
+            run.failedAttempts = random.nextInt(2);
             runs.add(run);
             first = run.last + 1;
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * memory that open and delayed records leave (rule Q33). Thread-safe; nothing is read or opened under its lock.
  */
 final class BatchCache {
-    /** Batches are opened again after so long a pause. Kept longer, they would only burden the garbage collector. */
+    /** Batches are evicted when unused for so long. Kept longer, they would only burden the garbage collector. */
     private static final long UNUSED_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** A log. Only its leader reads it, and another epoch may begin with a forced recovery. */
@@ -54,7 +54,7 @@ final class BatchCache {
         return recordBytes.get() < bytesMax;
     }
 
-    void recordMemoryChanged(long bytes) {
+    void addMemoryOfRecords(long bytes) {
         recordBytes.addAndGet(bytes);
     }
 

@@ -44,18 +44,18 @@ public final class ClusterShareLeaders implements ShareLeaders {
         this.metadata = metadata;
         this.leaders = leaders;
         this.local = local;
-        this.calls = requests.within(TIMEOUT);
-        this.redeliveries = requests.within(REDELIVER_TIMEOUT);
-        requests.serve(RequestKind.SHARE_DROP, body -> dropHere(ShareRequestCodec.drop(body))
+        this.calls = requests.callsWithTimeout(TIMEOUT);
+        this.redeliveries = requests.callsWithTimeout(REDELIVER_TIMEOUT);
+        requests.serve(RequestKind.SHARE_DROP, body -> dropHere(ShareRequestCodec.decodeDrop(body))
                 .thenApply(LinkFields::encode));
         requests.serve(RequestKind.SHARE_STATUS, body -> {
-            ShareRequestCodec.Status status = ShareRequestCodec.status(body);
+            ShareRequestCodec.Status status = ShareRequestCodec.decodeStatus(body);
             return local.status(status.group(), status.startOffsets())
                     .thenApply(statuses ->
                             ShareRequestCodec.encode(statuses, metadata.image().featureLevel()));
         });
         requests.serve(RequestKind.SHARE_REDELIVER, body -> {
-            ShareRequestCodec.Redeliver back = ShareRequestCodec.redeliver(body);
+            ShareRequestCodec.Redeliver back = ShareRequestCodec.decodeRedeliver(body);
             return local.redeliver(back.group(), back.partition(), back.offsets())
                     .thenApply(ShareRequestCodec::encode);
         });
@@ -117,7 +117,7 @@ public final class ClusterShareLeaders implements ShareLeaders {
                         () -> local.status(group, startOffsets),
                         RequestKind.SHARE_STATUS,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Status(group, startOffsets)),
-                        ShareRequestCodec::statuses,
+                        ShareRequestCodec::decodeStatuses,
                         Map.of())
                 .toCompletableFuture();
     }
@@ -134,7 +134,7 @@ public final class ClusterShareLeaders implements ShareLeaders {
                         () -> local.redeliver(group, partition, first),
                         RequestKind.SHARE_REDELIVER,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Redeliver(group, partition, first)),
-                        ShareRequestCodec::redelivered,
+                        ShareRequestCodec::decodeRedelivered,
                         NO_LEADER);
     }
 

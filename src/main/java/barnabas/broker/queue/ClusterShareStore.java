@@ -21,12 +21,13 @@ public final class ClusterShareStore implements ShareStore {
     /** {@link ShareStore#open} at this broker's coordinator of a partition of {@code __consumer_offsets}. */
     public interface Opens {
         CompletionStage<OpenedShare> open(
-                PartitionId offsets, String group, TopicIdPartition partition, long initialOffset);
+                PartitionId offsetsPartition, String group, TopicIdPartition partition, long initialOffset);
     }
 
     /** The same for {@link ShareStore#save}. */
     public interface Saves {
-        CompletionStage<Errors> save(PartitionId offsets, String group, TopicIdPartition partition, ShareState state);
+        CompletionStage<Errors> save(
+                PartitionId offsetsPartition, String group, TopicIdPartition partition, ShareState state);
     }
 
     /** An acknowledgement waits no longer for its save (rule Q17). A broker that dies fails its requests at once. */
@@ -45,16 +46,16 @@ public final class ClusterShareStore implements ShareStore {
             ShareRequests requests, MetadataCache metadata, Leaders leaders, Opens opens, Saves saves) {
         this.metadata = metadata;
         this.leaders = leaders;
-        this.calls = requests.within(TIMEOUT);
+        this.calls = requests.callsWithTimeout(TIMEOUT);
         this.opens = opens;
         this.saves = saves;
         requests.serve(RequestKind.SHARE_OPEN, body -> {
-            ShareRequestCodec.Open open = ShareRequestCodec.open(body);
+            ShareRequestCodec.Open open = ShareRequestCodec.decodeOpen(body);
             return openHere(open.group(), open.partition(), open.initialOffset())
                     .thenApply(ShareRequestCodec::encode);
         });
         requests.serve(RequestKind.SHARE_SAVE, body -> {
-            ShareRequestCodec.Save save = ShareRequestCodec.save(body);
+            ShareRequestCodec.Save save = ShareRequestCodec.decodeSave(body);
             return saveHere(save.group(), save.partition(), save.state()).thenApply(LinkFields::encode);
         });
     }
@@ -69,7 +70,7 @@ public final class ClusterShareStore implements ShareStore {
                         () -> openHere(group, partition, initialOffset),
                         RequestKind.SHARE_OPEN,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Open(group, partition, initialOffset)),
-                        ShareRequestCodec::opened,
+                        ShareRequestCodec::decodeOpened,
                         NOT_OPENED);
     }
 
@@ -88,21 +89,21 @@ public final class ClusterShareStore implements ShareStore {
     }
 
     private Leaders.@Nullable Leader coordinator(String group) {
-        PartitionId offsets = GroupCoordinators.partitionOf(metadata.image(), group);
-        return offsets == null ? null : leaders.leader(offsets);
+        PartitionId offsetsPartition = GroupCoordinators.partitionOf(metadata.image(), group);
+        return offsetsPartition == null ? null : leaders.leader(offsetsPartition);
     }
 
     private CompletionStage<OpenedShare> openHere(String group, TopicIdPartition partition, long initialOffset) {
-        PartitionId offsets = GroupCoordinators.partitionOf(metadata.image(), group);
-        return offsets == null
+        PartitionId offsetsPartition = GroupCoordinators.partitionOf(metadata.image(), group);
+        return offsetsPartition == null
                 ? CompletableFuture.completedFuture(NOT_OPENED)
-                : opens.open(offsets, group, partition, initialOffset);
+                : opens.open(offsetsPartition, group, partition, initialOffset);
     }
 
     private CompletionStage<Errors> saveHere(String group, TopicIdPartition partition, ShareState state) {
-        PartitionId offsets = GroupCoordinators.partitionOf(metadata.image(), group);
-        return offsets == null
+        PartitionId offsetsPartition = GroupCoordinators.partitionOf(metadata.image(), group);
+        return offsetsPartition == null
                 ? CompletableFuture.completedFuture(UNREACHABLE)
-                : saves.save(offsets, group, partition, state);
+                : saves.save(offsetsPartition, group, partition, state);
     }
 }

@@ -45,7 +45,7 @@ public final class DeadLetterTopics {
 
     private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** An election is no reason to report blocked dead letters, so a write looks for a leader this often. */
+    /** An election is no reason to report blocked dead letters, so a write looks for a leader this many times. */
     private static final int LEADER_LOOKUPS = 60;
 
     private static final Executor AFTER_A_PAUSE =
@@ -87,13 +87,13 @@ public final class DeadLetterTopics {
             throw new BlockedException("the group's " + fault);
         }
         if (metadata.image().topic(name) != null) {
-            return led(name, sourcePartition, LEADER_LOOKUPS);
+            return awaitLeader(name, sourcePartition, LEADER_LOOKUPS);
         }
         if (!broker.value(ShareRows.DEAD_LETTER_AUTO_CREATE)) {
             throw new BlockedException("topic '" + name + "' does not exist: create it with " + ENABLE
                     + "=true, or set the brokers' " + ShareRows.DEAD_LETTER_AUTO_CREATE.brokerName() + "=true");
         }
-        return create(name).thenCompose(done -> led(name, sourcePartition, LEADER_LOOKUPS));
+        return create(name).thenCompose(done -> awaitLeader(name, sourcePartition, LEADER_LOOKUPS));
     }
 
     TopicSettings settings(TopicImage topic) {
@@ -124,7 +124,7 @@ public final class DeadLetterTopics {
                 + Objects.requireNonNullElse(outcome.message(), outcome.error().message());
     }
 
-    private CompletionStage<Target> led(String name, int sourcePartition, int lookupsLeft) {
+    private CompletionStage<Target> awaitLeader(String name, int sourcePartition, int lookupsLeft) {
         // If another broker has just created the topic, this one may not know it yet.
         TopicImage topic = metadata.image().topic(name);
         if (topic != null && !Boolean.TRUE.equals(ShareRows.TAKES_DEAD_LETTERS.ofTopic(topic.configs()))) {
@@ -140,6 +140,6 @@ public final class DeadLetterTopics {
             throw new BlockedException("'" + (target == null ? name : target) + "' has no leader");
         }
         return CompletableFuture.runAsync(() -> {}, AFTER_A_PAUSE)
-                .thenCompose(later -> led(name, sourcePartition, lookupsLeft - 1));
+                .thenCompose(later -> awaitLeader(name, sourcePartition, lookupsLeft - 1));
     }
 }

@@ -78,13 +78,13 @@ final class GroupHost implements QueueHost {
     @Override
     public void memoryChanged(long bytes) {
         memoryBytes += bytes;
-        cache.recordMemoryChanged(bytes);
+        cache.addMemoryOfRecords(bytes);
     }
 
     /** Gives back all that the group has of the broker. */
     void close() {
         watches.values().forEach(watch -> watch.waiting().cancel());
         allSessions.addAndGet(-sessions);
-        cache.recordMemoryChanged(-memoryBytes);
+        cache.addMemoryOfRecords(-memoryBytes);
     }
 }

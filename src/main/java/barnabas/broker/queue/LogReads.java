@@ -63,15 +63,19 @@ final class LogReads {
 
     CompletableFuture<Scan.Result> scan(Scan scan) {
         BatchCache.Log log = logOf(scan.partition());
-        return scan(log, scan.ranges(), scan.records(), scan.readCommitted(), scan.opensBatches());
+        return scan(log, scan.ranges(), scan.maxRecords(), scan.readCommitted(), scan.needsKeysAndHeaders());
     }
 
     CompletableFuture<Scan.Result> scan(
-            BatchCache.Log log, List<OffsetRange> ranges, int records, boolean readCommitted, boolean opensBatches) {
+            BatchCache.Log log,
+            List<OffsetRange> ranges,
+            int records,
+            boolean readCommitted,
+            boolean needsKeysAndHeaders) {
         return run(
                 mayBlock -> {
                     BatchSource source = source(log, mayBlock);
-                    Scan.Result result = new LogScan(source, records, opensBatches).run(ranges, readCommitted);
+                    Scan.Result result = new LogScan(source, records, needsKeysAndHeaders).run(ranges, readCommitted);
                     return source.wouldBlock() ? null : result;
                 },
                 () -> new Scan.Result(false, List.of(), ranges.get(0).first(), 0, List.of()));
@@ -99,12 +103,12 @@ final class LogReads {
     }
 
     private @Nullable Batches tryRead(List<Part> parts, int maxBytes, boolean atLeastOne, boolean mayBlock) {
-        List<PartRead> reads = new ArrayList<>();
+        List<PartitionRead> reads = new ArrayList<>();
         int size = 0;
         // Hundreds of partitions may follow, and each would load a batch only to find that it does not fit.
         boolean full = false;
         for (Part part : parts) {
-            PartRead next = new PartRead(source(part.log(), mayBlock));
+            PartitionRead next = new PartitionRead(source(part.log(), mayBlock));
             next.run(part.ranges(), full ? 0 : maxBytes - size, atLeastOne && size == 0);
             if (next.wouldBlock()) {
                 return null;
@@ -117,7 +121,7 @@ final class LogReads {
         for (int index = 0; index < parts.size(); index++) {
             bytes.put(parts.get(index).log().partition(), reads.get(index).takeBytes());
         }
-        return new Batches(reads.stream().map(PartRead::found).toList(), bytes);
+        return new Batches(reads.stream().map(PartitionRead::found).toList(), bytes);
     }
 
     /** @param nothingReached the result if the pool is full. The leader then tries again (rule Q14) */

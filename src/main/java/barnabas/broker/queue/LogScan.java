@@ -22,17 +22,17 @@ final class LogScan {
 
     private final BatchSource source;
     private final int recordsMax;
-    private final boolean opensBatches;
+    private final boolean needsKeysAndHeaders;
     private final List<Span> spans = new ArrayList<>();
     private final List<String> suspectDelays = new ArrayList<>();
     private long records;
     private long bytes;
     private int badTimes;
 
-    LogScan(BatchSource source, int recordsMax, boolean opensBatches) {
+    LogScan(BatchSource source, int recordsMax, boolean needsKeysAndHeaders) {
         this.source = source;
         this.recordsMax = recordsMax;
-        this.opensBatches = opensBatches;
+        this.needsKeysAndHeaders = needsKeysAndHeaders;
     }
 
     /** The result is worthless if the source would have blocked. */
@@ -48,8 +48,8 @@ final class LogScan {
             bytes += batch.memoryBytes();
             cursor.takeBelow(batch.header().baseOffset());
             List<OffsetRange> inBatch = cursor.takeBelow(batch.header().nextOffset());
-            boolean counts = batch.hasRecords() && !(readCommitted && Boolean.TRUE.equals(batch.aborted()));
-            OptionalLong stoppedAt = counts && !inBatch.isEmpty() ? add(batch, inBatch) : OptionalLong.empty();
+            boolean isDeliverable = batch.hasRecords() && !(readCommitted && Boolean.TRUE.equals(batch.aborted()));
+            OptionalLong stoppedAt = isDeliverable && !inBatch.isEmpty() ? add(batch, inBatch) : OptionalLong.empty();
             if (stoppedAt.isPresent()) {
                 return new Scan.Result(false, spans, stoppedAt.getAsLong(), badTimes, suspectDelays);
             }
@@ -61,7 +61,7 @@ final class LogScan {
     private OptionalLong add(StoredBatch batch, List<OffsetRange> ranges) {
         BatchHeader header = batch.header();
         // Offsets that compaction has emptied must not count as records, or they would take locks.
-        OpenedBatch opened = opensBatches || header.hasGaps() ? source.open(batch) : null;
+        OpenedBatch opened = needsKeysAndHeaders || header.hasGaps() ? source.open(batch) : null;
         bytes += opened != null && batch.needsOpening() ? opened.memoryBytes() : 0;
         long stopAt = records + Math.max(recordsMax, QueueLimits.DEFAULT.scanRecordsMax());
         for (OffsetRange range : ranges) {
@@ -82,7 +82,7 @@ final class LogScan {
         return OptionalLong.empty();
     }
 
-    private Span describe(LogRecord record, boolean endsBatch, long newestMs) {
+    private Span describe(LogRecord record, boolean endsBatch, long batchMaxTimestamp) {
         long dueMs = RecordFacts.dueMs(record.timestamp(), record.headers());
         if (dueMs != Span.NO_TIME && suspectDelays.size() < SUSPECT_DELAYS_MAX) {
             String problem = RecordFacts.delayProblem(record.timestamp(), record.headers(), source.retentionMs());
@@ -94,7 +94,8 @@ final class LogScan {
             badTimes++;
             dueMs = Span.NO_TIME;
         }
-        return new Span(record.offset(), record.offset(), endsBatch, newestMs, RecordFacts.hash(record.key()), dueMs);
+        return new Span(
+                record.offset(), record.offset(), endsBatch, batchMaxTimestamp, RecordFacts.hash(record.key()), dueMs);
     }
 
     private void add(Span span) {

@@ -28,7 +28,7 @@ public final class QueueConfigs {
         return sessionsMax;
     }
 
-    /** The limit for open records, delayed records and opened batches (rule Q33). */
+    /** The limit for open records, delayed records and cached batches (rule Q33). */
     public long memoryBytesMax() {
         return memoryBytesMax;
     }

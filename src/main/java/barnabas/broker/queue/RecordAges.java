@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out when waiting records are due, for one STATUS request (rule Q37). Each scrape asks for all partitions, so
+ * Finds out when unfinished records are due, for one STATUS request (rule Q37). Each scrape asks for all partitions, so
  * it reads only the headers of batches where these suffice. Blocks. Used by one thread.
  */
 final class RecordAges {
@@ -70,7 +70,7 @@ final class RecordAges {
 
     /** When the oldest record from an offset on is due; or {@link Now#NEVER}, or {@link ShareStatus#AGE_UNKNOWN}. */
     long oldestDueMs(TopicIdPartition partition, Replica replica, LogState log, long from) throws IOException {
-        // A timestamp in the future must not hide the age of the batches behind it.
+        // A timestamp in the future must not hide the age of the batches after it.
         BatchHeader batch = findBatch(replica, log, from, header -> afterGroupDelay(header.maxTimestamp()) <= nowMs);
         if (batch == null) {
             // Older batches may follow those that were searched.
@@ -103,8 +103,8 @@ final class RecordAges {
             return found.end() < end ? ShareStatus.AGE_UNKNOWN : Now.NEVER;
         }
         Span first = found.spans().get(0);
-        long dueMs =
-                Math.max(afterGroupDelay(first.newestMs()), settings.delayHeaders() ? first.dueMs() : Span.NO_TIME);
+        long dueMs = Math.max(
+                afterGroupDelay(first.batchMaxTimestamp()), settings.delayHeaders() ? first.dueMs() : Span.NO_TIME);
         cache.put(key, dueMs);
         return dueMs;
     }
@@ -116,7 +116,7 @@ final class RecordAges {
             return Optional.empty();
         }
         long offset = Math.max(cursor, batch.baseOffset());
-        long records = log.latest() - offset;
+        long records = log.latestOffset() - offset;
         return Optional.of(
                 isFromTheFuture(batch)
                         ? new ShareWait(ShareWait.Cause.FUTURE_TIMESTAMP, records, offset, batch.maxTimestamp())
@@ -137,7 +137,7 @@ final class RecordAges {
             Replica replica, LogState log, long from, Predicate<BatchHeader> isWanted) throws IOException {
         Predicate<BatchHeader> matches = isWanted.and(header -> !header.isControl() && header.recordCount() > 0);
         List<BatchHeader> seen = new ArrayList<>();
-        if (from < log.latest()) {
+        if (from < log.latestOffset()) {
             replica.forEachHeader(from, header -> {
                 seen.add(header);
                 return !matches.test(header) && seen.size() < HEADERS_MAX;

@@ -15,7 +15,7 @@ final class RecordCopies {
     sealed interface Copy {
         record Found(LogRecord record) implements Copy {}
 
-        /** The record will never be readable. The reason goes into a header (rule Q29). */
+        /** The record is gone or damaged. The reason goes into a header (rule Q29). */
         record Omitted(String reason) implements Copy {}
 
         /** The replica cannot be read now. */

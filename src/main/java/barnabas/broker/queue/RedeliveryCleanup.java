@@ -36,25 +36,25 @@ public final class RedeliveryCleanup {
         this.metadata = metadata;
         this.leaders = leaders;
         this.local = local;
-        this.calls = requests.within(TIMEOUT);
+        this.calls = requests.callsWithTimeout(TIMEOUT);
         requests.serve(RequestKind.SHARE_GROUP_DELETED, body -> deleteHere(LinkFields.text(body))
                 .thenApply(LinkFields::encode));
     }
 
     /**
      * Tries once, and the stage never fails. Offsets that stay do no harm: a new share group of this name sends back
-     * only dead letters that are behind them.
+     * only dead letters that come after them.
      */
     public CompletionStage<Void> onDeleted(String shareGroup) {
-        PartitionId offsets = partitionOf(shareGroup);
-        Leaders.Leader coordinator = offsets == null ? null : leaders.leader(offsets);
+        PartitionId offsetsPartition = partitionOf(shareGroup);
+        Leaders.Leader coordinator = offsetsPartition == null ? null : leaders.leader(offsetsPartition);
         CompletionStage<Errors> deleted = coordinator == null
                 ? CompletableFuture.completedFuture(UNREACHABLE)
                 : calls.send(
                         coordinator.broker(),
                         () -> deleteHere(shareGroup),
                         RequestKind.SHARE_GROUP_DELETED,
-                        () -> ShareRequestCodec.groupDeleted(shareGroup),
+                        () -> ShareRequestCodec.encodeGroupDeleted(shareGroup),
                         LinkFields::error,
                         UNREACHABLE);
         return deleted.thenAccept(error -> {
@@ -69,15 +69,15 @@ public final class RedeliveryCleanup {
 
     /** Looks first, because most share groups have no such group, and a refused deletion would be an event. */
     private CompletionStage<Errors> deleteHere(String shareGroup) {
-        PartitionId offsets = partitionOf(shareGroup);
-        if (offsets == null) {
+        PartitionId offsetsPartition = partitionOf(shareGroup);
+        if (offsetsPartition == null) {
             return CompletableFuture.completedFuture(UNREACHABLE);
         }
         String group = RedeliveryGroups.of(shareGroup);
-        return local.view(offsets, group)
+        return local.view(offsetsPartition, group)
                 .thenCompose(view -> view.group() == null || view.group().isShare()
                         ? CompletableFuture.completedFuture(view.error())
-                        : local.ask(offsets, new GroupRequest.Delete(group), BROKER)
+                        : local.ask(offsetsPartition, new GroupRequest.Delete(group), BROKER)
                                 .thenApply(GroupRefusals::error));
     }
 

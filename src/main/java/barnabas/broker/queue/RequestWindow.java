@@ -30,8 +30,8 @@ final class RequestWindow {
     private final BrokerId to;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private long waitingBytes;
-    private int sent;
-    private int sentBytes;
+    private int inFlight;
+    private int inFlightBytes;
 
     /** Whether a thread sends the waiting requests. Without this, requests that fail at once would nest their calls. */
     private boolean isSending;
@@ -63,11 +63,11 @@ final class RequestWindow {
 
     /** A single request always fits, so that the links refuse one that is too long. */
     private boolean tryAcquire(int bytes) {
-        if (sent > 0 && (sent >= COUNT_MAX || sentBytes + bytes > BYTES_MAX)) {
+        if (inFlight > 0 && (inFlight >= COUNT_MAX || inFlightBytes + bytes > BYTES_MAX)) {
             return false;
         }
-        sent++;
-        sentBytes += bytes;
+        inFlight++;
+        inFlightBytes += bytes;
         return true;
     }
 
@@ -86,8 +86,8 @@ final class RequestWindow {
 
     /** Returns whether the caller has to send the waiting requests. */
     private synchronized boolean release(int bytes) {
-        sent--;
-        sentBytes -= bytes;
+        inFlight--;
+        inFlightBytes -= bytes;
         boolean sends = !isSending && !waiting.isEmpty();
         isSending |= sends;
         return sends;

@@ -38,7 +38,7 @@ public final class ShareLags {
         });
     }
 
-    /** An open share partition may be up to a second ahead of its last save (rule Q18). */
+    /** An open share partition may be ahead of its last save (rule Q18). */
     private static Lag lag(ShareState stored, @Nullable ShareStatus status) {
         if (status == null) {
             return new Lag(stored.startOffset(), UNKNOWN, null);

@@ -84,7 +84,7 @@ final class ShareRequestCodec {
         return put(open.partition(), out).putLong(open.initialOffset()).flip();
     }
 
-    static Open open(ByteBuffer in) {
+    static Open decodeOpen(ByteBuffer in) {
         return new Open(text(in), partition(in), in.getLong());
     }
 
@@ -95,7 +95,7 @@ final class ShareRequestCodec {
         return (state == null ? out : put(state, out)).flip();
     }
 
-    static OpenedShare opened(ByteBuffer in) {
+    static OpenedShare decodeOpened(ByteBuffer in) {
         Errors error = error(in);
         return new OpenedShare(error, error == Errors.NONE ? state(in) : null);
     }
@@ -105,7 +105,7 @@ final class ShareRequestCodec {
         return put(save.state(), put(save.partition(), out)).flip();
     }
 
-    static Save save(ByteBuffer in) {
+    static Save decodeSave(ByteBuffer in) {
         return new Save(text(in), partition(in), state(in));
     }
 
@@ -117,7 +117,7 @@ final class ShareRequestCodec {
         return out.flip();
     }
 
-    static Drop drop(ByteBuffer in) {
+    static Drop decodeDrop(ByteBuffer in) {
         String group = text(in);
         Set<TopicIdPartition> partitions = new HashSet<>();
         for (int left = in.getInt(); left > 0; left--) {
@@ -126,7 +126,7 @@ final class ShareRequestCodec {
         return new Drop(group, partitions);
     }
 
-    static ByteBuffer groupDeleted(String group) {
+    static ByteBuffer encodeGroupDeleted(String group) {
         return request(group, 0).flip();
     }
 
@@ -138,7 +138,7 @@ final class ShareRequestCodec {
         return out.flip();
     }
 
-    static Status status(ByteBuffer in) {
+    static Status decodeStatus(ByteBuffer in) {
         String group = text(in);
         Map<TopicIdPartition, Long> startOffsets = new HashMap<>();
         for (int left = in.getInt(); left > 0; left--) {
@@ -165,7 +165,7 @@ final class ShareRequestCodec {
         return out.flip();
     }
 
-    static Map<TopicIdPartition, ShareStatus> statuses(ByteBuffer in) {
+    static Map<TopicIdPartition, ShareStatus> decodeStatuses(ByteBuffer in) {
         Map<TopicIdPartition, ShareStatus> statuses = new HashMap<>();
         for (int left = in.getInt(); left > 0; left--) {
             statuses.put(partition(in), shareStatus(in));
@@ -202,7 +202,7 @@ final class ShareRequestCodec {
         return out.flip();
     }
 
-    static Redeliver redeliver(ByteBuffer in) {
+    static Redeliver decodeRedeliver(ByteBuffer in) {
         String group = text(in);
         TopicIdPartition partition = partition(in);
         List<Long> offsets = new ArrayList<>();
@@ -220,7 +220,7 @@ final class ShareRequestCodec {
                 .flip();
     }
 
-    static Redelivered redelivered(ByteBuffer in) {
+    static Redelivered decodeRedelivered(ByteBuffer in) {
         return new Redelivered(error(in), in.getInt(), in.getInt());
     }
 

@@ -16,8 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Carries the requests for queues between brokers, for {@link ClusterShareStore} and {@link ClusterShareLeaders}.
- * Thread-safe.
+ * Carries the requests for queues between brokers. Thread-safe.
  */
 public final class ShareRequests {
 
@@ -38,7 +37,7 @@ public final class ShareRequests {
     }
 
     /** Sends requests with this timeout. */
-    LinkCalls within(Duration timeout) {
+    LinkCalls callsWithTimeout(Duration timeout) {
         return new LinkCalls(self, this::ask, timeout);
     }
 

@@ -32,12 +32,12 @@ final class ShareStatuses {
     private record LedPartition(
             TopicIdPartition id, Replica replica, LogState log, long storedStart, @Nullable QueueStatus inMemory) {
         long oldestOffset() {
-            return Math.max(log.earliest(), inMemory == null ? storedStart : inMemory.oldestOffset());
+            return Math.max(log.earliestOffset(), inMemory == null ? storedStart : inMemory.oldestOffset());
         }
 
         long cursor() {
             return Math.max(
-                    log.earliest(),
+                    log.earliestOffset(),
                     inMemory == null ? storedStart : inMemory.records().cursor());
         }
     }
@@ -63,7 +63,7 @@ final class ShareStatuses {
         startOffsets.forEach((id, storedStart) -> {
             Replica replica = context.replica(id);
             LogState log = context.state(id, replica);
-            if (replica != null && log.ready()) {
+            if (replica != null && log.canServe()) {
                 led.add(new LedPartition(id, replica, log, storedStart, inMemory.get(id)));
             }
         });
@@ -106,14 +106,14 @@ final class ShareStatuses {
         LogState log = led.log();
         List<ShareWait> waits = new ArrayList<>(inMemory == null ? List.of() : inMemory.waits());
         groupDelay.ifPresent(waits::add);
-        if (log.readableEnd(settings) < log.latest()) {
-            waits.add(
-                    new ShareWait(ShareWait.Cause.TRANSACTION, log.latest() - log.lastStable(), log.lastStable(), -1));
+        if (log.readableEnd(settings) < log.latestOffset()) {
+            waits.add(new ShareWait(
+                    ShareWait.Cause.TRANSACTION, log.latestOffset() - log.lastStable(), log.lastStable(), -1));
         }
         long oldestMs = inMemory == null ? dueMs : Math.min(dueMs, inMemory.nextDueMs());
         return new ShareStatus(
-                log.earliest(),
-                log.latest(),
+                log.earliestOffset(),
+                log.latestOffset(),
                 oldestMs <= context.clock().millis() ? oldestMs : ShareStatus.NONE_DUE,
                 inMemory == null ? null : inMemory.records(),
                 inMemory == null ? null : inMemory.fullReason(),

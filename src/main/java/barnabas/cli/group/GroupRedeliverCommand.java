@@ -119,6 +119,7 @@ final class GroupRedeliverCommand extends Subcommand {
                 ? ""
                 : "The dead letters have copies of " + total.goneWithCopy()
                         + " of the deleted records. To produce them again:\n"
-                        + "  barnabas consume DEAD_LETTER_TOPIC --partition P --from OFFSET --max N | barnabas produce TOPIC\n";
+                        + "  barnabas consume DEAD_LETTER_TOPIC --partition P --from OFFSET --max N"
+                        + " | barnabas produce TOPIC\n";
     }
 }

@@ -14,7 +14,7 @@ final class ShareFetcher {
     /**
      * A session, and the partitions that it should fetch.
      *
-     * @param hasFailed whether the broker's last session has failed, and this one has no response yet
+     * @param hasFailed whether the broker has answered neither its last session nor this one
      */
     record Leader(ShareSession session, Set<TopicIdPartition> partitions, boolean hasFailed) {
         /** A broker that hangs or cannot be reached must not keep the source from the others. */
@@ -62,9 +62,7 @@ final class ShareFetcher {
         int records = prefetch.perBroker(leaders.size(), nowMs);
         if (offering != null) {
             if (needsRecord && idle.size() == usable.size()) {
-                // A source that still has locks keeps asking, because another member may take the record first.
-                LastDeliveryHint hint = hasLocks ? LastDeliveryHint.DECLINE : LastDeliveryHint.REQUEST;
-                offering.session().fetchOne(offering.partitions(), POLL_WAIT_MS, hint);
+                askForLastDelivery(offering, hasLocks);
             }
         } else if (records > 0) {
             long bytes = options.bufferBytes() / Math.max(1, leaders.size());
@@ -72,6 +70,12 @@ final class ShareFetcher {
         } else if (needsRecord && !idle.isEmpty()) {
             fetchRoundRobin(idle, leaders.size() == 1, nowMs);
         }
+    }
+
+    /** A source that still has locks declines but keeps asking, because another member may take the record first. */
+    private static void askForLastDelivery(Leader leader, boolean hasLocks) {
+        LastDeliveryHint hint = hasLocks ? LastDeliveryHint.DECLINE : LastDeliveryHint.REQUEST;
+        leader.session().fetchOne(leader.partitions(), POLL_WAIT_MS, hint);
     }
 
     private void fetchRoundRobin(List<Leader> leaders, boolean isOnlyBroker, long nowMs) {

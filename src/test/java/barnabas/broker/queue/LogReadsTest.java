@@ -126,8 +126,8 @@ class LogReadsTest {
         return offsets;
     }
 
-    private PartRead read(int maxBytes, long... firstsAndLasts) {
-        PartRead read = new PartRead(source());
+    private PartitionRead read(int maxBytes, long... firstsAndLasts) {
+        PartitionRead read = new PartitionRead(source());
         read.run(ranges(firstsAndLasts), maxBytes, true);
         return read;
     }
@@ -201,7 +201,7 @@ class LogReadsTest {
 
         assertThat(first.spans()).hasSize(4096);
         assertThat(first.end()).isEqualTo(4096);
-        assertThat(scan(4096, 9999, false, true).spans().get(0).key())
+        assertThat(scan(4096, 9999, false, true).spans().get(0).keyHash())
                 .isEqualTo(RecordFacts.hash(UTF_8.encode("key 4096")));
     }
 
@@ -227,7 +227,7 @@ class LogReadsTest {
         scan(0, 9999, false, false);
         assertThat(cache.memoryBytes()).isBetween(90_000L, 100_000L);
 
-        cache.recordMemoryChanged(90_000);
+        cache.addMemoryOfRecords(90_000);
         assertThat(read(1 << 20, 0, 999).found().inResponse()).isEqualTo(ranges(0, 999));
         assertThat(cache.memoryBytes()).isLessThanOrEqualTo(100_000L);
     }
@@ -264,7 +264,7 @@ class LogReadsTest {
     void aReadKeepsNoBatchOfWhichItHasCopies() {
         append(0, "lz4", 1000);
         BatchSource source = source();
-        new PartRead(source).run(ranges(5, 5), 1 << 20, true);
+        new PartitionRead(source).run(ranges(5, 5), 1 << 20, true);
 
         cache.remove(LOG, BatchHeader.read(batches.firstEntry().getValue(), 0));
         source.at(5, 1, IsolationLevel.READ_UNCOMMITTED);

@@ -336,7 +336,7 @@ final class Broker implements QueueHost {
                             && simulation
                                     .partition(open.partition().topicIdPartition())
                                     .stateAt(this)
-                                    .ready();
+                                    .canServe();
                 });
     }
 
@@ -423,7 +423,7 @@ final class Broker implements QueueHost {
             return from;
         }
         LogState log = partition.stateAt(this);
-        long end = readCommitted ? log.lastStable() : log.latest();
+        long end = readCommitted ? log.lastStable() : log.latestOffset();
         return simulation.network.isFaulty() && world.chance(0.1) ? Math.min(end, from + world.between(0, 4)) : end;
     }
 

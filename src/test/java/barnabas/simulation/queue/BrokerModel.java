@@ -66,7 +66,7 @@ final class BrokerModel {
             ShareModel model = new ShareModel(simulation, broker, share, snapshot);
             models.put(share, model);
             expectReturns(model);
-            simulation.countIf(!model.partition.stateAt(broker).ready(), Situation.OPEN_WITHOUT_A_LEASE);
+            simulation.countIf(!model.partition.stateAt(broker).canServe(), Situation.OPEN_WITHOUT_A_LEASE);
             simulation.countIf(snapshot.records().delays().mark() != null, Situation.OPEN_WITH_A_MARK);
             simulation.countIf(
                     snapshot.entries().stream().anyMatch(entry -> entry.state == Entry.State.DEAD),

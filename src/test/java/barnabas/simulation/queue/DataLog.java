@@ -119,12 +119,12 @@ final class DataLog {
         long end = scan.from();
         for (OffsetRange range : scan.ranges()) {
             for (long offset = range.first(); offset <= range.last(); offset = end) {
-                if (offset >= limit || offset < start || found >= scan.records()) {
+                if (offset >= limit || offset < start || found >= scan.maxRecords()) {
                     return new Scan.Result(failsThere && offset >= limit, spans, offset, 0, List.of());
                 }
                 end = Math.min(Math.min(range.last(), at(offset).batchLast) + 1, limit);
                 if (!(scan.readCommitted() && at(offset).isAborted())) {
-                    found += addSpans(offset, end, scan.opensBatches(), spans);
+                    found += addSpans(offset, end, scan.needsKeysAndHeaders(), spans);
                 }
             }
         }

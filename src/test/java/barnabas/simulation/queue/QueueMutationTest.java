@@ -31,21 +31,23 @@ class QueueMutationTest {
                 if (before == null) out.answer(ticket, answer.response());
                 out.write(new Write(group, false, records(open.partition(), state), before == null ? List.of() : List.of(answer)));
                 """),
-        Q11_SETS_THE_CURSOR_BACK_TO_AN_OLD_END("queue.SharePartition", "Errors onOpened(", " || !log.ready()", ""),
-        Q13_LOCKS_WITHOUT_A_LEASE("queue.Fetches", "boolean lockInPartition(", "!log.ready()", "false"),
+        Q11_SETS_THE_CURSOR_BACK_TO_AN_OLD_END("queue.SharePartition", "Errors onOpened(", " || !log.canServe()", ""),
+        Q13_LOCKS_WITHOUT_A_LEASE("queue.Fetches", "boolean lockInPartition(", "!log.canServe()", "false"),
         Q13_MISSES_NEW_RECORDS("queue.Deliveries", "void onLogChanged(", "fetches.hasWaiting()", "false"),
-        Q14_NAMES_WHAT_WAS_NOT_READ("queue.Locks", "> deliver(", "ticket, found.inResponse(),", "ticket, locked,"),
+        Q14_NAMES_WHAT_WAS_NOT_READ(
+                "queue.Locks", "> keepLocksInResponse(", "ticket, found.inResponse(),", "ticket, locked,"),
         Q17_CONFIRMS_WITH_AN_EARLIER_SAVE(
                 "queue.Saves", "void onCommitted(", " && waiters.getFirst().change() <= savedChange", ""),
         Q18_DOES_NOT_REPEAT_THE_BASE("queue.Saves", "void onFailed(", "? base : null", "? base : base"),
-        Q22_LOCKS_BEFORE_IT_HAS_ALL_KEYS("queue.OpenRecords", "boolean mayLock(", "missingKeys == 0 && ", ""),
+        Q22_LOCKS_BEFORE_IT_HAS_ALL_KEYS("queue.OpenRecords", "boolean mayLock(", "unreadKeyCount == 0 && ", ""),
         Q23_FREES_A_KEY_BEFORE_THE_SAVE(
                 "queue.KeyOrder",
                 "void chooseNext(",
                 "queue.locked == 0 && queue.unsavedEnds == 0",
                 "queue.locked == 0"),
-        Q26_FORGETS_THE_MARK("queue.DelayedRecords", "void rebuild(", " && sortsAfterMark(due)", ""),
-        Q26_DELAYS_A_RECORD_BEFORE_THE_MARK("queue.Intake", "boolean takeIn(", "delayed.sortsAfterMark(due)", "true"),
+        Q26_FORGETS_THE_MARK("queue.DelayedRecords", "void rebuild(", " && isAfterLastDequeued(due)", ""),
+        Q26_DELAYS_A_RECORD_BEFORE_THE_MARK(
+                "queue.Intake", "boolean takeIn(", "delayed.isAfterLastDequeued(due)", "true"),
         Q30_WRITES_A_LETTER_BEFORE_THE_SAVE(
                 "queue.DeadRecords", "> savedAsDead(", "run.diedInChange <= saves.savedChange()", "true"),
         Q30_FINISHES_WITHOUT_A_LETTER("queue.Deliveries", "void onLettersWritten(", ".subList(0, count)", ""),

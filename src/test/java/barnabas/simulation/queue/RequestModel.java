@@ -273,7 +273,7 @@ final class RequestModel {
             TopicIdPartition key = part.partition().topicIdPartition();
             ShareModel model = shares.of(part.partition());
             LogState log = model.partition.stateAt(broker);
-            require(log.ready() && model.equals(shares.current(key)), "QI3: a leader locks without a lease", model);
+            require(log.canServe() && model.equals(shares.current(key)), "QI3: a leader locks without a lease", model);
             require(call.locked.put(key, model) == null, "Q14: a response has a partition twice", model);
             List<Long> offsets = DataLog.offsets(part.ranges());
             for (long offset : offsets) {

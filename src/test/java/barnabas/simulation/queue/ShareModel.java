@@ -289,7 +289,7 @@ final class ShareModel {
     /** Applies acknowledgements, and returns the entries as they are then. Null if they must be refused (rule Q16). */
     @Nullable List<Entry> acknowledge(String member, Map<Long, Acknowledgement.Type> types) {
         boolean refused =
-                types.containsValue(Acknowledgement.Type.RENEW) && !settings().renewals();
+                types.containsValue(Acknowledgement.Type.RENEW) && !settings().allowsRenewals();
         if (refused
                 || !types.keySet().stream()
                         .map(locks::get)

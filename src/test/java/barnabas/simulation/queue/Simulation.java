@@ -218,7 +218,7 @@ final class Simulation {
                 either.get().lockMs(),
                 either.get().deliveryLimit(),
                 either.get().locksMax(),
-                either.get().renewals(),
+                either.get().allowsRenewals(),
                 either.get().keyOrder(),
                 either.get().backoffMs(),
                 either.get().backoffMaxMs(),

@@ -52,7 +52,7 @@ final class WaitCheck {
         long ticket = models.requests.waitingFor(partition.key).orElse(-1);
         boolean isQuiet = workUnderWay == 0
                 && simulation.world.nowMs() > excusedUntilMs
-                && partition.stateAt(broker).ready();
+                && partition.stateAt(broker).canServe();
         String found =
                 isQuiet && ticket >= 0 && ticket == waiting ? whatIsLeftUndone(models.current(partition.key)) : null;
         require(
@@ -75,7 +75,7 @@ final class WaitCheck {
             return null;
         }
         ShareStatus.Records records = status.records();
-        int openMax = broker.hasAllMemory() ? simulation.limits.openMax() : simulation.limits.openMin();
+        int openMax = broker.hasAllMemory() ? simulation.limits.openMax() : simulation.limits.openMaxWithoutMemory();
         boolean hasRoom = records.unfinished() - records.delayed() < openMax;
         for (long offset = partition.log.start(); offset < records.cursor(); offset++) {
             Entry entry = model.at(offset);

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
 
 /** Reads the locked records of one partition for a response, as whole batches or as copies (rules Q14, Q15). */
-final class PartRead {
+final class PartitionRead {
     /** A smaller batch is not worth a copy. */
     private static final int COPY_BYTES_MIN = 4 << 10;
 
@@ -23,7 +23,7 @@ final class PartRead {
     private int size;
     private boolean lackedRoom;
 
-    PartRead(BatchSource source) {
+    PartitionRead(BatchSource source) {
         this.source = source;
     }
 
@@ -59,14 +59,14 @@ final class PartRead {
     private boolean add(StoredBatch batch, List<OffsetRange> locked, int room) {
         BatchHeader header = batch.header();
         long count = locked.stream().mapToLong(OffsetRange::size).sum();
-        boolean small = 4 * count < header.recordCount() && header.sizeInBytes() >= COPY_BYTES_MIN;
-        OpenedBatch opened = small || header.hasGaps() ? source.open(batch) : null;
+        boolean isWorthACopy = 4 * count < header.recordCount() && header.sizeInBytes() >= COPY_BYTES_MIN;
+        OpenedBatch opened = isWorthACopy || header.hasGaps() ? source.open(batch) : null;
         int[] indexes = opened == null ? new int[0] : indexes(opened, locked);
         if (opened != null && indexes.length == 0) {
             gone.addAll(locked);
             return true;
         }
-        ByteBuffer copy = small && opened != null ? opened.copy(indexes) : null;
+        ByteBuffer copy = isWorthACopy && opened != null ? opened.copy(indexes) : null;
         ByteBuffer bytes = copy != null ? copy : batch.bytes();
         if (bytes.remaining() > room) {
             lackedRoom = true;
