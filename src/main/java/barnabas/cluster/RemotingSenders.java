@@ -86,7 +86,7 @@ final class RemotingSenders {
                 : List.of();
     }
 
-    /** Returns the manifest; empty if it is compressed. Akka compresses only those that it has often received. */
+    /** Returns the manifest; empty if it is compressed. Brokers advertise no tables, so Akka drops such a message. */
     private static String skipToMessage(ByteBuffer envelope) {
         envelope.position(ENVELOPE_HEAD);
         if ((envelope.get(FLAGS_AT) & HAS_METADATA) != 0) {
