@@ -74,6 +74,13 @@ final class Availability {
         }
     }
 
+    /** The same for one client, as if it had the limit after a kill. */
+    void awaitCalm(String name) {
+        List<Client> named =
+                clients.stream().filter(client -> client.name().equals(name)).toList();
+        await(name + " works without delay").until(() -> areCalm(named, Fault.KILL_LEADER));
+    }
+
     private boolean areCalm(List<Client> limited, Fault fault) throws InterruptedException {
         Watch watch = new Watch(fault);
         try {

@@ -32,6 +32,7 @@ class QueueFaultsIT {
     private static final String TOPIC = "jobs";
     private static final String DEAD_LETTERS = "dlq.jobs";
     private static final String OFFSETS = "__consumer_offsets";
+    private static final String STEADY = "steady";
     private static final int PARTITIONS = 3;
 
     /** The other partitions are busy. This one is empty for half of the time, and then gets records in each fault. */
@@ -93,7 +94,7 @@ class QueueFaultsIT {
                 WorkingGroup ordered =
                         new WorkingGroup(cluster, "ordered", TOPIC, new Rules(4, true, true, true), seed);
                 WorkingGroup steady =
-                        new WorkingGroup(cluster, "steady", TOPIC, new Rules(10, false, false, false), seed)) {
+                        new WorkingGroup(cluster, STEADY, TOPIC, new Rules(10, false, false, false), seed)) {
             steady.calmDown();
             List<WorkingGroup> groups = List.of(plain, delayed, ordered, steady);
             for (WorkingGroup group : groups) {
@@ -139,6 +140,10 @@ class QueueFaultsIT {
             awaitConfirmations(groups, targets.get(i % 2) + " " + step);
             changing.get(i % changing.size()).replaceOne();
             targets.forEach(topic -> cluster.awaitInSync(topic, GOES_ON_MAX));
+            if (step.first() == Fault.KILL_LEADER || step.second() == Fault.KILL_LEADER) {
+                // Brokers that have just started use up the processors, and a coordinator then loads ten times as long.
+                availability.awaitCalm(STEADY);
+            }
         }
         System.out.println(availability);
         assertThat(availability.anomalies()).isEmpty();
