@@ -64,7 +64,7 @@ groups:
 
       # The other reasons even out loads, which racks of different sizes can keep uneven for good.
       - alert: BarnabasRepairStuck
-        expr: max by (reason) (barnabas_balance_stuck{job="barnabas", reason=~"broker-gone|draining|replication-factor|rack|disk-full|leader-rack"}) > 0
+        expr: max by (reason) (barnabas_balance_stuck{job="barnabas", reason=~"broker-gone|draining|replication-factor|placement|rack|disk-full|leader-rack|stalled"}) > 0
         for: 15m
         labels: { severity: warning }
         annotations:

@@ -1,5 +1,6 @@
 package barnabas.balance;
 
+import barnabas.metadata.MoveReason;
 import barnabas.model.BrokerId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,16 +21,20 @@ final class BrokerLoad {
         long usedBytes;
         double bytesIn;
         double bytesOut;
+        double trustedBytesIn;
+        double trustedBytesOut;
 
         void addReplica(Usage.Partition usage, int sign) {
             replicas += sign;
             usedBytes += sign * usage.bytes();
             bytesIn += sign * usage.bytesIn();
+            trustedBytesIn += sign * usage.trustedBytesIn();
         }
 
         void addLeader(Usage.Partition usage, int sign) {
             leaders += sign;
             bytesOut += sign * usage.bytesOut();
+            trustedBytesOut += sign * usage.trustedBytesOut();
         }
     }
 
@@ -63,7 +68,7 @@ final class BrokerLoad {
         this.isDraining = facts.policy().draining().contains(id);
         this.hasNoLeaders = facts.policy().noLeaders().contains(id);
         this.mayLead = facts.policy().mayLead(id);
-        this.diskLimit = facts.settings().diskLimit();
+        this.diskLimit = facts.diskLimit();
         Usage.Disk disk = facts.usage().disks().getOrDefault(id, new Usage.Disk(0, 0, 0));
         this.diskBytes = disk.sizeBytes();
         this.reportedBytes = disk.usedBytes();
@@ -82,9 +87,17 @@ final class BrokerLoad {
     }
 
     boolean hasRoomFor(long bytes) {
+        return peakBytes() + bytes <= (diskLimit - DISK_MARGIN) * diskBytes;
+    }
+
+    /** A move that restores safety may also use the margin. */
+    boolean hasRoomFor(long bytes, MoveReason reason) {
+        return reason.restoresSafety() ? peakBytes() + bytes <= diskLimit * diskBytes : hasRoomFor(bytes);
+    }
+
+    private long peakBytes() {
         // The first sum lacks partitions of unknown size, and the second one moves that have ended since the report.
-        long peakBytes = Math.max(after.usedBytes + leavingBytes, reportedBytes + comingBytes);
-        return peakBytes + bytes <= (diskLimit - DISK_MARGIN) * diskBytes;
+        return Math.max(after.usedBytes + leavingBytes, reportedBytes + comingBytes);
     }
 
     boolean isDiskTooFull() {

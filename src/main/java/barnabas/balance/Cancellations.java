@@ -8,10 +8,11 @@ import barnabas.model.PartitionId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the balancer's own moves whose destinations will not do any more (rule W15). */
+/** Finds the balancer's own moves that hang, or whose destinations will not do any more (rule W15). */
 final class Cancellations {
     static final Duration OFFLINE_MAX = Duration.ofMinutes(1);
 
@@ -29,10 +30,12 @@ final class Cancellations {
             int epoch = requireNonNull(facts.seen().image().partition(id.topicId(), id.partition()))
                     .epoch();
             // A destination in sync votes already. Its predecessor may have been removed, and may never come back.
-            moving.added().stream()
-                    .filter(to -> !facts.seen().inSync(id).contains(to))
+            moving.progress().receivers().stream()
                     .flatMap(to -> Stream.ofNullable(fault(to, facts)))
                     .findFirst()
+                    .or(() -> Optional.ofNullable(moving.progress().stall())
+                            .filter(MoveProgress.Stall::isHung)
+                            .map(MoveProgress.Stall::description))
                     .ifPresent(fault -> cancellations.add(new Move(
                             id, epoch, moving.to(), moving.from(), null, 0, reason, "cancelled, because " + fault)));
         }
@@ -43,12 +46,12 @@ final class Cancellations {
         if (facts.policy().draining().contains(destination)) {
             return "broker " + destination + " is draining";
         }
-        long unreachableMs = facts.brokers().unreachableMs(destination);
-        if (unreachableMs >= OFFLINE_MAX.toMillis()) {
-            return "broker " + destination + " has been unreachable for " + Amounts.time(unreachableMs);
+        if (facts.brokers().isGone(destination)
+                || facts.brokers().unreachableMs(destination) >= OFFLINE_MAX.toMillis()) {
+            return facts.brokers().describeAbsence(destination);
         }
         Usage.Disk disk = facts.usage().disks().get(destination);
-        boolean isFull = disk != null && disk.usedBytes() > facts.settings().diskLimit() * disk.sizeBytes();
+        boolean isFull = disk != null && disk.usedBytes() > facts.diskLimit() * disk.sizeBytes();
         return isFull ? "the disk of broker " + destination + " is too full" : null;
     }
 }

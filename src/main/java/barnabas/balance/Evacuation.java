@@ -71,38 +71,24 @@ final class Evacuation {
         if (broker.isDraining) {
             return "broker " + broker.id + " is draining";
         }
-        return "broker " + broker.id + " has been unreachable for "
-                + Amounts.time(loads.facts.brokers().unreachableMs(broker.id));
+        return loads.facts.brokers().describeAbsence(broker.id);
     }
 
     private void moveVotes() {
-        List<BrokerId> voters = loads.facts.seen().voters();
-        for (BrokerLoad from : loads.brokers(broker -> reason(broker) != null)) {
-            if (voters.contains(from.id)) {
-                voters = moveVote(voters, from, requireNonNull(reason(from)));
-            }
+        for (BrokerLoad from : loads.brokers(broker -> reason(broker) != null && loads.voters.contains(broker.id))) {
+            moveVote(from, requireNonNull(reason(from)));
         }
     }
 
-    /** Returns the voters afterwards. */
-    private List<BrokerId> moveVote(List<BrokerId> voters, BrokerLoad from, MoveReason reason) {
-        List<BrokerId> staying =
-                voters.stream().filter(voter -> !voter.equals(from.id)).toList();
-        BrokerLoad to = open.stream()
-                .filter(broker -> !voters.contains(broker.id))
-                .min(loads.preference(staying))
-                .orElse(null);
+    private void moveVote(BrokerLoad from, MoveReason reason) {
+        BrokerLoad to = loads.voteDestination(from.id);
         String failure = loads.facts.history().failure(PartitionId.METADATA);
         if (to == null || failure != null) {
             String obstacle = requireNonNullElse(failure, "no other broker can take its vote");
             loads.stuck(PartitionId.METADATA, reason, why(from) + ", but " + obstacle);
-            return voters;
+        } else {
+            loads.moveVote(from.id, to.id, reason, why(from));
         }
-        List<BrokerId> next = voters.stream()
-                .map(voter -> voter.equals(from.id) ? to.id : voter)
-                .toList();
-        loads.plan(new Move(PartitionId.METADATA, 0, voters, next, null, 0, reason, why(from)));
-        return next;
     }
 
     private void moveLeader(PartitionLoad partition) {
@@ -129,7 +115,9 @@ final class Evacuation {
 
     private void moveReplicas(PartitionLoad partition, MoveReason reason) {
         PartitionImage image = partition.image;
-        if (image.reason() != null && !image.target().equals(image.original())) {
+        // A move that has copied its replicas ends by itself, unless it waits for a dead one (rule W4).
+        boolean endsSoon = image.isMoving() && partition.inSync.containsAll(image.target());
+        if (endsSoon || (image.reason() != null && partition.isCopying())) {
             return; // The next plan continues when this move has ended.
         }
         for (BrokerId replica : partition.replicas) {
@@ -141,7 +129,8 @@ final class Evacuation {
 
     private void moveReplica(PartitionLoad partition, BrokerLoad from, MoveReason reason) {
         String obstacle = loads.obstacle(partition, reason);
-        BrokerLoad to = obstacle == null ? loads.destination(partition, partition.without(from.id), open) : null;
+        BrokerLoad to =
+                obstacle == null ? loads.destination(partition, partition.without(from.id), open, reason) : null;
         if (to == null) {
             loads.stuck(
                     partition.id, reason, why(from) + ", but " + requireNonNullElse(obstacle, Repairs.NO_DESTINATION));

@@ -18,7 +18,11 @@ record Facts(
         Map<String, Integer> internalFactors,
         Usage usage,
         BrokerWatch brokers,
-        History history) {
+        History history,
+        MoveWatch underWay) {
+    double diskLimit() {
+        return BalancePolicy.diskLimit(seen.image(), settings.diskLimit());
+    }
 
     /** Whether a replica that is in sync has been so for {@code balance.settle} (rule W12). */
     boolean isSteady(PartitionId partition, BrokerId broker) {

@@ -21,6 +21,9 @@ final class History {
     /** A partition whose move has failed is left alone for this time. */
     static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
 
+    /** For so long after a cancelled move, repairs prefer other destinations (rule W15). */
+    private static final Duration DESTINATION_AVOIDED = Duration.ofMinutes(10);
+
     private record Replica(PartitionId partition, BrokerId broker) {}
 
     private record Failure(String cause, long untilMs) {}
@@ -35,6 +38,7 @@ final class History {
     private final Map<Replica, Long> leadersLeft = new HashMap<>();
     private final Map<Replica, Long> outOfSync = new HashMap<>();
     private final Map<BrokerId, Long> paced = new HashMap<>();
+    private final Map<BrokerId, Long> avoided = new HashMap<>();
     private final Map<PartitionId, Failure> failures = new HashMap<>();
 
     private long nowMs;
@@ -46,7 +50,7 @@ final class History {
     /** Forgets what counts no longer, and looks at the coordinators of groups and the replicas of pinned topics. */
     void observe(Observation seen, long atMs) {
         nowMs = atMs;
-        for (Map<?, Long> times : List.of(replicasLeft, leadersLeft, outOfSync, paced)) {
+        for (Map<?, Long> times : List.of(replicasLeft, leadersLeft, outOfSync, paced, avoided)) {
             times.values().removeIf(untilMs -> untilMs <= nowMs);
         }
         failures.values().removeIf(failure -> failure.untilMs() <= nowMs);
@@ -68,7 +72,8 @@ final class History {
         BrokerId leader = seen.leader(partition);
         Coordinator before = coordinators.get(partition);
         if (leader != null && (before == null || !before.broker().equals(leader))) {
-            long staysMs = before == null ? 0 : Balancing.leaderStays(partition).toMillis();
+            long staysMs =
+                    before == null ? 0 : BalanceDecider.leaderStays(partition).toMillis();
             coordinators.put(partition, new Coordinator(leader, nowMs + staysMs));
         }
     }
@@ -91,7 +96,7 @@ final class History {
         BrokerId added = move.added();
         if (added != null) {
             outOfSync.put(new Replica(move.partition(), added), nowMs + settleMs);
-            paced.put(added, nowMs + Balancing.PACE.toMillis());
+            paced.put(added, nowMs + BalanceDecider.PACE.toMillis());
         }
         if (move.reason().emptiesBroker()) {
             return;
@@ -106,6 +111,18 @@ final class History {
 
     void failed(Move move, String cause) {
         failures.put(move.partition(), new Failure(cause, nowMs + PAUSE_AFTER_FAILURE.toMillis()));
+    }
+
+    /** @param back the move back to the original replicas */
+    void cancelled(Move back) {
+        failed(back, "its last move was " + back.detail());
+        back.from().stream()
+                .filter(broker -> !back.to().contains(broker))
+                .forEach(destination -> avoided.put(destination, nowMs + DESTINATION_AVOIDED.toMillis()));
+    }
+
+    boolean isAvoided(BrokerId destination) {
+        return avoided.containsKey(destination);
     }
 
     /** The brokers that have just begun to receive a replica. */

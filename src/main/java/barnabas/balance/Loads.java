@@ -29,14 +29,18 @@ final class Loads {
     final Facts facts;
     final Racks racks;
 
+    /** The voters of the metadata log. */
+    List<BrokerId> voters;
+
     private final Map<BrokerId, BrokerLoad> brokers = new LinkedHashMap<>();
     private final List<PartitionLoad> partitions = new ArrayList<>();
-    private final List<Plan.Moving> moving = new ArrayList<>();
+
     private final List<Move> moves = new ArrayList<>();
     private final List<Plan.Stuck> stuck = new ArrayList<>();
 
     Loads(Facts facts) {
         this.facts = facts;
+        this.voters = facts.seen().voters();
         MetadataImage image = facts.seen().image();
         this.racks = Racks.of(image);
         facts.brokers()
@@ -66,10 +70,7 @@ final class Loads {
         PartitionImage image = partition.image;
         partitions.add(partition);
         image.replicas().forEach(replica -> broker(replica).hold(partition));
-        if (image.isMoving()) {
-            moving.add(new Plan.Moving(
-                    partition.id, image.original(), image.target(), partition.usage.bytes(), image.reason()));
-        }
+
         if (partition.leader != null) {
             BrokerLoad leader = broker(partition.leader);
             leader.now.addLeader(partition.usage, 1);
@@ -115,14 +116,14 @@ final class Loads {
 
     /** Whether nothing moves, and all brokers with replicas are up. */
     boolean isAtRest() {
-        return moving.isEmpty()
+        return facts.underWay().moving().isEmpty()
                 && brokers(broker -> broker.status != BrokerStatus.UP && broker.now.replicas > 0)
                         .isEmpty();
     }
 
     /** Why no replica of the partition may be added or replaced now; null if one may. */
     @Nullable String obstacle(PartitionLoad partition, MoveReason reason) {
-        String obstacle = partition.obstacle(reason);
+        String obstacle = partition.obstacle(reason, facts.seen().reachable());
         return obstacle == null ? facts.history().failure(partition.id) : obstacle;
     }
 
@@ -131,9 +132,31 @@ final class Loads {
      *
      * @param staying the replicas beside which the new one will be
      */
-    @Nullable BrokerLoad destination(PartitionLoad partition, List<BrokerId> staying, List<BrokerLoad> candidates) {
+    @Nullable BrokerLoad destination(
+            PartitionLoad partition, List<BrokerId> staying, List<BrokerLoad> candidates, MoveReason reason) {
+        long bytes = partition.usage.bytes();
+        Predicate<BrokerLoad> hasCopy =
+                broker -> partition.image.removing().contains(broker.id) && partition.inSync.contains(broker.id);
+        Predicate<BrokerLoad> isAvoided = broker -> facts.history().isAvoided(broker.id);
+        // A lost replica is better replaced in the wrong rack than not at all.
+        boolean isUrgent = reason == MoveReason.BROKER_GONE;
         return candidates.stream()
-                .filter(broker -> !partition.replicas.contains(broker.id) && broker.hasRoomFor(partition.usage.bytes()))
+                .filter(broker -> !partition.replicas.contains(broker.id)
+                        && (hasCopy.test(broker) || broker.hasRoomFor(bytes, reason)))
+                .min(Comparator.comparing((BrokerLoad broker) -> isUrgent && isAvoided.test(broker))
+                        .thenComparingInt(broker -> racks.count(staying, broker.rack))
+                        .thenComparing(broker -> !hasCopy.test(broker))
+                        .thenComparing(isAvoided::test)
+                        .thenComparing(broker -> !broker.hasRoomFor(bytes))
+                        .thenComparingInt(broker -> broker.after.replicas))
+                .orElse(null);
+    }
+
+    /** The best broker for the vote of {@code from}; null if all that are open vote already. */
+    @Nullable BrokerLoad voteDestination(BrokerId from) {
+        List<BrokerId> staying =
+                voters.stream().filter(voter -> !voter.equals(from)).toList();
+        return brokers(broker -> broker.isOpen() && !voters.contains(broker.id)).stream()
                 .min(preference(staying))
                 .orElse(null);
     }
@@ -177,7 +200,14 @@ final class Loads {
         setLeader(partition, to.id);
     }
 
-    void plan(Move move) {
+    void moveVote(BrokerId from, BrokerId to, MoveReason reason, String detail) {
+        List<BrokerId> next =
+                voters.stream().map(voter -> voter.equals(from) ? to : voter).toList();
+        plan(new Move(PartitionId.METADATA, 0, voters, next, null, 0, reason, detail));
+        voters = next;
+    }
+
+    private void plan(Move move) {
         if (!isFull()) {
             moves.add(move);
         }
@@ -193,9 +223,10 @@ final class Loads {
         return new Plan(
                 facts.policy().mode(),
                 null,
-                List.copyOf(moving),
+                facts.underWay().moving(),
                 List.copyOf(moves),
                 List.copyOf(stuck),
-                brokers.values().stream().map(BrokerLoad::view).toList());
+                brokers.values().stream().map(BrokerLoad::view).toList(),
+                facts.underWay().copiedBytes());
     }
 }

@@ -29,8 +29,8 @@ enum Measure {
         return switch (this) {
             case REPLICA_COUNT -> broker.after.replicas;
             case DISK_USE -> (double) broker.after.usedBytes / broker.diskBytes;
-            case BYTES_IN -> broker.after.bytesIn;
-            case LEADER_BYTES_OUT -> broker.after.bytesOut;
+            case BYTES_IN -> broker.after.trustedBytesIn;
+            case LEADER_BYTES_OUT -> broker.after.trustedBytesOut;
             case LEADER_COUNT -> broker.after.leaders;
         };
     }
@@ -40,8 +40,8 @@ enum Measure {
         return switch (this) {
             case REPLICA_COUNT, LEADER_COUNT -> 1;
             case DISK_USE -> (double) partition.usage.bytes() / broker.diskBytes;
-            case BYTES_IN -> partition.usage.bytesIn();
-            case LEADER_BYTES_OUT -> partition.usage.bytesOut();
+            case BYTES_IN -> partition.usage.trustedBytesIn();
+            case LEADER_BYTES_OUT -> partition.usage.trustedBytesOut();
         };
     }
 

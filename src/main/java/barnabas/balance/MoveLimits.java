@@ -36,9 +36,12 @@ final class MoveLimits {
         this.seen = seen;
         this.justReceiving = new HashSet<>(justReceiving);
         for (Plan.Moving moving : underWay) {
-            for (BrokerId to : moving.added()) {
-                count(seen.leader(moving.partition()), to, weight(moving.bytes()));
-                copies.merge(moving.partition(), weight(moving.bytes()), Integer::sum);
+            for (BrokerId to : moving.progress().receivers()) {
+                // Nothing is sent to a broker that is offline, and an operator's move there may wait for ever.
+                if (seen.reachable().contains(to)) {
+                    count(seen.leader(moving.partition()), to, weight(moving.bytes()));
+                    copies.merge(moving.partition(), weight(moving.bytes()), Integer::sum);
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 package barnabas.balance;
 
 import barnabas.balance.Observation.Leadership;
+import barnabas.metadata.BrokerRemoval;
 import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A partition as it will be after its move under way, and after the moves that are planned so far. */
 final class PartitionLoad {
-    private static final Usage.Partition NOT_REPORTED = new Usage.Partition(0, 0, 0);
+    private static final Usage.Partition NOT_REPORTED = new Usage.Partition(0, 0, 0, false);
 
     final PartitionId id;
     final PartitionImage image;
@@ -49,19 +50,28 @@ final class PartitionLoad {
         this.leader = leadership == null ? null : leadership.leader();
     }
 
+    /** Whether a move under way adds a replica that is not in sync yet. */
+    boolean isCopying() {
+        return image.adding().stream()
+                .anyMatch(added -> !inSync.contains(added) && !image.removing().contains(added));
+    }
+
     /** Why no replica may be added or replaced for this reason now; null if one may (rule W4). */
-    @Nullable String obstacle(MoveReason reason) {
-        if (image.isMoving()) {
+    @Nullable String obstacle(MoveReason reason, Set<BrokerId> reachable) {
+        if (image.isMoving() && leader != null && (isCopying() || !reason.emptiesBroker())) {
             return "a reassignment is under way";
         }
         if (leader == null) {
-            return "it has no leader";
+            return "it has no leader" + (reason.emptiesBroker() ? ": " + BrokerRemoval.WITHOUT_MAJORITY : "");
         }
         int count = 0;
         for (BrokerId replica : replicas) {
             count += inSync.contains(replica) ? 1 : 0;
         }
-        if (reason.emptiesBroker() && 2 * count <= replicas.size()) {
+        // A partition that has a leader although most of its brokers are offline was recovered, and they vote no more.
+        if (reason.emptiesBroker()
+                && 2 * count <= replicas.size()
+                && replicas.stream().anyMatch(replica -> reachable.contains(replica) && !inSync.contains(replica))) {
             return "no majority of its replicas is in sync";
         }
         if (!reason.emptiesBroker() && count < replicas.size()) {

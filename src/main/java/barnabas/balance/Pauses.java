@@ -17,10 +17,12 @@ final class Pauses {
     }
 
     private static @Nullable String disturbance(Plan plan) {
-        if (plan.moving().stream().anyMatch(moving -> moving.reason() == null)) {
+        if (plan.moving().stream().anyMatch(moving -> moving.reason() == null && !moving.isStalled())) {
             return "an operator's reassignment is under way";
         }
+        // What a broker that is gone still has may never move, and must not hold up the other partitions.
         return plan.brokers().stream()
+                .filter(broker -> broker.status() != BrokerStatus.GONE)
                 .filter(broker ->
                         broker.status() != BrokerStatus.UP && broker.now().replicas() > 0)
                 .findFirst()
@@ -51,6 +53,9 @@ final class Pauses {
         if (move.reason() == MoveReason.RACK) {
             // Brokers get their racks one after the other, in a rolling restart.
             return countdown("the repair of racks begins", unchangedMs);
+        }
+        if (move.reason() == MoveReason.PLACEMENT) {
+            return countdown("placed replicas return", unchangedMs);
         }
         BrokerId leader = move.leader();
         if (move.reason() == MoveReason.LEADER_RACK && leader != null && !facts.isSteady(move.partition(), leader)) {

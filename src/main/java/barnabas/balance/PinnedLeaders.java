@@ -62,7 +62,7 @@ final class PinnedLeaders {
         String why = "it has no replica " + Amounts.place(first);
         String obstacle = loads.obstacle(partition, REASON);
         BrokerLoad to = obstacle == null
-                ? loads.destination(partition, List.of(), openByRack.getOrDefault(first, List.of()))
+                ? loads.destination(partition, List.of(), openByRack.getOrDefault(first, List.of()), REASON)
                 : null;
         if (to == null) {
             String noBroker = "no broker there is up and has room for it";

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param moves what is left to do, in every mode, in its order
  * @param stuck what cannot be mended
  * @param brokers all registered brokers, by their ids
+ * @param copiedBytes what moves have copied since there was last nothing to do, as far as this controller has seen it
  */
 public record Plan(
         BalanceMode mode,
@@ -22,7 +23,11 @@ public record Plan(
         List<Moving> moving,
         List<Move> moves,
         List<Stuck> stuck,
-        List<Broker> brokers) {
+        List<Broker> brokers,
+        long copiedBytes) {
+
+    /** The reason under which operators find a move that makes no progress among what is stuck. */
+    public static final String STALLED = "stalled";
 
     /** The value of {@link #paused} if nothing but this mode holds moves back. Clients compare with it. */
     public static String heldBy(String mode) {
@@ -30,15 +35,23 @@ public record Plan(
     }
 
     Plan pausedBy(@Nullable String why) {
-        return new Plan(mode, why, moving, moves, stuck, brokers);
+        return new Plan(mode, why, moving, moves, stuck, brokers, copiedBytes);
     }
 
     /** A reassignment. That of an operator has no reason. */
     public record Moving(
-            PartitionId partition, List<BrokerId> from, List<BrokerId> to, long bytes, @Nullable MoveReason reason) {
-        /** The brokers that get a replica. */
-        List<BrokerId> added() {
-            return to.stream().filter(broker -> !from.contains(broker)).toList();
+            PartitionId partition,
+            List<BrokerId> from,
+            List<BrokerId> to,
+            long bytes,
+            @Nullable MoveReason reason,
+            MoveProgress progress) {
+        public boolean isStalled() {
+            return progress.stall() != null;
+        }
+
+        public long leftBytes() {
+            return bytes - progress.copiedBytes();
         }
     }
 

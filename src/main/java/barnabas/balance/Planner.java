@@ -15,7 +15,8 @@ final class Planner {
         Repairs repair = new Repairs(loads);
         repair.replicationFactors(repairs ? facts.internalFactors() : Map.of());
         if (repairs) {
-            repair.racks();
+            new PlacementRepair(loads).plan();
+            new RackRepair(loads).plan();
             repair.fullDisks();
         }
         new PinnedLeaders(loads).plan();

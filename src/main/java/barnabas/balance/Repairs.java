@@ -4,13 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import barnabas.metadata.MoveReason;
 import barnabas.metadata.Racks;
-import barnabas.model.BrokerId;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Plans to mend replication factors, racks and full disks (rules W5, W11). */
+/** Plans to mend replication factors and full disks (rules W5, W11). */
 final class Repairs {
     static final String NO_DESTINATION = "no other broker is up and has room for it";
 
@@ -43,47 +41,12 @@ final class Repairs {
         MoveReason reason = MoveReason.REPLICATION_FACTOR;
         String why = "it has " + partition.replicas.size() + " of " + wanted + " replicas";
         String obstacle = loads.obstacle(partition, reason);
-        BrokerLoad to = obstacle == null ? loads.destination(partition, partition.replicas, open) : null;
+        BrokerLoad to = obstacle == null ? loads.destination(partition, partition.replicas, open, reason) : null;
         if (to == null) {
             loads.stuck(partition.id, reason, why + ", but " + requireNonNullElse(obstacle, NO_DESTINATION));
             return false;
         }
         loads.addReplica(partition, to, reason, why);
-        return true;
-    }
-
-    void racks() {
-        // A broker that is only away for a while counts, so that its rack does not seem to be missing.
-        List<BrokerId> usable =
-                loads.brokers(broker -> !broker.isDraining && broker.status != BrokerStatus.GONE).stream()
-                        .map(broker -> broker.id)
-                        .toList();
-        Map<Integer, Integer> neededByFactor = new HashMap<>();
-        loads.forEachPartition(partition -> {
-            int needed = neededByFactor.computeIfAbsent(partition.replicas.size(), size -> racks.needed(size, usable));
-            boolean goesOn = !partition.image.isMoving() && !partition.image.manual();
-            while (goesOn && racks.most(partition.replicas) > needed) {
-                goesOn = spread(partition);
-            }
-        });
-    }
-
-    private boolean spread(PartitionLoad partition) {
-        List<BrokerId> replicas = partition.replicas;
-        BrokerLoad from = replicas.stream()
-                .map(loads::broker)
-                .max(loads.preference(replicas))
-                .orElseThrow();
-        int most = racks.count(replicas, from.rack);
-        String why = most + " of its replicas are " + Amounts.place(from.rack);
-        String obstacle = loads.obstacle(partition, MoveReason.RACK);
-        BrokerLoad to = obstacle == null ? loads.destination(partition, replicas, open) : null;
-        if (to == null || racks.count(replicas, to.rack) + 1 >= most) {
-            String noRack = "no broker of another rack is up and has room for it";
-            loads.stuck(partition.id, MoveReason.RACK, why + ", but " + requireNonNullElse(obstacle, noRack));
-            return false;
-        }
-        loads.moveReplica(partition, from, to, MoveReason.RACK, why);
         return true;
     }
 
@@ -108,7 +71,7 @@ final class Repairs {
 
     private void relieve(PartitionLoad partition, BrokerLoad from, List<BrokerLoad> candidates) {
         if (loads.obstacle(partition, MoveReason.DISK_FULL) == null) {
-            BrokerLoad to = loads.destination(partition, partition.without(from.id), candidates);
+            BrokerLoad to = loads.destination(partition, partition.without(from.id), candidates, MoveReason.DISK_FULL);
             if (to != null && !racks.weakens(partition.replicas, partition.replacing(from.id, to.id))) {
                 loads.moveReplica(partition, from, to, MoveReason.DISK_FULL, fullness(from));
             }

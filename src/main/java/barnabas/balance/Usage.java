@@ -23,8 +23,17 @@ public record Usage(Map<BrokerId, Disk> disks, Map<TopicIdPartition, Partition> 
     /**
      * A partition, as its leader has reported it last.
      *
-     * @param bytesIn per second, averaged over 30 minutes; 0 until it has been watched for so long
+     * @param bytesIn per second, averaged over 30 minutes, or over as much of them as is known
      * @param bytesOut the same for what consumers read
+     * @param hasFullAverage whether 30 minutes are known. Younger rates are shown, but move nothing
      */
-    public record Partition(long bytes, double bytesIn, double bytesOut) {}
+    public record Partition(long bytes, double bytesIn, double bytesOut, boolean hasFullAverage) {
+        double trustedBytesIn() {
+            return hasFullAverage ? bytesIn : 0;
+        }
+
+        double trustedBytesOut() {
+            return hasFullAverage ? bytesOut : 0;
+        }
+    }
 }

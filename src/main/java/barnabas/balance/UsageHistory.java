@@ -71,7 +71,7 @@ public final class UsageHistory {
         }
 
         Usage.Partition usage() {
-            return new Usage.Partition(bytes, perSecond(lastIn, bytesIn), perSecond(lastOut, bytesOut));
+            return new Usage.Partition(bytes, perSecond(lastIn, bytesIn), perSecond(lastOut, bytesOut), hasLastPeriod);
         }
 
         /**
@@ -79,7 +79,9 @@ public final class UsageHistory {
          * a burst completely, after an hour at most.
          */
         private double perSecond(double last, long current) {
-            return hasLastPeriod ? (last * (PERIOD_MS - watchedMs) + current) * MS_PER_SECOND / PERIOD_MS : 0;
+            return hasLastPeriod
+                    ? (last * (PERIOD_MS - watchedMs) + current) * MS_PER_SECOND / PERIOD_MS
+                    : current * MS_PER_SECOND / Math.max(1, watchedMs);
         }
     }
 

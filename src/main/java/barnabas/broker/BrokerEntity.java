@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.Membership;
+import barnabas.metadata.BalancePolicy;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
@@ -286,11 +287,14 @@ public final class BrokerEntity {
 
     /**
      * Sends the targets again when the data directory of any broker has changed, or when the image has just caught up.
-     * A broker that is new, or that has another data directory, can be part of any target.
+     * A broker that is new, or that has another data directory, can be part of any target. So can one that is draining.
      */
     private void retargetAll(BrokerAssignment older) {
         boolean caughtUp = assignment.isUpToDate() && !older.isUpToDate();
-        if (caughtUp || !directoryIds(assignment.image()).equals(directoryIds(older.image()))) {
+        boolean drainsChanged = !BalancePolicy.of(assignment.image())
+                .draining()
+                .equals(BalancePolicy.of(older.image()).draining());
+        if (caughtUp || drainsChanged || !directoryIds(assignment.image()).equals(directoryIds(older.image()))) {
             running.forEach(this::retarget);
         }
         if (caughtUp) {

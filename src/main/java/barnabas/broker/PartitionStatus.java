@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PartitionStatus(
         Leaders.@Nullable Leader leader, List<BrokerId> inSync, List<BrokerId> lastInSync, List<BrokerId> offline) {
-    /** Whether any replica is not in sync. */
+    /** Whether too few replicas are in sync. One that a move adds is not missed (KIP-352). */
     public boolean isUnderReplicated(PartitionImage partition) {
-        return inSync.size() < partition.replicas().size();
+        return inSync.size() < partition.replicas().size() - partition.adding().size();
     }
 }

@@ -2,6 +2,7 @@ package barnabas.broker;
 
 import barnabas.consensus.Membership;
 import barnabas.consensus.ReplicaId;
+import barnabas.metadata.BalancePolicy;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataVoters;
@@ -40,7 +41,10 @@ public final class ReplicaTargets {
             }
             voters.add(replica(registered));
         }
-        return new Retarget(voters, Set.of());
+        return new Retarget(
+                voters,
+                Set.of(),
+                replicaSet.isMoving() ? BalancePolicy.of(image).draining() : Set.of());
     }
 
     /**

@@ -31,6 +31,8 @@ public final class BalanceRows {
 
     public static final Setting<Double> DISK_LIMIT = ROWS.setting("balance.disk-limit", ValueType.FRACTION, 0.85)
             .limits(Limits.between(0.1, 1.0))
+            .toolsName("barnabas.balance.disk-limit")
+            .changeable(Change.SINCE_LEVEL_2)
             .doc("The share of a disk above which replicas move away.");
 
     // The configuration file does not have the settings below.

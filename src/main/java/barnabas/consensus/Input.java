@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.BrokerId;
 import java.util.List;
 import java.util.Set;
 
@@ -63,11 +64,17 @@ public sealed interface Input {
      *
      * @param voters in assignment order
      * @param learners replicas that copy the log and never vote
+     * @param draining brokers whose replicas leave even if that leaves only a majority (rule W4)
      */
-    record Target(List<ReplicaId> voters, Set<ReplicaId> learners) implements Input {
+    record Target(List<ReplicaId> voters, Set<ReplicaId> learners, Set<BrokerId> draining) implements Input {
         public Target {
             voters = List.copyOf(voters);
             learners = Set.copyOf(learners);
+            draining = Set.copyOf(draining);
+        }
+
+        public Target(List<ReplicaId> voters, Set<ReplicaId> learners) {
+            this(voters, learners, Set.of());
         }
     }
 

@@ -56,7 +56,9 @@ final class MembershipChange {
 
     private Step nextRemoval(Membership membership, Collection<Progress> followers, Predicate<Progress> isConnected) {
         for (ReplicaId voter : membership.voters()) {
-            if (!state.target().voters().contains(voter) && !voter.equals(state.self)) {
+            if (!state.target().voters().contains(voter)
+                    && !voter.equals(state.self)
+                    && !isNeededAsCopy(voter, membership, followers, isConnected)) {
                 Step step = stepIfQuorumAvailable(membership.without(voter), state.self, followers, isConnected);
                 // A voter that the partition still needs stays until a dead one has been removed.
                 if (!step.equals(Step.NONE)) {
@@ -65,6 +67,21 @@ final class MembershipChange {
             }
         }
         return state.target().voters().contains(state.self) ? Step.NONE : handOver(followers, isConnected);
+    }
+
+    /** W4: a live replica stays while fewer live ones than the target has would be left. A learner keeps its copy. */
+    private boolean isNeededAsCopy(
+            ReplicaId leaving, Membership membership, Collection<Progress> followers, Predicate<Progress> isConnected) {
+        Input.Target target = state.target();
+        boolean isWiped =
+                target.voters().stream().anyMatch(voter -> voter.broker().equals(leaving.broker()));
+        // The link counts, because a new leader has not heard from the replica itself yet.
+        boolean isLive = !isWiped && state.links().isAlive(leaving.broker());
+        return isLive
+                && !target.learners().contains(leaving)
+                && !target.draining().contains(leaving.broker())
+                && countAvailable(membership.without(leaving), state.self, followers, isConnected)
+                        < target.voters().size();
     }
 
     /**
@@ -101,6 +118,13 @@ final class MembershipChange {
     /** Begins a change only if a majority of the new voters is in touch and sound. */
     private Step stepIfQuorumAvailable(
             Membership next, ReplicaId joining, Collection<Progress> followers, Predicate<Progress> isConnected) {
+        return countAvailable(next, joining, followers, isConnected) >= next.majority()
+                ? new Step(next, null)
+                : Step.NONE;
+    }
+
+    private int countAvailable(
+            Membership next, ReplicaId joining, Collection<Progress> followers, Predicate<Progress> isConnected) {
         int available = 0;
         for (ReplicaId voter : next.voters()) {
             boolean counts = voter.equals(state.self) || voter.equals(joining);
@@ -109,6 +133,6 @@ final class MembershipChange {
             }
             available += counts ? 1 : 0;
         }
-        return available >= next.majority() ? new Step(next, null) : Step.NONE;
+        return available;
     }
 }

@@ -35,6 +35,7 @@ final class Progress {
     private boolean awaitsReply;
     private boolean sound;
     private long sentMs;
+    private long readBeganMs;
     private long session = NO_SESSION;
     private long followsSession = NO_SESSION;
     private long sentCommit = UNKNOWN;
@@ -117,7 +118,11 @@ final class Progress {
         while (!inflight.isEmpty() && inflight.getFirst().endOffset() <= match) {
             inflightBytes -= inflight.removeFirst().bytes();
         }
-        next = Math.max(next, match);
+        if (match > next) {
+            // A late acknowledgement has overtaken the read under way, whose result will be ignored.
+            readingBatches = false;
+            next = match;
+        }
         awaitsReply = !inflight.isEmpty();
     }
 
@@ -141,6 +146,7 @@ final class Progress {
 
     void beganReadingBatches(long nowMs, long commit, long logStart) {
         readingBatches = true;
+        readBeganMs = nowMs;
         sentMs = nowMs;
         sentCommit = commit;
         sentStart = logStart;
@@ -211,6 +217,11 @@ final class Progress {
 
     long sentMs() {
         return sentMs;
+    }
+
+    /** Empty appends do not prolong the wait for a read. On a busy partition, a lost one would never be repeated. */
+    long waitingSinceMs() {
+        return readingBatches ? readBeganMs : sentMs;
     }
 
     /** The follower's log was empty when the tombstones below this offset had been removed (rule M7). */

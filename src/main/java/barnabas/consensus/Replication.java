@@ -83,7 +83,7 @@ final class Replication {
     }
 
     private void replicateTo(Progress follower) {
-        long resendAt = follower.sentMs() + state.settings.resendMs();
+        long resendAt = follower.waitingSinceMs() + state.settings.resendMs();
         if (follower.hasPendingAppend() && state.nowMs() >= resendAt) {
             if (follower.mode() == Progress.Mode.RESETTING) {
                 sendReset(follower);
@@ -118,7 +118,7 @@ final class Replication {
             sendEmptyAppend(follower);
         }
         if (follower.hasPendingAppend() || !hasConfirmedCommit(follower)) {
-            state.wakeAt(Math.max(follower.sentMs() + state.settings.resendMs(), state.nowMs() + 1));
+            state.wakeAt(Math.max(follower.waitingSinceMs() + state.settings.resendMs(), state.nowMs() + 1));
         }
     }
 

@@ -48,7 +48,8 @@ import java.util.stream.Collectors;
  * <p>Records of older versions have no directory ids. The elements behind the ids are present only if the partition has
  * ever been reassigned. Then the epoch counts how often. From feature level 3 on, they are also present if an operator
  * has placed the replicas. If so, or if the balancer is moving them, two more elements follow: {@code manual} as a
- * boolean, and the {@code reason}, such as {@code "draining"}, or null.
+ * boolean, and the {@code reason}, such as {@code "draining"}, or null. From feature level 4 on, the operator's
+ * {@code placement} follows as an array, unless it is empty.
  *
  * <p>The name of the type and the version are part of the format on disk. A class can be renamed, its type cannot. The
  * version must grow when the meaning of a field changes. Thread-safe.

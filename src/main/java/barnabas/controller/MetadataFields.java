@@ -144,6 +144,9 @@ final class MetadataFields extends SimpleModule {
                 out.writeBoolean(partition.manual());
                 provider.defaultSerializeValue(partition.reason(), out);
             }
+            if (!partition.placement().isEmpty()) {
+                write(partition.placement(), out);
+            }
             out.writeEndArray();
         }
 
@@ -202,8 +205,21 @@ final class MetadataFields extends SimpleModule {
                 reason = in.nextToken() == JsonToken.VALUE_NULL ? null : context.readValue(in, MoveReason.class);
                 in.nextToken();
             }
+            List<BrokerId> placement = List.of();
+            if (in.currentToken() == JsonToken.START_ARRAY) {
+                placement = readBrokerIds(in);
+                in.nextToken();
+            }
             return new PartitionImage(
-                    founded.partition(), replicas, founded.founders(), adding, removing, epoch, reason, manual);
+                    founded.partition(),
+                    replicas,
+                    founded.founders(),
+                    adding,
+                    removing,
+                    epoch,
+                    reason,
+                    manual,
+                    placement);
         }
 
         /** Reads numbers up to the first token that is none. The parser stays at that token. */

@@ -41,6 +41,15 @@ public record BalancePolicy(BalanceMode mode, Set<BrokerId> draining, Set<Broker
                 cluster.value(BalanceRows.BYTES_PER_SECOND));
     }
 
+    /** The cluster-wide disk limit, or else that of the configuration file (rule W4). */
+    public static double diskLimit(MetadataImage image, double ofFile) {
+        if (image.featureLevel() < FeatureLevel.DYNAMIC_DISK_LIMIT) {
+            return ofFile;
+        }
+        Map<String, String> file = Map.of(BalanceRows.DISK_LIMIT.requiredBrokerName(), Double.toString(ofFile));
+        return new BrokerConfigLayers(Map.of(), image.clusterConfigs(), file).value(BalanceRows.DISK_LIMIT);
+    }
+
     private static Set<BrokerId> brokers(List<String> numbers) {
         return numbers.stream()
                 .map(number -> new BrokerId(Integer.parseInt(number)))

@@ -67,9 +67,18 @@ public final class BalancerMoves {
         }
         Outcome valid = cancels(move, partition) ? Outcome.DONE : validate(move, partition);
         if (valid.succeeded() && !move.to().equals(move.from())) {
-            add(partition.towards(move.topicId(), move.to(), move.reason(), partition.manual()));
+            add(partition.towards(
+                    move.topicId(), move.to(), move.reason(), partition.manual(), placementOf(partition)));
         }
         return valid;
+    }
+
+    /** The balancer's first change of an operator's placement records it, so that the replicas can return (rule W3). */
+    private List<BrokerId> placementOf(PartitionImage partition) {
+        boolean isFirstChange = partition.manual() && partition.placement().isEmpty();
+        return isFirstChange && image.featureLevel() >= FeatureLevel.PLACEMENTS
+                ? partition.target()
+                : partition.placement();
     }
 
     /** The way back is always open, also to a draining broker, because its replica is still there (rule W15). */
@@ -81,7 +90,9 @@ public final class BalancerMoves {
     }
 
     private Outcome validate(BalancerMove move, PartitionImage partition) {
-        if (partition.manual() && !move.reason().overridesOperator()) {
+        boolean spreadsSubstitute = move.reason() == MoveReason.RACK
+                && without(move.from(), move.to()).stream().anyMatch(partition::isChosenByBalancer);
+        if (partition.manual() && !move.reason().overridesOperator() && !spreadsSubstitute) {
             return Outcome.refused(Errors.POLICY_VIOLATION, "An operator has placed the partition's replicas.");
         }
         // A move to a broker that is gone would never end, and so nothing could replace that broker.
@@ -107,8 +118,9 @@ public final class BalancerMoves {
         if (move.reason() == MoveReason.DRAINING && !policy.draining().containsAll(removed)) {
             return outOfDate("Broker " + removed.get(0) + " is not draining.");
         }
+        boolean mayWeaken = move.reason().emptiesBroker() || move.reason() == MoveReason.PLACEMENT;
         // A further replica takes nothing away, even if its rack has one already.
-        if (!removed.isEmpty() && !move.reason().emptiesBroker() && racks.weakens(move.from(), move.to())) {
+        if (!removed.isEmpty() && !mayWeaken && racks.weakens(move.from(), move.to())) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,
                     "The move from " + move.from() + " to " + move.to() + " puts more replicas into one rack.");
@@ -139,7 +151,7 @@ public final class BalancerMoves {
         List<MetadataRecord> records = new ArrayList<>();
         for (PartitionImage marked : topic.partitions()) {
             if (marked.manual()) {
-                records.add(marked.towards(topic.id(), marked.target(), marked.reason(), false));
+                records.add(marked.towards(topic.id(), marked.target(), marked.reason(), false, List.of()));
             }
         }
         return new Decision<>(records, Outcome.DONE);

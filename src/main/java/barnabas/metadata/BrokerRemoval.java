@@ -4,6 +4,7 @@ import barnabas.metadata.MetadataRecord.BrokerRemoved;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
@@ -13,6 +14,10 @@ import org.apache.kafka.common.protocol.Errors;
  * registers like a new one, and deletes the replicas that it still has (rule M4).
  */
 public final class BrokerRemoval {
+    /** What an operator can do about a partition that has lost its majority. */
+    public static final String WITHOUT_MAJORITY =
+            "start its brokers; if they are lost for good, run `barnabas cluster recover` on a survivor, or delete the topic";
+
     private BrokerRemoval() {}
 
     /** Returns UNSUPPORTED_VERSION if the cluster cannot remove brokers yet, or {@link Outcome#DONE}. */
@@ -44,7 +49,8 @@ public final class BrokerRemoval {
         if (replicas > 0) {
             return refused(
                     Errors.INVALID_REQUEST,
-                    "Broker " + broker + " has " + replicas + (replicas == 1 ? " replica" : " replicas") + drain);
+                    "Broker " + broker + " has " + replicas + (replicas == 1 ? " replica" : " replicas") + drain
+                            + waysOut(image, broker, isOnline));
         }
         if (MetadataVoters.of(image, initialVoters).contains(broker)) {
             return refused(Errors.INVALID_REQUEST, "Broker " + broker + " votes on the metadata" + drain);
@@ -59,7 +65,24 @@ public final class BrokerRemoval {
                     Errors.OPERATION_NOT_ATTEMPTED,
                     "Broker " + broker + " does not respond, but may still be running: try again in a minute.");
         }
-        return new Decision<>(List.of(new BrokerRemoved(broker)), Outcome.DONE);
+        List<MetadataRecord> records = removeFromPlacements(image, broker);
+        records.add(new BrokerRemoved(broker));
+        return new Decision<>(records, Outcome.DONE);
+    }
+
+    /** Otherwise replicas would return to a new broker with the same id (rule W3). */
+    private static List<MetadataRecord> removeFromPlacements(MetadataImage image, BrokerId broker) {
+        List<MetadataRecord> records = new ArrayList<>();
+        for (TopicImage topic : image.topics().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                List<BrokerId> placement = new ArrayList<>(partition.placement());
+                if (placement.remove(broker)) {
+                    records.add(partition.towards(
+                            topic.id(), partition.target(), partition.reason(), partition.manual(), placement));
+                }
+            }
+        }
+        return records;
     }
 
     /** Includes those that are moving away, because they may still vote. */
@@ -68,6 +91,21 @@ public final class BrokerRemoval {
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.replicas().contains(broker))
                 .count();
+    }
+
+    /** A drain cannot move a partition that has lost its majority. Empty if the broker has none. */
+    private static String waysOut(MetadataImage image, BrokerId broker, Predicate<BrokerId> isOnline) {
+        for (TopicImage topic : image.topics().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                List<BrokerId> replicas = partition.original();
+                if (replicas.contains(broker)
+                        && 2 * replicas.stream().filter(isOnline).count() <= replicas.size()) {
+                    return " " + topic.name() + "-" + partition.partition() + " cannot move without a majority: "
+                            + WITHOUT_MAJORITY + ".";
+                }
+            }
+        }
+        return "";
     }
 
     private static Decision<Outcome> refused(Errors error, String message) {

@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import barnabas.config.BalanceRows;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.config.BrokerConfigs;
 import barnabas.config.GroupConfigs;
@@ -113,6 +114,7 @@ public final class ConfigUpdates {
         Map<String, @Nullable String> difference = difference(topic.configs(), result.after());
         outcome = outcome.succeeded() ? TopicConfigs.validateNew(difference) : outcome;
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
+        outcome = outcome.succeeded() ? BalancerConfigs.validateOfTopic(image, difference) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new TopicConfigChanged(topic.id(), difference));
         }
@@ -143,31 +145,11 @@ public final class ConfigUpdates {
         Outcome outcome = result.fault().succeeded() ? BrokerConfigs.validate(checked) : result.fault();
         outcome = outcome.succeeded() ? validateForOlderBrokers(difference) : outcome;
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
-        outcome = outcome.succeeded() ? validateForBalancer(broker, difference) : outcome;
+        outcome = outcome.succeeded() ? BalancerConfigs.validateOfBroker(image, broker, difference) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new BrokerConfigChanged(broker, difference));
         }
         return outcome;
-    }
-
-    /** The balancer reads only what is set for all brokers. A mistyped id in its lists would go unnoticed. */
-    private Outcome validateForBalancer(@Nullable BrokerId broker, Map<String, @Nullable String> difference) {
-        if (broker != null) {
-            return difference.keySet().stream()
-                    .filter(key -> difference.get(key) != null && Settings.isOfBalancer(key))
-                    .findFirst()
-                    .map(key -> Outcome.refused(
-                            Errors.INVALID_CONFIG, key + " can only be set for all brokers: use --entity-default."))
-                    .orElse(Outcome.DONE);
-        }
-        for (String key : BalancePolicy.BROKER_LISTS) {
-            for (String number : split(Objects.requireNonNullElse(difference.get(key), ""))) {
-                if (!image.brokers().containsKey(new BrokerId(Integer.parseInt(number)))) {
-                    return Outcome.refused(Errors.INVALID_CONFIG, key + ": there is no broker " + number + ".");
-                }
-            }
-        }
-        return Outcome.DONE;
     }
 
     private Outcome validateForOlderBrokers(Map<String, @Nullable String> difference) {
@@ -235,7 +217,11 @@ public final class ConfigUpdates {
         return Outcome.DONE;
     }
 
-    private static int levelOf(String key) {
+    /** The feature level from which a setting has an effect. */
+    static int levelOf(String key) {
+        if (key.equals(BalanceRows.DISK_LIMIT.requiredBrokerName())) {
+            return FeatureLevel.DYNAMIC_DISK_LIMIT;
+        }
         if (Settings.isOfShareGroups(key)) {
             return FeatureLevel.QUEUES;
         }
@@ -254,7 +240,13 @@ public final class ConfigUpdates {
 
     private static Result apply(
             ConfigChanges changes, Map<String, String> before, Function<String, @Nullable ConfigKey> keys) {
-        Map<String, String> after = new HashMap<>(changes.replaceAll() ? Map.of() : before);
+        Map<String, String> after = new HashMap<>(before);
+        if (changes.replaceAll()) {
+            // Rule W1: the cluster and its commands write the balancer's settings, so clients do not repeat them.
+            boolean isClusterWide = changes.target() == ConfigChanges.Target.BROKER
+                    && changes.name().isEmpty();
+            after.keySet().removeIf(key -> !(isClusterWide && Settings.isOfBalancer(key)));
+        }
         for (Change change : changes.changes()) {
             String key = change.key();
             String value = Objects.requireNonNullElse(change.value(), "");

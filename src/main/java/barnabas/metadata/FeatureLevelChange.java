@@ -57,16 +57,16 @@ public final class FeatureLevelChange {
         }
         List<MetadataRecord> records = new ArrayList<>(List.of(new FeatureLevelRaised(level)));
         records.addAll(InternalTopics.changesAt(level, image));
-        if (image.featureLevel() < FeatureLevel.BALANCING && level >= FeatureLevel.BALANCING) {
-            records.addAll(withoutBalancerKeys(image));
-        }
+        records.addAll(withoutBalancerKeys(image));
         return new Decision<>(records, Outcome.DONE);
     }
 
     /** Older versions store keys that they do not know. Raising the level must not let these move data (rule W1). */
     private static List<MetadataRecord> withoutBalancerKeys(MetadataImage image) {
         Map<String, @Nullable String> removed = new HashMap<>();
-        image.clusterConfigs().keySet().stream().filter(Settings::isOfBalancer).forEach(key -> removed.put(key, null));
+        image.clusterConfigs().keySet().stream()
+                .filter(key -> Settings.isOfBalancer(key) && ConfigUpdates.levelOf(key) > image.featureLevel())
+                .forEach(key -> removed.put(key, null));
         return removed.isEmpty() ? List.of() : List.of(new BrokerConfigChanged(null, removed));
     }
 

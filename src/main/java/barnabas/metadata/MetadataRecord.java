@@ -77,12 +77,17 @@ public sealed interface MetadataRecord {
             List<BrokerId> adding,
             List<BrokerId> removing,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MoveReason reason,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean manual)
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean manual,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BrokerId> placement)
             implements MetadataRecord {
-        /** A record without the fields of feature level 3. */
+        public PartitionReassigned {
+            placement = placement == null ? List.of() : List.copyOf(placement);
+        }
+
+        /** A record without the fields of feature levels 3 and 4. */
         public PartitionReassigned(
                 Uuid topicId, int partition, List<BrokerId> replicas, List<BrokerId> adding, List<BrokerId> removing) {
-            this(topicId, partition, replicas, adding, removing, null, false);
+            this(topicId, partition, replicas, adding, removing, null, false, List.of());
         }
     }
 

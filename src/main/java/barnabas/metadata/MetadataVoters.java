@@ -110,7 +110,7 @@ public final class MetadataVoters {
                         .filter(broker -> replicas.size() < TARGET_COUNT && !replicas.contains(broker))
                         .forEach(replicas::add);
                 if (replicas.size() > partition.target().size()) {
-                    more.add(partition.towards(topic.id(), replicas, null, partition.manual()));
+                    more.add(partition.towards(topic.id(), replicas, null, partition.manual(), partition.placement()));
                 }
             }
         }

@@ -10,6 +10,7 @@ public enum MoveReason {
     BROKER_GONE,
     DRAINING,
     REPLICATION_FACTOR,
+    PLACEMENT,
     RACK,
     DISK_FULL,
     LEADER_RACK,
@@ -36,6 +37,11 @@ public enum MoveReason {
         return compareTo(REPLICA_COUNT) >= 0;
     }
 
+    /** Whether such a move restores the copies of a partition, or their places. It may fill a disk to the limit. */
+    public boolean restoresSafety() {
+        return compareTo(RACK) <= 0;
+    }
+
     /** Whether such a move empties a broker. It needs only a majority, and may weaken the racks (rule W4). */
     public boolean emptiesBroker() {
         return this == BROKER_GONE || this == DRAINING;
@@ -43,6 +49,6 @@ public enum MoveReason {
 
     /** Whether such a move may change a partition that an operator has placed (rule W3). */
     public boolean overridesOperator() {
-        return emptiesBroker() || this == REPLICATION_FACTOR || this == LEADER_RACK;
+        return emptiesBroker() || this == REPLICATION_FACTOR || this == PLACEMENT || this == LEADER_RACK;
     }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch how often the replicas have been changed. A report about one epoch is void in the next
  * @param reason why the balancer moves the replicas; null if no move is under way, or if it is an operator's
  * @param manual whether an operator has placed the replicas, so that the balancer leaves them alone (rule W3)
+ * @param placement where the operator has placed them, once the balancer has had to change that; otherwise empty
  */
 public record PartitionImage(
         int partition,
@@ -31,7 +32,8 @@ public record PartitionImage(
         List<BrokerId> removing,
         int epoch,
         @Nullable MoveReason reason,
-        boolean manual) {
+        boolean manual,
+        List<BrokerId> placement) {
     /**
      * An initial voter of the partition.
      *
@@ -44,12 +46,13 @@ public record PartitionImage(
         founders = List.copyOf(founders);
         adding = List.copyOf(adding);
         removing = List.copyOf(removing);
+        placement = List.copyOf(placement);
         if (!replicas.containsAll(adding) || !replicas.containsAll(removing)) {
             throw new IllegalArgumentException("replicas=" + replicas + " adding=" + adding + " removing=" + removing);
         }
     }
 
-    /** A partition without the fields of feature level 3. */
+    /** A partition without the fields of feature levels 3 and 4. */
     public PartitionImage(
             int partition,
             List<BrokerId> replicas,
@@ -57,7 +60,7 @@ public record PartitionImage(
             List<BrokerId> adding,
             List<BrokerId> removing,
             int epoch) {
-        this(partition, replicas, founders, adding, removing, epoch, null, false);
+        this(partition, replicas, founders, adding, removing, epoch, null, false, List.of());
     }
 
     /** A new partition with these replicas and their data directories, as in Kafka's PartitionRegistration. */
@@ -89,7 +92,7 @@ public record PartitionImage(
                 })
                 .toList();
         return new PartitionImage(
-                partition, replicas, founders(replicas, directories), List.of(), List.of(), 0, null, manual);
+                partition, replicas, founders(replicas, directories), List.of(), List.of(), 0, null, manual, List.of());
     }
 
     private static List<Founder> founders(List<BrokerId> replicas, List<Uuid> directories) {
@@ -113,7 +116,18 @@ public record PartitionImage(
 
     /** The replicas that the partition had before the move began. It gets them again if the move is cancelled. */
     public List<BrokerId> original() {
+        if (reason != null && adding.size() == 1 && removing.size() == 1 && !adding.equals(removing)) {
+            // The balancer has put the new replica in the place of the old one (rule W13).
+            return target().stream()
+                    .map(replica -> adding.contains(replica) ? removing.get(0) : replica)
+                    .toList();
+        }
         return without(adding);
+    }
+
+    /** Whether the balancer has chosen this broker for a replica, so that it may also choose another (rule W3). */
+    public boolean isChosenByBalancer(BrokerId replica) {
+        return !manual || (!placement.isEmpty() && !placement.contains(replica));
     }
 
     private List<BrokerId> without(List<BrokerId> some) {
@@ -131,14 +145,20 @@ public record PartitionImage(
      *
      * @param why the balancer's reason. A mere change of the order is over at once, and keeps none
      */
-    PartitionReassigned towards(Uuid topicId, List<BrokerId> target, @Nullable MoveReason why, boolean marked) {
+    PartitionReassigned towards(
+            Uuid topicId,
+            List<BrokerId> target,
+            @Nullable MoveReason why,
+            boolean isManual,
+            List<BrokerId> nextPlacement) {
         List<BrokerId> leaving = without(target);
         List<BrokerId> all = new ArrayList<>(target);
         all.addAll(leaving);
         List<BrokerId> joining = new ArrayList<>(all);
         joining.removeAll(original());
         boolean moves = !joining.isEmpty() || !leaving.isEmpty();
-        return new PartitionReassigned(topicId, partition, all, joining, leaving, moves ? why : null, marked);
+        return new PartitionReassigned(
+                topicId, partition, all, joining, leaving, moves ? why : null, isManual, nextPlacement);
     }
 
     PartitionImage withReassignment(PartitionReassigned moved) {
@@ -150,6 +170,7 @@ public record PartitionImage(
                 moved.removing(),
                 epoch + 1,
                 moved.reason(),
-                moved.manual());
+                moved.manual(),
+                moved.placement());
     }
 }

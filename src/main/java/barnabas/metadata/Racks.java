@@ -36,6 +36,15 @@ public final class Racks {
         return racks.getOrDefault(broker, NO_RACK);
     }
 
+    /** Whether some of these brokers have a rack and others have none. Then nobody knows which fail together. */
+    public boolean arePartlyKnown(Collection<BrokerId> brokers) {
+        return brokers.stream()
+                        .map(broker -> of(broker).equals(NO_RACK))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     /** How many of these replicas are in a rack. */
     public int count(List<BrokerId> replicas, String rack) {
         int count = 0;

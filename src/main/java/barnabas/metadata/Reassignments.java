@@ -87,7 +87,7 @@ public final class Reassignments {
     }
 
     private void move(TopicImage topic, PartitionImage assignment, List<BrokerId> target) {
-        addRecord(assignment, assignment.towards(topic.id(), target, null, marks(image)));
+        addRecord(assignment, assignment.towards(topic.id(), target, null, marks(image), List.of()));
     }
 
     private void addRecord(PartitionImage assignment, PartitionReassigned moved) {
@@ -95,7 +95,8 @@ public final class Reassignments {
                 && moved.adding().equals(assignment.adding())
                 && moved.removing().equals(assignment.removing())
                 && moved.reason() == assignment.reason()
-                && moved.manual() == assignment.manual();
+                && moved.manual() == assignment.manual()
+                && moved.placement().equals(assignment.placement());
         if (!same) {
             records.add(moved);
             changed.put(List.of(moved.topicId(), moved.partition()), assignment.withReassignment(moved));
@@ -140,7 +141,8 @@ public final class Reassignments {
                         List.of(),
                         List.of(),
                         null,
-                        assignment.manual()));
+                        assignment.manual(),
+                        assignment.placement()));
         return Outcome.DONE;
     }
 }

@@ -77,6 +77,7 @@ public final class TopicCreation {
         Outcome configs = TopicConfigs.validate(topic.configs());
         configs = configs.succeeded() ? TopicConfigs.validateNew(topic.configs()) : configs;
         configs = configs.succeeded() ? ConfigUpdates.validateLevel(image, topic.configs()) : configs;
+        configs = configs.succeeded() ? BalancerConfigs.validateOfTopic(image, topic.configs()) : configs;
         if (!configs.succeeded()) {
             return CreatedTopic.refused(topic.name(), configs);
         }

@@ -33,6 +33,15 @@ public final class FeatureLevel {
     /** From this level on, leaders report to coordinators what the records of a share group wait for (rule Q37). */
     public static final int SHARE_WAITS = 4;
 
+    /** From this level on, a partition remembers an operator's placement that the balancer has changed (rule W3). */
+    public static final int PLACEMENTS = 4;
+
+    /** From this level on, brokers report how far they have copied the replicas that move to them (rule W15). */
+    public static final int COPY_PROGRESS = 4;
+
+    /** From this level on, the balancer's disk limit can be changed while the cluster runs (rule W4). */
+    public static final int DYNAMIC_DISK_LIMIT = 4;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 4;
 

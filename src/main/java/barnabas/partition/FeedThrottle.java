@@ -1,5 +1,6 @@
 package barnabas.partition;
 
+import barnabas.metadata.KafkaThrottles;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * balancer's moves (rule W14). Voters are never limited, because producers wait for them. Thread-safe.
  */
 public final class FeedThrottle {
-    public static final long UNLIMITED = Long.MAX_VALUE;
+    public static final long UNLIMITED = KafkaThrottles.UNLIMITED;
 
     /** The current limits. Called on the replicas' threads, so it must not block. */
     public interface Rates {

@@ -437,7 +437,7 @@ final class RaftDriver {
 
     /** Sets the replicas that the partition is to have (rule M4). */
     void retarget(ReplicaCommand.Retarget wanted) {
-        Input.Target target = new Input.Target(wanted.voters(), wanted.learners());
+        Input.Target target = new Input.Target(wanted.voters(), wanted.learners(), wanted.draining());
         outputs.watchedBrokers().retarget(target);
         input(target);
     }

@@ -2,6 +2,7 @@ package barnabas.partition;
 
 import barnabas.config.TopicSettings;
 import barnabas.consensus.ReplicaId;
+import barnabas.model.BrokerId;
 import java.util.List;
 import java.util.Set;
 
@@ -21,7 +22,11 @@ public sealed interface ReplicaCommand
     record Reconfigure(TopicSettings settings) implements ReplicaCommand {}
 
     /** The replicas that the partition is to have by the committed metadata (rule M4). */
-    record Retarget(List<ReplicaId> voters, Set<ReplicaId> learners) implements ReplicaCommand {}
+    record Retarget(List<ReplicaId> voters, Set<ReplicaId> learners, Set<BrokerId> draining) implements ReplicaCommand {
+        public Retarget(List<ReplicaId> voters, Set<ReplicaId> learners) {
+            this(voters, learners, Set.of());
+        }
+    }
 
     /**
      * Deletes segments that are too old or exceed the size limit, and forgets producers that have been silent for too

@@ -16,7 +16,8 @@ public enum RequestKind {
     SHARE_STATUS(7),
     SHARE_REDELIVER(8),
     SHARE_GROUP_DELETED(9),
-    USAGE(10);
+    USAGE(10),
+    COPY_PROGRESS(11);
 
     static {
         requireDistinctNumbers(values());

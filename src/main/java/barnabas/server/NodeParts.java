@@ -22,11 +22,12 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.ReplicationQuotas;
 import barnabas.broker.Scrubber;
 import barnabas.broker.Shards;
-import barnabas.broker.balance.Balancer;
+import barnabas.broker.balance.BalanceScheduler;
 import barnabas.broker.balance.ClusterTransfers;
 import barnabas.broker.balance.ClusterUsage;
+import barnabas.broker.balance.CopyReports;
 import barnabas.broker.balance.HandOver;
-import barnabas.broker.balance.LeaderBalance;
+import barnabas.broker.balance.PreferredLeaderRestorer;
 import barnabas.broker.balance.PublishedPlans;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.ReplicaMoves;
@@ -143,6 +144,7 @@ final class NodeParts {
         this.transfers = new ClusterTransfers(cluster, system.executionContext());
         this.usage = new ClusterUsage(cluster, links::ask, links::nowMs);
         UsageResponder.serve(links, directory::all, storage.directory().root());
+        CopyReports.serve(links, cache, directory);
         this.blocking = AkkaSettings.blocking(system);
         this.coordinators =
                 new NodeCoordinators(config, cache, directory, leaders, links, clockWatch, storage.events(), meters);
@@ -286,9 +288,11 @@ final class NodeParts {
                         () -> features.others(config.brokerId(), ClockResponder.LEVEL),
                         broker -> actors.find(broker, ClockResponder.NAME))),
                 ClockResponder.NAME);
-        context.spawn(LeaderBalance.create(config.brokerId(), cache, directory, leaders, transfers), LEADER_BALANCE);
+        context.spawn(
+                PreferredLeaderRestorer.create(config.brokerId(), cache, directory, leaders, transfers),
+                LEADER_BALANCE);
         context.spawn(ReplicaMoves.create(cache, directory, client), "replica-moves");
-        context.spawn(Balancer.create(balancerParts(client), plans), "balancer");
+        context.spawn(BalanceScheduler.create(balancerParts(client), plans), "balancer");
         context.spawn(
                 TransactionRepair.create(
                         config.transactions().repair(),
@@ -302,8 +306,8 @@ final class NodeParts {
                 "transaction-repair");
     }
 
-    private Balancer.Parts balancerParts(ControllerApi client) {
-        return new Balancer.Parts(
+    private BalanceScheduler.Parts balancerParts(ControllerApi client) {
+        return new BalanceScheduler.Parts(
                 cluster,
                 config.balance(),
                 Map.of(
@@ -313,6 +317,7 @@ final class NodeParts {
                 metadata::voters,
                 () -> BrokerRoles.up(Cluster.get(system.classicSystem()).state()),
                 usage,
+                new CopyReports(links::ask),
                 client,
                 transfers,
                 storage.events(),

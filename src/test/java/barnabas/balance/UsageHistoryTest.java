@@ -60,10 +60,13 @@ class UsageHistoryTest {
     }
 
     @Test
-    void theSizeCountsAtOnceAndTheRatesAfterThirtyMinutes() {
+    void theRatesAreShownAtOnceAndPlannedWithAfterThirtyMinutes() {
         minutes(30, 100); // the first report only gives the counters to begin with
-        assertThat(orders()).isEqualTo(new Usage.Partition(77, 0, 0));
+        assertThat(orders().bytes()).isEqualTo(77);
+        assertRate(100);
+        assertThat(orders().trustedBytesIn()).isZero();
         minutes(1, 100);
+        assertThat(orders().trustedBytesIn()).isEqualTo(orders().bytesIn());
         assertRate(100);
     }
 

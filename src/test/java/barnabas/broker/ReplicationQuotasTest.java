@@ -91,7 +91,14 @@ class ReplicationQuotasTest {
 
         private void move(int partition, @Nullable MoveReason reason) {
             apply(new MetadataRecord.PartitionReassigned(
-                    TOPIC, partition, List.of(TWO, ONE), List.of(TWO), List.of(ONE), reason, reason == null));
+                    TOPIC,
+                    partition,
+                    List.of(TWO, ONE),
+                    List.of(TWO),
+                    List.of(ONE),
+                    reason,
+                    reason == null,
+                    List.of()));
         }
 
         private void limit(long bytesPerSecond) {

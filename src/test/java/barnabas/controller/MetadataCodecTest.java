@@ -57,12 +57,14 @@ class MetadataCodecTest {
                 new MetadataRecord.PartitionReassigned(ID, 3, brokers(4, 1), List.of(), List.of()),
                 new MetadataRecord.MetadataVotersChosen(brokers(1, 4, 2)),
                 new MetadataRecord.PartitionReassigned(
-                        ID, 3, brokers(4, 1), brokers(4), brokers(1), MoveReason.DRAINING, true),
+                        ID, 3, brokers(4, 1), brokers(4), brokers(1), MoveReason.DRAINING, true, List.of()),
+                new MetadataRecord.PartitionReassigned(
+                        ID, 3, brokers(1, 4), brokers(1), brokers(4), MoveReason.PLACEMENT, true, brokers(1)),
                 new MetadataRecord.PartitionsAdded(
                         ID,
                         List.of(
                                 marked(placed(0), null, true),
-                                marked(partition(1), null, true),
+                                marked(partition(1), null, true, 5, 6),
                                 marked(moving(2), MoveReason.BROKER_GONE, false),
                                 placed(3))),
                 new MetadataRecord.BrokerRemoved(new BrokerId(4)),
@@ -74,7 +76,8 @@ class MetadataCodecTest {
                 new MetadataRecord.ProducerIdsAllocated(new BrokerId(1), Long.MAX_VALUE));
     }
 
-    private static PartitionImage marked(PartitionImage plain, @Nullable MoveReason reason, boolean manual) {
+    private static PartitionImage marked(
+            PartitionImage plain, @Nullable MoveReason reason, boolean manual, int... placement) {
         return new PartitionImage(
                 plain.partition(),
                 plain.replicas(),
@@ -83,13 +86,14 @@ class MetadataCodecTest {
                 plain.removing(),
                 plain.epoch(),
                 reason,
-                manual);
+                manual,
+                brokers(placement));
     }
 
     @Test
     void aReasonIsStoredUnderItsLabel() throws IOException {
         byte[] bytes = MetadataCodec.encode(new MetadataRecord.PartitionReassigned(
-                ID, 3, brokers(4, 1), brokers(4), brokers(1), MoveReason.BROKER_GONE, false));
+                ID, 3, brokers(4, 1), brokers(4), brokers(1), MoveReason.BROKER_GONE, false, List.of()));
 
         assertThat(new CBORMapper().readTree(bytes).get(2).toString())
                 .endsWith("\"removing\":[1],\"reason\":\"broker-gone\"}");

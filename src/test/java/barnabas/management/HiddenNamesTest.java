@@ -116,13 +116,15 @@ class HiddenNamesTest {
                 BalanceMode.ON,
                 null,
                 moves.stream()
-                        .map(move -> new Plan.Moving(move.partition(), move.from(), move.to(), 0, null))
+                        .map(move -> new Plan.Moving(
+                                move.partition(), move.from(), move.to(), 0, null, SamplePlans.JUST_BEGUN))
                         .toList(),
                 moves,
                 moves.stream()
                         .map(move -> new Plan.Stuck(move.partition(), move.reason(), "no room"))
                         .toList(),
-                List.of()));
+                List.of(),
+                0));
         broker.node.metadata.publish(
                 broker.node.metadata.image().replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING)));
         broker.node.leaders.leads(PartitionId.METADATA, 1, 1, 1);

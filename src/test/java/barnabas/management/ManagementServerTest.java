@@ -274,7 +274,7 @@ class ManagementServerTest {
     @Test
     void aLeadershipIsTransferredToABrokerWithAReplica() {
         publish(new TopicCreated(ORDERS, "orders", List.of(new PartitionImage(0, List.of(ONE, TWO))), Map.of()));
-        Transfers.Move expected = new Transfers.Move(new PartitionId("orders", 0, ORDERS), TWO);
+        Transfers.LeaderTransfer expected = new Transfers.LeaderTransfer(new PartitionId("orders", 0, ORDERS), TWO);
         node.transfers = (moves, timeout) -> CompletableFuture.completedFuture(
                 List.of(moves.equals(List.of(expected)) ? Errors.NONE : Errors.UNKNOWN_SERVER_ERROR));
 

@@ -55,6 +55,8 @@ class BalancePolicyTest {
         "'', no-leaders, '1,9', there is no broker 9",
         "'', mode, always, 'off, repair, on'",
         "'', bytes-per-second, 0, at least 1",
+        "'', settle, 1s, can only be set in the configuration file",
+        "'', mod, on, is not a setting",
         "2, mode, on, can only be set for all brokers"
     })
     void aBadValueIsRefusedWithItsReason(String broker, String key, String value, String reason) {
@@ -102,6 +104,38 @@ class BalancePolicyTest {
         assertThat(BalancePolicy.of(formed(UPGRADED)).mode()).isEqualTo(BalanceMode.REPAIR);
         assertThat(formed(broker -> OptionalInt.of(broker.value() == 2 ? 2 : 3)).clusterConfigs())
                 .isEmpty();
+    }
+
+    @Test
+    void theOldAlterConfigsKeepsTheBalancersSettingsUnlessItNamesThem() {
+        change(Target.BROKER, "", MODE, Op.SET, "on");
+        change(Target.BROKER, "", DRAINING, Op.SET, "3");
+        change(Target.BROKER, "", "max.connections", Op.SET, "5");
+        ConfigChanges replacement =
+                new ConfigChanges(Target.BROKER, "", List.of(new Change(DRAINING, Op.SET, "2")), true);
+
+        image = Clusters.after(image, new ConfigUpdates(image, Map.of(), UPGRADED).decide(List.of(replacement), false));
+
+        assertThat(image.clusterConfigs()).isEqualTo(Map.of(MODE, "on", DRAINING, "2"));
+    }
+
+    @Test
+    void aReplicationFactorNeedsAsManyBrokers() {
+        assertThat(change(Target.TOPIC, "orders", "barnabas.replication.factor", Op.SET, "4")
+                        .message())
+                .endsWith("needs as many brokers, and the cluster has 3.");
+    }
+
+    @Test
+    void theDiskLimitCanBeChangedFromFeatureLevelFourOn() {
+        String key = "barnabas.balance.disk-limit";
+        assertThat(change(Target.BROKER, "", key, Op.SET, "0.95").message()).contains("needs feature level 4");
+
+        image = image.replay(new FeatureLevelRaised(4));
+        assertThat(BalancePolicy.diskLimit(image, 0.7)).isEqualTo(0.7);
+        assertThat(change(Target.BROKER, "", key, Op.SET, "95").error()).isEqualTo(Errors.INVALID_CONFIG);
+        change(Target.BROKER, "", key, Op.SET, "0.95");
+        assertThat(BalancePolicy.diskLimit(image, 0.7)).isEqualTo(0.95);
     }
 
     private static MetadataImage formed(FeatureSupport founders) {

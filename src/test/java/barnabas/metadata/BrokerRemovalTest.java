@@ -48,7 +48,9 @@ class BrokerRemovalTest {
         Uuid orders = Clusters.idOf("orders");
         image = Clusters.withTopic(image, "orders", 1, Map.of())
                 .replay(new PartitionReassigned(orders, 0, brokers(4, 1), brokers(4), brokers(1)));
-        assertThat(remove(1).message()).isEqualTo("Broker 1 has 1 replica: run 'barnabas cluster drain 1' first.");
+        assertThat(remove(1).message())
+                .startsWith("Broker 1 has 1 replica: run 'barnabas cluster drain 1' first.")
+                .contains("orders-0 cannot move without a majority", "cluster recover", "delete the topic");
 
         image = image.replay(new PartitionReassigned(orders, 0, brokers(4), List.of(), List.of()));
         assertThat(remove(1).message()).startsWith("Broker 1 votes on the metadata");
@@ -84,5 +86,17 @@ class BrokerRemovalTest {
 
         assertThat(defaults.replicationFactor(image)).isEqualTo(1);
         assertThat(defaults.replicationFactor(Clusters.balancing(1))).isEqualTo(3);
+    }
+
+    @Test
+    void noReplicaIsToReturnToARemovedBroker() {
+        Uuid orders = Clusters.idOf("orders");
+        image = Clusters.withTopic(image, "orders", 1, Map.of())
+                .replay(new PartitionReassigned(
+                        orders, 0, brokers(1, 2), List.of(), List.of(), null, true, brokers(1, 4)));
+
+        remove(4);
+
+        assertThat(image.partition(orders, 0).placement()).isEqualTo(brokers(1));
     }
 }

@@ -75,7 +75,7 @@ class ImageReplayTest {
             new MetadataRecord.AclCreated(acl("gone")),
             new MetadataRecord.AclDeleted(acl("gone")),
             new MetadataRecord.QuotasChanged(new QuotaEntity("anna", "", null), Map.of("producer_byte_rate", 5.0)),
-            new PartitionReassigned(ORDERS, 2000, ids(2, 3, 1), ids(3), ids(1), MoveReason.DRAINING, true),
+            new PartitionReassigned(ORDERS, 2000, ids(2, 3, 1), ids(3), ids(1), MoveReason.DRAINING, true, ids(2, 1)),
             new BrokerRegistered(new BrokerId(4), 9, new Uuid(9, 4), "four", 9092, null),
             new BrokerConfigChanged(new BrokerId(4), Map.of("a", "b")),
             new MetadataRecord.BrokerRemoved(new BrokerId(4)),

@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out the decisions of a replica while it is open, on a simulated disk and network. The order is that of
@@ -23,6 +24,7 @@ import java.util.Optional;
  */
 final class Driver implements ReplicaLoop.Host<Driver.Source> {
     private static final int PARKED_MAX = 50;
+    private static final int COLD_READ_MS_MAX = 30;
     /** The probability that a new high watermark is recorded on disk. */
     private static final double RECORDS_COMMIT = 0.1;
 
@@ -177,8 +179,22 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     /** Reads batches from the log and sends them. */
     @Override
-    public Input sendBatches(Output.SendBatches feed) {
+    public @Nullable Input sendBatches(Output.SendBatches feed) {
         requireAnnounced();
+        if (!replicaSet.faults().hasColdReads() || feed.head().previous().endOffset() >= highWatermark) {
+            return readAndSend(feed);
+        }
+        node.later(world.between(1, COLD_READ_MS_MAX), () -> {
+            if (!gone
+                    && kind == RaftNode.Kind.LEADER
+                    && replica.term() == feed.head().term()) {
+                input(readAndSend(feed));
+            }
+        });
+        return null;
+    }
+
+    private Input readAndSend(Output.SendBatches feed) {
         long from = feed.head().previous().endOffset();
         List<Batch> read = new ArrayList<>();
         int bytes = 0;

@@ -32,6 +32,7 @@ final class Faults {
     private double slowDisk;
     private long slowMs = 400;
     private boolean over;
+    private boolean hasColdReads;
     private int leftStuck = NOBODY;
 
     Faults(World world, ReplicaSet replicaSet, Scenario scenario) {
@@ -390,6 +391,15 @@ final class Faults {
     /** The node whose disk hangs until the end; -1 if there is none. */
     int leftStuck() {
         return leftStuck;
+    }
+
+    /** From now on, a leader reads committed batches in the background, as a broker does with old ones. */
+    void makeReadsCold() {
+        hasColdReads = true;
+    }
+
+    boolean hasColdReads() {
+        return hasColdReads;
     }
 
     long slowMs() {

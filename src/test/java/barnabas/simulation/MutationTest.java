@@ -12,8 +12,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.consensus.BrokenRules;
 import barnabas.consensus.RuleBook;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -42,6 +45,19 @@ class MutationTest {
         assertThat(firstFailure(from, profile(flaw), RuleBook.real(), flaw))
                 .as(flaw.name())
                 .isNotNull();
+    }
+
+    @Test
+    void theSimulationDetectsThatAMoveDropsALiveReplica(@TempDir Path scratch) throws Exception {
+        Mutant mutant = Mutant.of(
+                Class.forName("barnabas.consensus.MembershipChange"),
+                "boolean isNeededAsCopy(",
+                "return isLive",
+                "return false",
+                scratch);
+
+        assertThat(mutant.firstFinding(MoveSimulation.class, "killAStayingReplica", 10))
+                .contains("the voters while one is dead");
     }
 
     /** One seed in a thousand shows some of the flaws. To save time, the search for these begins close to one. */

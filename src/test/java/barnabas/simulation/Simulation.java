@@ -47,7 +47,7 @@ final class Simulation {
         replicaSet = new ReplicaSet(world, scenario, rules, flaw);
     }
 
-    private void start() {
+    void start() {
         for (Node node : replicaSet.nodes()) {
             node.start();
         }
@@ -98,7 +98,7 @@ final class Simulation {
                 replicaSet.history().lossy());
     }
 
-    private void runUntil(long untilMs) {
+    void runUntil(long untilMs) {
         while (world.step(untilMs)) {
             onlyOneServes();
         }
@@ -168,6 +168,10 @@ final class Simulation {
                     .append(node.driver().status());
         }
         return all.toString();
+    }
+
+    ReplicaSet replicaSet() {
+        return replicaSet;
     }
 
     int elections() {

@@ -47,7 +47,7 @@ public final class ClusterTransfers implements Transfers {
     }
 
     @Override
-    public CompletionStage<List<Errors>> transfer(List<Move> moves, Duration timeout) {
+    public CompletionStage<List<Errors>> transfer(List<LeaderTransfer> moves, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Errors[] outcomes = new Errors[moves.size()];
         Arrays.fill(outcomes, Errors.NONE);
@@ -72,7 +72,7 @@ public final class ClusterTransfers implements Transfers {
 
     /** Sends one request after the other. {@code indexes} contains indexes into {@code moves}. */
     private CompletionStage<?> ask(
-            BrokerId leader, List<Move> moves, List<Integer> indexes, Errors[] outcomes, long deadline) {
+            BrokerId leader, List<LeaderTransfer> moves, List<Integer> indexes, Errors[] outcomes, long deadline) {
         if (indexes.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -84,7 +84,7 @@ public final class ClusterTransfers implements Transfers {
         });
     }
 
-    private CompletionStage<List<Errors>> ask(BrokerId leader, List<Move> moves, long deadline) {
+    private CompletionStage<List<Errors>> ask(BrokerId leader, List<LeaderTransfer> moves, long deadline) {
 
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
         if (left.isNegative() || left.isZero()) {
@@ -96,18 +96,18 @@ public final class ClusterTransfers implements Transfers {
                 .exceptionally(late -> sameErrorFor(moves, Errors.REQUEST_TIMED_OUT));
     }
 
-    private static List<Errors> sameErrorFor(List<Move> moves, Errors error) {
+    private static List<Errors> sameErrorFor(List<LeaderTransfer> moves, Errors error) {
         return moves.stream().map(move -> error).toList();
     }
 
     /** Completes when this broker knows the new leaders too, or after {@link #NEW_LEADERS_WITHIN}. */
-    private CompletionStage<Void> awaitNewLeaders(List<Move> moves, Errors[] outcomes) {
+    private CompletionStage<Void> awaitNewLeaders(List<LeaderTransfer> moves, Errors[] outcomes) {
         CompletableFuture<Void> known = new CompletableFuture<>();
         poll(moves, outcomes, System.nanoTime() + NEW_LEADERS_WITHIN.toNanos(), known);
         return known;
     }
 
-    private void poll(List<Move> moves, Errors[] outcomes, long deadline, CompletableFuture<Void> known) {
+    private void poll(List<LeaderTransfer> moves, Errors[] outcomes, long deadline, CompletableFuture<Void> known) {
         boolean all =
                 IntStream.range(0, outcomes.length).allMatch(i -> outcomes[i] != Errors.NONE || isDone(moves.get(i)));
         if (all || deadline - System.nanoTime() <= 0) {
@@ -117,7 +117,7 @@ public final class ClusterTransfers implements Transfers {
         }
     }
 
-    private boolean isDone(Move move) {
+    private boolean isDone(LeaderTransfer move) {
         Leaders.Leader leader = leaders.leader(move.partition());
         return leader != null && leader.broker().equals(move.to());
     }

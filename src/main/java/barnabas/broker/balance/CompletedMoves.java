@@ -25,7 +25,7 @@ final class CompletedMoves {
     static final int PARTITIONS_MAX = 1000;
 
     /** A partition that is being reassigned, as one image describes it. */
-    record Move(PartitionId partition, PartitionImage assignment) {
+    record MovingPartition(PartitionId partition, PartitionImage assignment) {
         TopicPartition name() {
             return partition.topicPartition();
         }
@@ -49,15 +49,16 @@ final class CompletedMoves {
      *
      * @param last the partition that was checked last, null before the first check
      */
-    static List<Move> underWay(MetadataImage image, Predicate<PartitionId> leads, @Nullable TopicPartition last) {
-        List<Move> moves = new ArrayList<>();
+    static List<MovingPartition> underWay(
+            MetadataImage image, Predicate<PartitionId> leads, @Nullable TopicPartition last) {
+        List<MovingPartition> moves = new ArrayList<>();
         for (PartitionId id : image.moving()) {
             PartitionImage partition = image.partition(id.topicId(), id.partition());
             if (partition != null && leads.test(id)) {
-                moves.add(new Move(id, partition));
+                moves.add(new MovingPartition(id, partition));
             }
         }
-        moves.sort(Comparator.comparing(Move::name));
+        moves.sort(Comparator.comparing(MovingPartition::name));
         if (last != null) {
             long seen = moves.stream()
                     .filter(move -> move.name().compareTo(last) <= 0)

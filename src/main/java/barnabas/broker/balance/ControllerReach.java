@@ -1,7 +1,7 @@
 package barnabas.broker.balance;
 
 import barnabas.broker.Leaders;
-import barnabas.broker.balance.Transfers.Move;
+import barnabas.broker.balance.Transfers.LeaderTransfer;
 import barnabas.metadata.MetadataImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
@@ -32,7 +32,7 @@ final class ControllerReach {
         this.self = self;
     }
 
-    Optional<Move> decide(MetadataImage image, Leaders leaders, long nowMs) {
+    Optional<LeaderTransfer> decide(MetadataImage image, Leaders leaders, long nowMs) {
         Set<BrokerId> relayedNow =
                 image.brokers().keySet().stream().filter(leaders::isRelayed).collect(Collectors.toSet());
         if (!relayedNow.equals(relayed)) {
@@ -52,7 +52,7 @@ final class ControllerReach {
             dueMs = nowMs + CUT_MIN_MS;
             attempts++;
         }
-        return successor.map(voter -> new Move(PartitionId.METADATA, voter));
+        return successor.map(voter -> new LeaderTransfer(PartitionId.METADATA, voter));
     }
 
     /** By their ids, in a circle. So the role comes to a voter that has all links, if there is one. */

@@ -1,8 +1,8 @@
 package barnabas.broker.balance;
 
-import barnabas.balance.Balancing;
+import barnabas.balance.BalanceDecider;
 import barnabas.broker.Leaders;
-import barnabas.broker.balance.Transfers.Move;
+import barnabas.broker.balance.Transfers.LeaderTransfer;
 import barnabas.metadata.BalancePolicy;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
@@ -85,13 +85,13 @@ final class PreferredLeaders {
      *
      * @param hosted the partitions that have a replica on this broker
      */
-    List<Move> decide(MetadataImage image, Leaders leaders, Collection<PartitionId> hosted, long nowMs) {
+    List<LeaderTransfer> decide(MetadataImage image, Leaders leaders, Collection<PartitionId> hosted, long nowMs) {
         if (image.brokers().size() < 2) {
             return List.of(); // no other broker could be a preferred leader, so the partitions need no check
         }
         BalancePolicy policy = BalancePolicy.of(image);
         Map<PartitionId, SyncState> now = new HashMap<>();
-        List<Move> moves = new ArrayList<>();
+        List<LeaderTransfer> moves = new ArrayList<>();
         for (PartitionId id : hosted) {
             PartitionImage partition = image.partition(id.topicId(), id.partition());
             BrokerId preferred = partition == null ? self : partition.replicas().get(0);
@@ -110,7 +110,7 @@ final class PreferredLeaders {
             BrokerImage registered = image.brokers().get(preferred);
             SyncState next = next(id, leader, registered == null ? 0 : registered.incarnation(), ready, nowMs);
             if (leader.broker().equals(self) && next.due(nowMs) && moves.size() < MOVES_MAX) {
-                moves.add(new Move(id, preferred));
+                moves.add(new LeaderTransfer(id, preferred));
                 next = new SyncState(next.epoch(), next.keptUntilMs(), next.incarnation(), true, true, nowMs);
             }
             now.put(id, next);
@@ -125,7 +125,7 @@ final class PreferredLeaders {
         if (before != null && before.epoch() == epoch) {
             return before.next(incarnation, inSync, nowMs);
         }
-        long keptUntilMs = nowMs + Balancing.leaderStays(id).toMillis();
+        long keptUntilMs = nowMs + BalanceDecider.leaderStays(id).toMillis();
         // In an epoch between the two, the preferred replica may have led.
         boolean inherited = before != null && before.epoch() + 1 == epoch && before.isReturnPending(nowMs);
         boolean missed = inherited || (leader.broker().equals(self) && epoch == firstLeaderEpochs.applyAsInt(id));

@@ -6,7 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.balance.CompletedMoves.Move;
+import barnabas.broker.balance.CompletedMoves.MovingPartition;
 import barnabas.controller.ControllerApi;
 import barnabas.metadata.ReplicasMoved;
 import barnabas.model.BrokerId;
@@ -88,7 +88,7 @@ public final class ReplicaMoves {
     }
 
     private Behavior<Command> check() {
-        List<Move> moves = CompletedMoves.underWay(metadata.image(), this::leads, last);
+        List<MovingPartition> moves = CompletedMoves.underWay(metadata.image(), this::leads, last);
         if (moves.isEmpty()) {
             return watching();
         }
@@ -102,7 +102,7 @@ public final class ReplicaMoves {
         return replica != null && replica.snapshot().leading();
     }
 
-    private CompletionStage<List<ReplicasMoved>> findCompleted(List<Move> moves) {
+    private CompletionStage<List<ReplicasMoved>> findCompleted(List<MovingPartition> moves) {
         List<CompletableFuture<Set<BrokerId>>> voters =
                 moves.stream().map(move -> voters(move.partition())).toList();
         return CompletableFuture.allOf(voters.toArray(CompletableFuture[]::new))

@@ -27,7 +27,7 @@ public final class TransferResponder {
     public sealed interface Command extends BrokerService.Message {}
 
     /** A request with at most a few hundred moves, so that the message stays small. */
-    public record Transfer(List<Transfers.Move> moves, ActorRef<Transferred> replyTo) implements Command {}
+    public record Transfer(List<Transfers.LeaderTransfer> moves, ActorRef<Transferred> replyTo) implements Command {}
 
     /** The outcomes, in the order of the moves. */
     public record Transferred(List<Errors> outcomes) implements BrokerService.Message {}
@@ -52,7 +52,7 @@ public final class TransferResponder {
                         outcomes.stream().map(CompletableFuture::join).toList())));
     }
 
-    private static CompletableFuture<Errors> transfer(ReplicaDirectory replicas, Transfers.Move move) {
+    private static CompletableFuture<Errors> transfer(ReplicaDirectory replicas, Transfers.LeaderTransfer move) {
         Replica replica = replicas.find(move.partition());
         if (replica == null) {
             return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);

@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Moves leaderships from one broker to another on request (rule C6). Thread-safe. */
 public interface Transfers {
     /** Makes the replica on broker {@code to} the partition's leader. */
-    record Move(PartitionId partition, BrokerId to) {}
+    record LeaderTransfer(PartitionId partition, BrokerId to) {}
 
     /**
      * Moves the leaderships, and returns the outcomes in the order of {@code moves}. Never fails.
@@ -19,5 +19,5 @@ public interface Transfers {
      * NOT_LEADER_OR_FOLLOWER and REQUEST_TIMED_OUT the caller can try again.
      * {@link barnabas.partition.Replica#transfer} describes the other outcomes.
      */
-    CompletionStage<List<Errors>> transfer(List<Move> moves, Duration timeout);
+    CompletionStage<List<Errors>> transfer(List<LeaderTransfer> moves, Duration timeout);
 }

@@ -31,7 +31,7 @@ record UsagePage(
             Comparator.comparing(TopicIdPartition::topicId).thenComparingInt(TopicIdPartition::partition);
 
     private static final int HEAD_BYTES = 3 * Long.BYTES + 1;
-    private static final int PARTITION_BYTES = 2 * Long.BYTES + Integer.BYTES;
+    static final int PARTITION_BYTES = 2 * Long.BYTES + Integer.BYTES;
     private static final int ENTRY_BYTES = PARTITION_BYTES + Integer.BYTES + 6 * Long.BYTES;
     private static final Usage.Disk UNKNOWN_DISK = new Usage.Disk(0, 0, 0);
 
@@ -86,13 +86,13 @@ record UsagePage(
         return new UsagePage(disk.sizeBytes() == 0 ? null : disk, partitions, more ? last : null);
     }
 
-    private static ByteBuffer put(TopicIdPartition partition, ByteBuffer out) {
+    static ByteBuffer put(TopicIdPartition partition, ByteBuffer out) {
         return out.putLong(partition.topicId().getMostSignificantBits())
                 .putLong(partition.topicId().getLeastSignificantBits())
                 .putInt(partition.partition());
     }
 
-    private static TopicIdPartition partition(ByteBuffer in) {
+    static TopicIdPartition partition(ByteBuffer in) {
         return new TopicIdPartition(new Uuid(in.getLong(), in.getLong()), in.getInt());
     }
 }

@@ -46,7 +46,17 @@ record BalanceText(Balance plan) {
 
     /** One line, which also says what the moves wait for. */
     String progress() {
-        return summary() + (plan.paused() == null || plan.isHeldByMode() ? "" : "; " + Printable.of(plan.paused()));
+        return summary()
+                + (plan.paused() == null || plan.isHeldByMode() ? "" : "; " + Printable.of(plan.paused()))
+                + plan.moving().stream()
+                        .map(BalanceText::throttle)
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private static String throttle(MoveUnderWay move) {
+        return move.throttle() == null ? "" : "; throttled by " + move.throttle();
     }
 
     private String summary() {
@@ -57,7 +67,10 @@ record BalanceText(Balance plan) {
             parts.add(totals.moving() + " under way");
         }
         if (totals.bytes() > 0) {
-            parts.add(size(totals.bytes()));
+            parts.add(
+                    totals.moving() == 0 && totals.copiedBytes() == 0
+                            ? size(totals.bytes())
+                            : copied(totals.copiedBytes(), totals.copiedBytes() + totals.bytes()));
         }
         if (totals.seconds() > 1) {
             parts.add("about " + time(totals.seconds()));
@@ -116,14 +129,15 @@ record BalanceText(Balance plan) {
     }
 
     private Table underWay() {
-        Table table = new Table("PARTITION", "FROM", "TO", "SIZE", "REASON");
+        Table table = new Table("PARTITION", "FROM", "TO", "COPIED", "SIZE", "REASON");
         for (MoveUnderWay move : plan.moving()) {
             table.row(
                     BalanceQuery.name(move.topic(), move.partition()),
                     list(move.from()),
                     list(move.to()),
+                    size(move.copiedBytes()),
                     size(move.bytes()),
-                    Objects.requireNonNullElse(move.reason(), "an operator's reassignment"));
+                    Objects.requireNonNullElse(move.reason(), "an operator's reassignment") + throttle(move));
         }
         return table;
     }
@@ -148,6 +162,10 @@ record BalanceText(Balance plan) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
+    static String copied(long bytes, long total) {
+        return size(bytes) + " of " + size(total) + " copied";
+    }
+
     private static String size(long bytes) {
         double size = bytes;
         int unit = 0;
@@ -158,7 +176,7 @@ record BalanceText(Balance plan) {
         return String.format(Locale.ROOT, unit > 0 && size < 10 ? "%.1f %s" : "%.0f %s", size, UNITS.get(unit));
     }
 
-    private static String time(long seconds) {
+    static String time(long seconds) {
         long minutes = (seconds + 59) / 60;
         if (seconds < 60) {
             return seconds + " s";

@@ -16,27 +16,34 @@ final class BalanceWait {
     /** A repair is stuck while a replica catches up, for example after a restart. */
     private static final long STUCK_MS = 15_000;
 
-    private static final long NO_PLAN_MAX_MS = 60_000;
-    private static final long REPORT_EVERY_MS = 5_000;
+    /** In all. A copy that hangs is listed for 30 s before it is begun again, so the wait outlasts one such hang. */
+    private static final long STALLED_MS = 45_000;
 
-    private final Consumer<String> progress;
+    private static final long NO_PLAN_MAX_MS = 60_000;
+
+    private final ProgressLines progress;
     private long plannedMs;
+    private long stalledMs;
     private @Nullable BalanceTotals resting;
     private long restingSinceMs;
-    private String reported = "";
-    private long reportDueMs;
 
     BalanceWait(Consumer<String> progress, long nowMs) {
-        this.progress = progress;
+        this.progress = new ProgressLines(progress);
         this.plannedMs = nowMs;
-        this.reportDueMs = nowMs;
     }
 
     /** Whether the wait ends with this plan. */
     boolean endsWith(Balance plan, long nowMs) {
-        plannedMs = nowMs;
         BalanceTotals totals = plan.totals();
+        if (totals.stalled() > 0 && totals.stalled() == totals.moving()) {
+            stalledMs += nowMs - plannedMs;
+        }
+        if (stalledMs >= STALLED_MS) {
+            return true;
+        }
+        plannedMs = nowMs;
         boolean rests = totals.moving() == 0 && (totals.moves() == 0 || plan.isHeldByMode()) && !awaitsBroker(plan);
+
         // Moves of leaderships are never listed as under way. They show only in a plan that gets shorter.
         if (resting == null || resting.moves() != totals.moves() || resting.stuck() != totals.stuck()) {
             restingSinceMs = nowMs;
@@ -46,8 +53,9 @@ final class BalanceWait {
         if (rests && (isEmpty || nowMs - restingSinceMs >= (totals.stuckRepairs() > 0 ? STUCK_MS : AT_REST_MS))) {
             return true;
         }
-        report(
-                new BalanceText(plan).progress() + (awaitsBroker(plan) ? "; a broker is joining or leaving" : ""),
+        progress.report(
+                new BalanceText(plan).progress()
+                        + (awaitsBroker(plan) ? "; a broker is joining, leaving or flapping" : ""),
                 nowMs);
         return false;
     }
@@ -64,20 +72,16 @@ final class BalanceWait {
         if (nowMs - plannedMs >= NO_PLAN_MAX_MS) {
             throw CommandFailure.failed("There has been no plan for a minute. " + why);
         }
-        report("Waiting for a plan. " + why, nowMs);
-    }
-
-    private void report(String line, long nowMs) {
-        if (!line.equals(reported) && nowMs >= reportDueMs) {
-            progress.accept(line);
-            reported = line;
-            reportDueMs = nowMs + REPORT_EVERY_MS;
-        }
+        progress.report("Waiting for a plan. " + why, nowMs);
     }
 
     /** Why the plan with which the wait has ended is a failure; null if it is none. Uneven loads are none. */
     static @Nullable String failure(Balance plan) {
         BalanceTotals totals = plan.totals();
+        if (totals.stalled() > 0) {
+            return "There is no progress in " + BalanceText.count(totals.stalled(), "move")
+                    + " under way. The plan names the cause under Stuck.";
+        }
         if (totals.stuckRepairs() > 0) {
             return "The balancer is stuck at " + BalanceText.count(totals.stuckRepairs(), "repair")
                     + ". It continues by itself when the cause has ended.";

@@ -3,11 +3,11 @@ package barnabas.cli.cluster;
 import barnabas.cli.cluster.DrainState.Item;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ErrorMessages;
-import barnabas.cli.common.Progress;
 import barnabas.cli.common.Terminal;
 import barnabas.config.BalanceRows;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ final class BalancerDrain {
         terminal.print("Broker " + broker + (leadersOnly ? " gives up its leaderships" : " is draining")
                 + ", also if you interrupt this command. To undo that: barnabas cluster drain " + broker
                 + " --cancel\n");
-        await(leadersOnly, left(first, leadersOnly).size());
+        await(leadersOnly, new DrainProgress(first.leftBytes(), nowMs()));
         terminal.print(
                 leadersOnly
                         ? "Broker " + broker + " does not lead any partition now.\n"
@@ -72,30 +72,33 @@ final class BalancerDrain {
                         .toList();
     }
 
-    private void await(boolean leadersOnly, int total) throws InterruptedException, ExecutionException {
+    private void await(boolean leadersOnly, DrainProgress progress) throws InterruptedException, ExecutionException {
         DrainWatch watch = new DrainWatch();
-        try (var progress = new Progress(terminal, "Draining", leadersOnly ? "leaders" : "replicas", total, true)) {
-            for (long pauseMs = POLL_MS; ; ) {
-                Thread.sleep(pauseMs);
-                long begunMs = nowMs();
-                DrainState state = read();
-                pauseMs = Math.min(DrainWatch.BLOCKED_MS, Math.max(POLL_MS, PAUSE_FACTOR * (nowMs() - begunMs)));
-                List<Item> left = left(state, leadersOnly);
-                if (left.isEmpty()) {
-                    return;
-                }
-                progress.update(Math.max(0, total - left.size()));
-                boolean isListed = leadersOnly
-                        ? !state.lists().mayLead(broker)
-                        : state.lists().draining().contains(broker);
-                List<String> stuck = watch.stuck(left, !leadersOnly && state.isCopying(), nowMs());
-                if (watch.isCancelled(isListed, nowMs())) {
-                    throw CommandFailure.failed("The drain of broker " + broker + " was cancelled.");
-                }
-                if (!stuck.isEmpty()) {
-                    throw CommandFailure.failed("The drain of broker " + broker + " is stuck. It continues by itself"
-                            + " as soon as it can. This is left:\n  " + String.join("\n  ", stuck));
-                }
+        ProgressLines lines = new ProgressLines(terminal.err()::println);
+        for (long pauseMs = POLL_MS; ; ) {
+            Thread.sleep(pauseMs);
+            long begunMs = nowMs();
+            DrainState state = read();
+            pauseMs = Math.min(DrainWatch.BLOCKED_MS, Math.max(POLL_MS, PAUSE_FACTOR * (nowMs() - begunMs)));
+            List<Item> left = left(state, leadersOnly);
+            if (left.isEmpty()) {
+                return;
+            }
+            lines.report(
+                    leadersOnly
+                            ? BalanceText.count(left.size(), "leadership") + " left"
+                            : progress.describe(state.replicas().size(), state.leftBytes(), nowMs()),
+                    nowMs());
+            boolean isListed = leadersOnly
+                    ? !state.lists().mayLead(broker)
+                    : state.lists().draining().contains(broker);
+            List<String> stuck = watch.stuck(left, leadersOnly ? Map.of() : state.copies(), nowMs());
+            if (watch.isCancelled(isListed, nowMs())) {
+                throw CommandFailure.failed("The drain of broker " + broker + " was cancelled.");
+            }
+            if (!stuck.isEmpty()) {
+                throw CommandFailure.failed("The drain of broker " + broker + " is stuck. It continues by itself"
+                        + " as soon as it can. This is left:\n  " + String.join("\n  ", stuck));
             }
         }
     }

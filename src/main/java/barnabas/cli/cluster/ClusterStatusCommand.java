@@ -1,5 +1,6 @@
 package barnabas.cli.cluster;
 
+import barnabas.cli.common.ExpectedReplicas;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
@@ -7,12 +8,9 @@ import barnabas.cli.common.Terminal;
 import barnabas.cli.common.Topics;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -77,38 +75,17 @@ final class ClusterStatusCommand extends KafkaCommand {
     public Integer call() throws Exception {
         try (Admin admin = connection.admin()) {
             var cluster = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
-            var topics = Topics.describeAll(admin, true);
+            var topics = ExpectedReplicas.describeAll(admin);
             Node controller = cluster.controller().get();
             Status status = status(
                     cluster.clusterId().get(),
                     controller == null || controller.isEmpty() ? null : (Integer) controller.id(),
                     cluster.nodes().get(),
                     topics,
-                    fetchOpenReplicas(admin, cluster.nodes().get()));
+                    ReplicaSizes.read(admin, cluster.nodes().get()).openReplicas());
             terminal.print(format.of(status, () -> text(status)));
             return 0;
         }
-    }
-
-    /** The replicas that each online broker has open. A broker that does not respond is left out. */
-    private static Map<Integer, Set<TopicPartition>> fetchOpenReplicas(Admin admin, Collection<Node> nodes)
-            throws InterruptedException {
-        List<Integer> alive =
-                nodes.stream().filter(node -> !node.isFenced()).map(Node::id).toList();
-        Map<Integer, Set<TopicPartition>> open = new HashMap<>();
-        for (var answer : admin.describeLogDirs(alive).descriptions().entrySet()) {
-            try {
-                Set<TopicPartition> there = new HashSet<>();
-                answer.getValue()
-                        .get()
-                        .values()
-                        .forEach(folder -> there.addAll(folder.replicaInfos().keySet()));
-                open.put(answer.getKey(), there);
-            } catch (ExecutionException gone) {
-                open.remove(answer.getKey());
-            }
-        }
-        return open;
     }
 
     static Status status(

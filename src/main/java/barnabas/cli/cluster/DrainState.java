@@ -1,9 +1,11 @@
 package barnabas.cli.cluster;
 
 import barnabas.cli.common.Topics;
+import barnabas.metadata.BrokerRemoval;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +40,8 @@ record DrainState(
         Collection<TopicDescription> topics,
         Map<TopicPartition, PartitionReassignment> moves,
         Set<Integer> voters,
-        int controller) {
+        int controller,
+        ReplicaSizes sizes) {
     /**
      * A replica, a leadership or a vote that has to leave the broker.
      *
@@ -48,14 +52,16 @@ record DrainState(
     static DrainState read(Admin admin, int broker) throws InterruptedException, ExecutionException {
         Collection<TopicDescription> topics = topics(admin);
         QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
+        Collection<Node> brokers = brokers(admin);
         return new DrainState(
                 broker,
-                brokers(admin),
+                brokers,
                 DrainLists.read(admin),
                 topics,
                 admin.listPartitionReassignments().reassignments().get(),
                 quorum.voters().stream().map(QuorumInfo.ReplicaState::replicaId).collect(Collectors.toSet()),
-                quorum.leaderId());
+                quorum.leaderId(),
+                ReplicaSizes.read(admin, brokers));
     }
 
     static Collection<Node> brokers(Admin admin) throws InterruptedException, ExecutionException {
@@ -115,7 +121,7 @@ record DrainState(
 
     private @Nullable String obstacle(Partition partition) {
         if (!Topics.hasLeader(partition.info())) {
-            return "it has no leader; start the brokers of its replicas";
+            return "it has no leader: " + BrokerRemoval.WITHOUT_MAJORITY;
         }
         PartitionReassignment move = moves.get(partition.name());
         if (move != null) {
@@ -156,9 +162,39 @@ record DrainState(
                 .toList();
     }
 
-    /** Whether replicas are being copied. Other brokers' moves count, because they can delay those of this one. */
-    boolean isCopying() {
-        return partitions().anyMatch(partition -> moves.containsKey(partition.name()) && obstacle(partition) == null);
+    /** What each copy under way has got so far. Other brokers' moves count, because they can delay those of this one. */
+    Map<TopicPartitionReplica, Long> copies() {
+        Map<TopicPartitionReplica, Long> copies = new HashMap<>();
+        partitions().forEach(partition -> {
+            TopicPartition name = partition.name();
+            added(partition)
+                    .filter(replica -> !Topics.isAmong(partition.info().isr(), replica))
+                    .forEach(replica -> copies.put(
+                            new TopicPartitionReplica(name.topic(), name.partition(), replica),
+                            sizes.of(replica, name)));
+        });
+        return copies;
+    }
+
+    /** How much of the broker's replicas is still to be copied. */
+    long leftBytes() {
+        return onBroker()
+                .mapToLong(partition ->
+                        largest(partition, partition.info().replicas().stream().map(Node::id))
+                                - largest(partition, added(partition)))
+                .map(left -> Math.max(0, left))
+                .sum();
+    }
+
+    private long largest(Partition partition, Stream<Integer> replicas) {
+        return replicas.mapToLong(replica -> sizes.of(replica, partition.name()))
+                .max()
+                .orElse(0);
+    }
+
+    private Stream<Integer> added(Partition partition) {
+        PartitionReassignment move = moves.get(partition.name());
+        return move == null ? Stream.empty() : move.addingReplicas().stream();
     }
 
     private List<Integer> target(Partition partition) {

@@ -2,8 +2,11 @@ package barnabas.cli.cluster;
 
 import barnabas.cli.cluster.DrainState.Item;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when it makes no sense to wait for a drain any longer. Times are milliseconds of a monotonic clock. */
@@ -19,6 +22,9 @@ final class DrainWatch {
 
     private static final int NAMED_MAX = 10;
 
+    /** A copy that hangs is begun again. That is progress only when it gets further than before. */
+    private final Map<TopicPartitionReplica, Long> mostCopied = new HashMap<>();
+
     private int fewest = Integer.MAX_VALUE;
     private long activeMs;
     private long unblockedMs;
@@ -28,9 +34,12 @@ final class DrainWatch {
      * Returns the lines that say what cannot move, or nothing while it makes sense to wait.
      *
      * @param left what the broker still has
-     * @param isCopying whether moves are under way that can end
+     * @param copies the bytes that each copy under way has got
      */
-    List<String> stuck(List<Item> left, boolean isCopying, long nowMs) {
+    List<String> stuck(List<Item> left, Map<TopicPartitionReplica, Long> copies, long nowMs) {
+        boolean isCopying = copies.entrySet().stream()
+                .anyMatch(copy -> copy.getValue() > mostCopied.getOrDefault(copy.getKey(), -1L));
+        copies.forEach((replica, bytes) -> mostCopied.merge(replica, bytes, Math::max));
         boolean hasShrunk = left.size() < fewest;
         fewest = Math.min(fewest, left.size());
         if (hasShrunk || isCopying) {
@@ -47,7 +56,7 @@ final class DrainWatch {
                 .limit(NAMED_MAX)
                 .forEach(item -> lines.add(item.name() + ": "
                         + Objects.requireNonNullElse(
-                                item.obstacle(), "its move has not begun; `barnabas cluster balance` says why")));
+                                item.obstacle(), "its move gets no further; `barnabas cluster balance` says why")));
         if (left.size() > NAMED_MAX) {
             lines.add("and " + (left.size() - NAMED_MAX) + " more");
         }

@@ -12,9 +12,11 @@ import barnabas.management.balance.BalanceViews.BalanceTotals;
 import barnabas.management.balance.BalanceViews.BalancedBroker;
 import barnabas.management.balance.BalanceViews.Seeds;
 import barnabas.management.balance.BalanceViews.Stuck;
+import barnabas.metadata.MoveReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -66,7 +68,43 @@ record BalanceChecks(DoctorReport findings) {
                     "loads that stay uneven: " + uneven + named(plan, false),
                     "racks of different sizes, large partitions and operators' placements cause this");
         }
+        checkRacksAreKnown(plan);
+        checkPlacements(plan);
         plan.brokers().forEach(broker -> checkBroker(broker, plan.mode()));
+    }
+
+    private void checkRacksAreKnown(Balance plan) {
+        List<BalancedBroker> usable = plan.brokers().stream()
+                .filter(broker -> !broker.draining() && !broker.has(BrokerStatus.GONE))
+                .toList();
+        List<Integer> without = usable.stream()
+                .filter(broker -> broker.rack() == null)
+                .map(BalancedBroker::id)
+                .toList();
+        if (!without.isEmpty() && without.size() < usable.size()) {
+            findings.addProblem(
+                    "racks",
+                    "brokers " + without + " have no rack, and others have one",
+                    "set `rack` on all brokers or on none: until then, the balancer does not repair racks");
+        }
+    }
+
+    /** Until these moves are made, the cluster is less safe than it can be, or than an operator has made it. */
+    private void checkPlacements(Balance plan) {
+        Set<String> reasons = Set.of(MoveReason.RACK.label(), MoveReason.PLACEMENT.label());
+        String named = plan.moves().stream()
+                .filter(move -> reasons.contains(move.reason()))
+                .limit(NAMED_MAX)
+                .map(move -> "; " + BalanceQuery.name(move.topic(), move.partition()) + ": " + move.detail())
+                .collect(Collectors.joining());
+        if (!named.isEmpty()) {
+            findings.addProblem(
+                    "placement",
+                    "replicas or votes are not where they should be" + Printable.of(named),
+                    plan.mode().equals(BalanceMode.OFF.label())
+                            ? "`barnabas cluster balance --mode repair` moves them"
+                            : "the cluster moves them; `barnabas cluster balance --wait` shows the progress");
+        }
     }
 
     private static String named(Balance plan, boolean repairs) {
@@ -89,7 +127,10 @@ record BalanceChecks(DoctorReport findings) {
         boolean isOnline = !broker.has(BrokerStatus.UNREACHABLE);
         if (broker.has(BrokerStatus.GONE)) {
             boolean needsDrain = mode.equals(BalanceMode.OFF.label()) && !broker.draining();
-            String first = needsDrain ? drain + "`" : "wait until they have moved";
+            String moved = broker.after().replicas() > 0
+                    ? "mend what `barnabas cluster balance` lists as stuck"
+                    : "wait until they have moved";
+            String first = needsDrain ? drain + "`" : moved;
             findings.addProblem(
                     name,
                     "it is gone, and has " + replicas + " replicas",

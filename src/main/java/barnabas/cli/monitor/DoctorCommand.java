@@ -3,11 +3,11 @@ package barnabas.cli.monitor;
 import barnabas.cli.common.BootstrapAddress;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.ExpectedReplicas;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.Terminal;
-import barnabas.cli.common.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -167,7 +167,7 @@ public final class DoctorCommand extends KafkaCommand {
             }
         }
         Map<Integer, Set<TopicPartition>> open = checkDisks(admin, reachable, findings);
-        Collection<TopicDescription> topics = Topics.describeAll(admin, true);
+        Collection<TopicDescription> topics = ExpectedReplicas.describeAll(admin);
         findings.checkPartitions(topics);
         open.forEach((broker, replicas) -> findings.checkOfflineReplicas(broker, topics, replicas));
     }

@@ -2,6 +2,7 @@ package barnabas.cli.monitor;
 
 import barnabas.cli.common.BootstrapAddress;
 import barnabas.cli.common.Topics;
+import barnabas.metadata.BrokerRemoval;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -198,7 +199,7 @@ final class DoctorReport {
             addProblem(
                     "leaders",
                     leaderless.size() + " partitions have none: " + abbreviate(leaderless),
-                    "most of their replicas are offline: start their brokers; `barnabas why` shows details");
+                    "each lacks a majority: " + BrokerRemoval.WITHOUT_MAJORITY + "; `barnabas why` shows details");
         }
         if (!missing.isEmpty()) {
             addProblem(

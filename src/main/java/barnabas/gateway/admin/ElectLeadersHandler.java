@@ -3,7 +3,7 @@ package barnabas.gateway.admin;
 import barnabas.broker.LeaderElection;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
-import barnabas.broker.balance.Transfers.Move;
+import barnabas.broker.balance.Transfers.LeaderTransfer;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
@@ -47,7 +47,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
     /** The hand-overs to make, and the results that wait for their outcomes. */
     private static final class Plan {
         private final Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
-        private final List<Move> moves = new ArrayList<>();
+        private final List<LeaderTransfer> moves = new ArrayList<>();
         private final List<PartitionResult> waiting = new ArrayList<>();
 
         PartitionResult add(String topic, int partition, Errors outcome) {
@@ -136,7 +136,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
         PartitionResult result = plan.add(topic.name(), partition.partition(), decision);
         if (decision == Errors.NONE) {
             PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-            plan.moves.add(new Move(id, partition.replicas().get(0)));
+            plan.moves.add(new LeaderTransfer(id, partition.replicas().get(0)));
             plan.waiting.add(result);
         }
     }

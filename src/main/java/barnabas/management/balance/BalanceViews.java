@@ -34,15 +34,37 @@ public final class BalanceViews {
     /**
      * The size of the whole plan.
      *
-     * @param stuckRepairs how many of the {@code stuck} are repairs
-     * @param bytes what the moves copy, with all of those under way
-     * @param seconds how long the balancer's moves take at the rate that is set, at least
+     * @param stuckRepairs how many of the {@code stuck} are repairs, or moves that make no progress
+     * @param bytes what is left to copy
+     * @param seconds how long that takes at the rates that are set, at least
+     * @param copiedBytes what has been copied since there was last nothing to do
+     * @param stalled how many of the {@code moving} make no progress. They are among the {@code stuck}
      */
-    public record BalanceTotals(int moving, int moves, int stuck, int stuckRepairs, long bytes, long seconds) {}
+    public record BalanceTotals(
+            int moving,
+            int moves,
+            int stuck,
+            int stuckRepairs,
+            long bytes,
+            long seconds,
+            long copiedBytes,
+            int stalled) {}
 
-    /** {@code reason} is null for an operator's reassignment. */
+    /**
+     * A reassignment.
+     *
+     * @param reason null for an operator's
+     * @param throttle the setting of Kafka's that limits the copy, with its value; null if none does
+     */
     public record MoveUnderWay(
-            String topic, int partition, List<Integer> from, List<Integer> to, long bytes, @Nullable String reason) {}
+            String topic,
+            int partition,
+            List<Integer> from,
+            List<Integer> to,
+            long bytes,
+            @Nullable String reason,
+            long copiedBytes,
+            @Nullable String throttle) {}
 
     /**
      * A move of the topic {@code __cluster_metadata} replaces a voter.
@@ -70,7 +92,7 @@ public final class BalanceViews {
     /**
      * A broker with its load.
      *
-     * @param status "up", "not-up" (joins or leaves), "unreachable" or "gone" (rule W8)
+     * @param status "up", "not-up" (joins, leaves or flaps), "unreachable" or "gone" (rule W8)
      * @param diskBytes null if the broker has not reported its disk
      * @param after its load after the moves under way and the planned ones
      */

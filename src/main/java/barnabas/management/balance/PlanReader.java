@@ -1,7 +1,8 @@
 package barnabas.management.balance;
 
-import barnabas.balance.Balancing;
+import barnabas.balance.BalanceDecider;
 import barnabas.balance.Move;
+import barnabas.balance.MoveThrottle;
 import barnabas.balance.Plan;
 import barnabas.management.balance.BalanceViews.Balance;
 import barnabas.management.balance.BalanceViews.BalanceTotals;
@@ -44,9 +45,11 @@ record PlanReader(Plan plan, MetadataImage image) {
                         move -> move.topic().length() + move.detail().length()),
                 first(
                         // Repairs come first, so that they are not cut off for uneven loads.
-                        plan.stuck().stream()
-                                .sorted(Comparator.comparing(Plan.Stuck::reason))
-                                .map(PlanReader::stuck),
+                        Stream.concat(
+                                stalled(),
+                                plan.stuck().stream()
+                                        .sorted(Comparator.comparing(Plan.Stuck::reason))
+                                        .map(PlanReader::stuck)),
                         limit,
                         stuck -> Objects.toString(stuck.topic(), "").length()
                                 + stuck.detail().length()),
@@ -66,17 +69,32 @@ record PlanReader(Plan plan, MetadataImage image) {
         return first;
     }
 
+    private Stream<Stuck> stalled() {
+        return plan.moving().stream()
+                .flatMap(moving -> Stream.ofNullable(moving.progress().stall())
+                        .map(stall -> new Stuck(
+                                moving.partition().topic(),
+                                moving.partition().partition(),
+                                Plan.STALLED,
+                                stall.description(),
+                                true)));
+    }
+
     private BalanceTotals totals() {
+        int stalled = (int) stalled().count();
         return new BalanceTotals(
                 plan.moving().size(),
                 plan.moves().size(),
-                plan.stuck().size(),
-                (int) plan.stuck().stream()
-                        .filter(stuck -> !stuck.reason().evensOut())
-                        .count(),
-                plan.moving().stream().mapToLong(Plan.Moving::bytes).sum()
+                stalled + plan.stuck().size(),
+                stalled
+                        + (int) plan.stuck().stream()
+                                .filter(stuck -> !stuck.reason().evensOut())
+                                .count(),
+                plan.moving().stream().mapToLong(Plan.Moving::leftBytes).sum()
                         + plan.moves().stream().mapToLong(Move::bytes).sum(),
-                seconds());
+                seconds(),
+                plan.copiedBytes(),
+                stalled);
     }
 
     private long seconds() {
@@ -89,31 +107,40 @@ record PlanReader(Plan plan, MetadataImage image) {
                 .filter(move -> move.reason().evensOut())
                 .flatMap(move -> Stream.ofNullable(move.added()))
                 .collect(Collectors.groupingBy(broker -> broker, Collectors.counting()));
-        return Balancing.PACE
+        return BalanceDecider.PACE
                 .multipliedBy(received.values().stream().max(Long::compare).orElse(0L))
                 .toSeconds();
     }
 
     /** Each sender has its own rate (rule W14), so the busiest one decides. The preferred leader usually sends. */
     private long sendingSeconds() {
-        Map<BrokerId, Long> sent = new HashMap<>();
-        plan.moving().stream()
-                .filter(moving -> moving.reason() != null)
-                .forEach(moving -> sent.merge(moving.from().get(0), moving.bytes(), Long::sum));
-        plan.moves().forEach(move -> sent.merge(move.from().get(0), move.bytes(), Long::sum));
-        long most = sent.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        return (long) Math.ceil((double) most / BalancePolicy.of(image).bytesPerSecond());
+        Map<BrokerId, Double> seconds = new HashMap<>();
+        double rate = BalancePolicy.of(image).bytesPerSecond();
+        plan.moves().forEach(move -> seconds.merge(move.from().get(0), move.bytes() / rate, Double::sum));
+        for (Plan.Moving moving : plan.moving()) {
+            MoveThrottle throttle = moving.progress().throttle();
+            if (throttle != null) {
+                seconds.merge(
+                        moving.from().get(0),
+                        (double) moving.leftBytes() / Math.max(1, throttle.bytesPerSecond()),
+                        Double::sum);
+            }
+        }
+        return (long) Math.ceil(seconds.values().stream().max(Double::compare).orElse(0.0));
     }
 
     private static MoveUnderWay moving(Plan.Moving moving) {
         MoveReason reason = moving.reason();
+        MoveThrottle throttle = moving.progress().throttle();
         return new MoveUnderWay(
                 moving.partition().topic(),
                 moving.partition().partition(),
                 BrokerId.numbers(moving.from()),
                 BrokerId.numbers(moving.to()),
                 moving.bytes(),
-                reason == null ? null : reason.label());
+                reason == null ? null : reason.label(),
+                moving.progress().copiedBytes(),
+                throttle != null && throttle.isKafkas() ? throttle.describe() : null);
     }
 
     private static PlannedMove move(Move move) {

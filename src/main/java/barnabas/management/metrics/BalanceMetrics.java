@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 record BalanceMetrics(Plans plans) {
     private static final String MOVING = "barnabas_balance_moving";
     private static final String MOVING_HELP = "Partitions whose replicas are moving.";
+    private static final String STUCK = "barnabas_balance_stuck";
+    private static final String STUCK_HELP = "Partitions and brokers that the balancer cannot mend.";
 
     void add(Families families) {
         plans.latest().ifPresent(plan -> add(families, plan));
@@ -34,13 +36,15 @@ record BalanceMetrics(Plans plans) {
             families.gauge(
                     MOVING, MOVING_HELP, count(plan.moving(), Plan.Moving::reason, reason), "reason", reason.label());
             families.gauge(
-                    "barnabas_balance_stuck",
-                    "Partitions and brokers that the balancer cannot mend.",
-                    count(plan.stuck(), Plan.Stuck::reason, reason),
-                    "reason",
-                    reason.label());
+                    STUCK, STUCK_HELP, count(plan.stuck(), Plan.Stuck::reason, reason), "reason", reason.label());
         }
         families.gauge(MOVING, MOVING_HELP, count(plan.moving(), Plan.Moving::reason, null), "reason", "operator");
+        families.gauge(
+                STUCK,
+                STUCK_HELP,
+                plan.moving().stream().filter(Plan.Moving::isStalled).count(),
+                "reason",
+                Plan.STALLED);
         families.gauge(
                 "barnabas_balance_gone_brokers",
                 "Brokers that have been out of reach for balance.replace-after, and were not removed.",

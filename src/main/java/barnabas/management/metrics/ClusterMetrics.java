@@ -142,14 +142,14 @@ record ClusterMetrics(
         families.gauge(
                 topicPartition + "under_replicated_partition",
                 "1 if a replica is not in sync.",
-                inSync < replicas ? 1 : 0,
+                status.isUnderReplicated(partition) ? 1 : 0,
                 labels);
         families.gauge("kafka_cluster_partition_replicascount", "Replicas.", replicas, labels);
         families.gauge("kafka_cluster_partition_insyncreplicascount", "Replicas in sync.", inSync, labels);
         families.gauge(
                 "kafka_cluster_partition_underreplicated",
                 "1 if a replica is not in sync.",
-                inSync < replicas ? 1 : 0,
+                status.isUnderReplicated(partition) ? 1 : 0,
                 labels);
     }
 

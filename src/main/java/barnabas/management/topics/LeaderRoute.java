@@ -6,7 +6,7 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.balance.Transfers;
-import barnabas.broker.balance.Transfers.Move;
+import barnabas.broker.balance.Transfers.LeaderTransfer;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
 import barnabas.metadata.PartitionImage;
@@ -49,7 +49,7 @@ record LeaderRoute(MetadataCache metadata, Transfers transfers) {
         }
         PartitionId id = new PartitionId(name, partition, topic.id());
         return transfers
-                .transfer(List.of(new Move(id, new BrokerId(to))), TIMEOUT)
+                .transfer(List.of(new LeaderTransfer(id, new BrokerId(to))), TIMEOUT)
                 .thenApply(outcomes -> response(outcomes.get(0), to));
     }
 

@@ -31,7 +31,7 @@ class CompletedMovesTest {
 
     @Test
     void aMoveIsCompleteWhenTheVotersAreTheTargetReplicas() {
-        CompletedMoves.Move move =
+        CompletedMoves.MovingPartition move =
                 CompletedMoves.underWay(image, partition -> true, null).get(0);
         assertThat(move.isComplete(Set.of(ONE))).isFalse();
         assertThat(move.isComplete(Set.of(ONE, TWO))).isFalse();
@@ -63,7 +63,7 @@ class CompletedMovesTest {
                     ORDERS, partition, List.of(TWO, ONE), List.of(TWO), List.of(ONE)));
         }
 
-        List<CompletedMoves.Move> first = CompletedMoves.underWay(all, partition -> true, null);
+        List<CompletedMoves.MovingPartition> first = CompletedMoves.underWay(all, partition -> true, null);
         assertThat(first).hasSize(CompletedMoves.PARTITIONS_MAX);
         TopicPartition last = first.get(first.size() - 1).name();
         assertThat(CompletedMoves.underWay(all, partition -> true, last))

@@ -72,7 +72,7 @@ class ControllerReachTest {
         leaders.leads(PartitionId.METADATA, 2, 1, 1, 2, 3);
         leaders.relayed(4);
         second.decide(image, leaders, 0);
-        assertThat(second.decide(image, leaders, CUT_MIN_MS).map(Transfers.Move::to))
+        assertThat(second.decide(image, leaders, CUT_MIN_MS).map(Transfers.LeaderTransfer::to))
                 .contains(new BrokerId(3));
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.balance.Transfers.Move;
+import barnabas.broker.balance.Transfers.LeaderTransfer;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
@@ -26,7 +26,7 @@ class PreferredLeadersTest {
     private static final BrokerId TWO = new BrokerId(2);
     private static final Uuid TOPIC = new Uuid(9, 9);
     private static final PartitionId ORDERS = new PartitionId("orders", 0, TOPIC);
-    private static final Move BACK = new Move(ORDERS, TWO);
+    private static final LeaderTransfer BACK = new LeaderTransfer(ORDERS, TWO);
 
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
     private final PreferredLeaders preferred = new PreferredLeaders(ONE, partition -> 2);
@@ -47,7 +47,8 @@ class PreferredLeadersTest {
     @Test
     void aNewCoordinatorOfGroupsStaysForAMinute() {
         PartitionId offsets = new PartitionId("__consumer_offsets", 0, TOPIC);
-        LongFunction<List<Move>> decide = nowMs -> preferred.decide(image(1), leaders, List.of(offsets), nowMs);
+        LongFunction<List<LeaderTransfer>> decide =
+                nowMs -> preferred.decide(image(1), leaders, List.of(offsets), nowMs);
         leaders.leads(offsets, 1, 5, 1);
         assertThat(decide.apply(0)).isEmpty();
         assertThat(decide.apply(PreferredLeaders.AWAY_MIN_MS)).isEmpty();
@@ -55,7 +56,7 @@ class PreferredLeadersTest {
         assertThat(decide.apply(10_000)).isEmpty();
         assertThat(decide.apply(59_999)).isEmpty();
 
-        assertThat(decide.apply(60_000)).containsExactly(new Move(offsets, TWO));
+        assertThat(decide.apply(60_000)).containsExactly(new LeaderTransfer(offsets, TWO));
     }
 
     @Test
@@ -212,7 +213,7 @@ class PreferredLeadersTest {
         assertThat(leaders.lookups()).isEqualTo(1);
     }
 
-    private List<Move> decide(long nowMs) {
+    private List<LeaderTransfer> decide(long nowMs) {
         return preferred.decide(image(1), leaders, List.of(ORDERS), nowMs);
     }
 

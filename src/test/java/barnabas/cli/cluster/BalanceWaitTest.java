@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.balance.BrokerStatus;
+import barnabas.balance.MoveProgress;
+import barnabas.balance.MoveThrottle;
 import barnabas.balance.Plan;
 import barnabas.config.BalanceMode;
 import barnabas.management.balance.BalanceViews.Balance;
@@ -60,7 +62,7 @@ class BalanceWaitTest {
     void itWaitsForTheLastMovesUnderWay() {
         Plan busy = SamplePlans.busy();
         assertThat(endsWithin(
-                        600, view(new Plan(BalanceMode.OFF, null, busy.moving(), List.of(), List.of(), List.of()))))
+                        600, view(new Plan(BalanceMode.OFF, null, busy.moving(), List.of(), List.of(), List.of(), 0))))
                 .isFalse();
     }
 
@@ -113,5 +115,30 @@ class BalanceWaitTest {
                 .containsExactly(
                         "mode on, 3 moves, 4.5 GiB, about 2 min; replicas per broker 3; evening out begins in 1 s",
                         "mode on, 1 move, 1.5 GiB, about 31 s; replicas per broker 3");
+    }
+
+    @Test
+    void itReportsTheBytesCopiedAndTheTimeLeftUnderAThrottleOfKafkas() {
+        MoveThrottle throttle = new MoveThrottle("leader.replication.throttled.rate", 1 << 20);
+        endsWithin(1, view(SamplePlans.copying(new MoveProgress(SamplePlans.ids(4), SamplePlans.GIB, throttle, null))));
+
+        assertThat(progress)
+                .singleElement()
+                .asString()
+                .contains("1.0 GiB of 4.0 GiB copied, about 52 min")
+                .endsWith("throttled by leader.replication.throttled.rate=1048576");
+    }
+
+    @Test
+    void itFailsIfAMoveHangsAgainAfterItsNewBeginning() {
+        MoveProgress.Stall stall = new MoveProgress.Stall("broker 4 is offline", false);
+        Balance stalled = view(SamplePlans.copying(new MoveProgress(SamplePlans.ids(4), 0, null, stall)));
+
+        assertThat(endsWithin(30, stalled)).isFalse();
+        assertThat(endsWithin(40, view(SamplePlans.copying(SamplePlans.JUST_BEGUN))))
+                .isFalse();
+        assertThat(endsWithin(15, stalled)).isFalse();
+        assertThat(endsWithin(1, stalled)).isTrue();
+        assertThat(BalanceWait.failure(stalled)).startsWith("There is no progress in 1 move");
     }
 }

@@ -14,10 +14,13 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.junit.jupiter.api.Test;
 
 /** What a drain of broker 1 sees, in a cluster of four. */
 class DrainStateTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
     private final Set<Integer> offline = new HashSet<>();
     private final Set<Integer> draining = new HashSet<>(Set.of(1));
     private final Set<Integer> noLeaders = new HashSet<>();
@@ -37,7 +40,8 @@ class DrainStateTest {
                 List.of(new TopicDescription("orders", false, List.of(new TopicPartitionInfo(0, leader, all, inSync)))),
                 moves,
                 voters,
-                controller);
+                controller,
+                new ReplicaSizes(Map.of(1, Map.of(ORDERS, 900L), 4, Map.of(ORDERS, 200L))));
     }
 
     private Node node(int id) {
@@ -45,9 +49,7 @@ class DrainStateTest {
     }
 
     private DrainState movingToFour() {
-        moves.put(
-                new TopicPartition("orders", 0),
-                new PartitionReassignment(List.of(4, 2, 3, 1), List.of(4), List.of(1)));
+        moves.put(ORDERS, new PartitionReassignment(List.of(4, 2, 3, 1), List.of(4), List.of(1)));
         return state(4, 2, 3, 1);
     }
 
@@ -55,7 +57,9 @@ class DrainStateTest {
     void theReplicaOfADeadBrokerCanMoveWhileItsPartitionHasALeader() {
         offline.add(1);
         assertThat(state(1, 2, 3).replicas()).containsExactly(new Item("orders-0", null));
-        assertThat(state(1, 2).replicas().get(0).obstacle()).startsWith("it has no leader");
+        assertThat(state(1, 2).replicas().get(0).obstacle())
+                .startsWith("it has no leader")
+                .contains("cluster recover", "delete the topic");
         assertThat(state(2, 3, 4).replicas()).isEmpty();
     }
 
@@ -73,11 +77,11 @@ class DrainStateTest {
     void aMoveUnderWayIsProgressWhileItsDestinationIsOnline() {
         assertThat(movingToFour().refusal()).isNull();
         assertThat(movingToFour().replicas()).containsExactly(new Item("orders-0", null));
-        assertThat(movingToFour().isCopying()).isTrue();
+        assertThat(movingToFour().leftBytes()).isEqualTo(700);
 
         offline.add(4);
         assertThat(movingToFour().replicas().get(0).obstacle()).isEqualTo("it is moving to broker 4, which is offline");
-        assertThat(movingToFour().isCopying()).isFalse();
+        assertThat(movingToFour().copies()).isEqualTo(Map.of(new TopicPartitionReplica("orders", 0, 4), 200L));
     }
 
     @Test

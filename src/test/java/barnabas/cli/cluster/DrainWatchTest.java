@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.cli.cluster.DrainState.Item;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.junit.jupiter.api.Test;
 
 class DrainWatchTest {
@@ -17,24 +19,28 @@ class DrainWatchTest {
 
     private final DrainWatch watch = new DrainWatch();
 
+    private static Map<TopicPartitionReplica, Long> copied(long bytes) {
+        return Map.of(new TopicPartitionReplica("orders", 1, 4), bytes);
+    }
+
     @Test
     void whatCannotMoveIsNamedOnlyAfterEverythingElseHasMoved() {
-        assertThat(watch.stuck(List.of(BLOCKED, FREE), true, 0)).isEmpty();
-        assertThat(watch.stuck(List.of(BLOCKED, FREE), true, HOUR_MS)).isEmpty();
-        assertThat(watch.stuck(List.of(BLOCKED), true, HOUR_MS + BLOCKED_MS - 1))
+        assertThat(watch.stuck(List.of(BLOCKED, FREE), copied(1), 0)).isEmpty();
+        assertThat(watch.stuck(List.of(BLOCKED, FREE), copied(2), HOUR_MS)).isEmpty();
+        assertThat(watch.stuck(List.of(BLOCKED), copied(3), HOUR_MS + BLOCKED_MS - 1))
                 .isEmpty();
-        assertThat(watch.stuck(List.of(BLOCKED), true, HOUR_MS + 2 * BLOCKED_MS))
+        assertThat(watch.stuck(List.of(BLOCKED), copied(4), HOUR_MS + 2 * BLOCKED_MS))
                 .containsExactly("orders-0: it has no leader");
     }
 
     @Test
     void aDrainThatNeverBeginsIsGivenUpAndNamesTenPartitions() {
         List<Item> left = Collections.nCopies(25, FREE);
-        assertThat(watch.stuck(left, false, HOUR_MS)).isEmpty();
-        assertThat(watch.stuck(left, false, HOUR_MS + IDLE_MS - 1)).isEmpty();
-        assertThat(watch.stuck(left, false, HOUR_MS + IDLE_MS))
+        assertThat(watch.stuck(left, Map.of(), HOUR_MS)).isEmpty();
+        assertThat(watch.stuck(left, Map.of(), HOUR_MS + IDLE_MS - 1)).isEmpty();
+        assertThat(watch.stuck(left, Map.of(), HOUR_MS + IDLE_MS))
                 .hasSize(11)
-                .startsWith("orders-1: its move has not begun; `barnabas cluster balance` says why")
+                .startsWith("orders-1: its move gets no further; `barnabas cluster balance` says why")
                 .endsWith("and 15 more");
     }
 
@@ -44,5 +50,12 @@ class DrainWatchTest {
         assertThat(watch.isCancelled(true, 1)).isFalse();
         assertThat(watch.isCancelled(false, HOUR_MS)).isFalse();
         assertThat(watch.isCancelled(false, HOUR_MS + UNLISTED_MS)).isTrue();
+    }
+
+    @Test
+    void aCopyThatIsBegunAgainAndGetsNoFurtherIsNoProgress() {
+        assertThat(watch.stuck(List.of(FREE), copied(500), 0)).isEmpty();
+        assertThat(watch.stuck(List.of(FREE), copied(0), IDLE_MS - 1)).isEmpty();
+        assertThat(watch.stuck(List.of(FREE), copied(500), IDLE_MS)).hasSize(1);
     }
 }

@@ -26,13 +26,14 @@ class BalanceChecksTest {
     }
 
     @Test
-    void aStuckRepairAndABrokerThatIsGoneAreProblems() {
+    void aStuckRepairABrokerThatIsGoneAndMissingRacksAreProblems() {
         checks.checkPlan(view(SamplePlans.busy()));
         assertThat(findings.text())
                 .contains("BAD  balance: stuck repairs: 1; orders-5 broker-gone: no majority in <east>\n")
                 .contains(
                         "BAD  broker 3: it is gone, and has 2 replicas\n     -> start it, or wait until they have moved")
-                .endsWith("2 problems found.\n");
+                .contains("BAD  racks: brokers [2, 4] have no rack, and others have one")
+                .endsWith("3 problems found.\n");
     }
 
     @Test

@@ -55,11 +55,13 @@ class NineBrokersIT {
                 loseTheControllersRack(workload);
                 awaitBalanced();
 
+                // A move leaves gaps in the offsets, which the history would report without their cause.
+                assertThat(moves()).isSubsetOf(movesAtStart);
                 Run.Report report = new Run(cluster, workload).report();
                 System.out.println(report);
                 assertThat(report.clean()).as(report.toString()).isTrue();
             }
-            assertThat(moves()).isSubsetOf(movesAtStart);
+
         } catch (Exception | AssertionError failed) {
             System.err.println(cluster.logs(6_000));
             throw failed;

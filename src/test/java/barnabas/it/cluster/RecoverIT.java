@@ -29,14 +29,14 @@ class RecoverIT {
 
     private final Cluster cluster = Cluster.barnabas();
 
-    private record Ended(int exitCode, String said) {}
+    record Ended(int exitCode, String said) {}
 
     @AfterEach
     void close() {
         cluster.close();
     }
 
-    private static Ended recover(Node node, String... options) throws Exception {
+    static Ended recover(Node node, String... options) throws Exception {
         BrokerProcess broker = ((BarnabasNode) node).broker();
         List<String> command = new ArrayList<>(List.of(
                 BARNABAS.toAbsolutePath().toString(),

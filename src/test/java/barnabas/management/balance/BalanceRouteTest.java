@@ -162,7 +162,8 @@ class BalanceRouteTest extends ManagementTestBase {
                     BalanceMode.ON,
                     null,
                     moves.stream()
-                            .map(m -> new Plan.Moving(m.partition(), m.from(), m.to(), m.bytes(), null))
+                            .map(m -> new Plan.Moving(
+                                    m.partition(), m.from(), m.to(), m.bytes(), null, SamplePlans.JUST_BEGUN))
                             .toList(),
                     moves,
                     moves.stream()
@@ -170,7 +171,8 @@ class BalanceRouteTest extends ManagementTestBase {
                             .toList(),
                     IntStream.range(0, 1024)
                             .mapToObj(id -> SamplePlans.broker(id, BrokerStatus.UP, id, 2 * id))
-                            .toList());
+                            .toList(),
+                    0);
             byte[] message = SerializationExtension.get(node.system)
                     .serialize(new BalanceResponder.PlanReport(SamplePlans.view(plan)))
                     .get();

@@ -2,6 +2,8 @@ package barnabas.management.balance;
 
 import barnabas.balance.BrokerStatus;
 import barnabas.balance.Move;
+import barnabas.balance.MoveProgress;
+import barnabas.balance.MoveThrottle;
 import barnabas.balance.Plan;
 import barnabas.config.BalanceMode;
 import barnabas.metadata.MetadataImage;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans and their parts, for tests of what operators see. */
 public final class SamplePlans {
     public static final long GIB = 1L << 30;
+    public static final MoveProgress JUST_BEGUN = new MoveProgress(ids(4), 0, null, null);
 
     private SamplePlans() {}
 
@@ -25,8 +28,18 @@ public final class SamplePlans {
                 BalanceMode.ON,
                 "evening out begins in 90 s",
                 List.of(
-                        new Plan.Moving(orders(0), ids(1, 2, 3), ids(1, 2, 4), GIB, MoveReason.BROKER_GONE),
-                        new Plan.Moving(orders(1), ids(2, 1), ids(2, 4), 20 * GIB, null)),
+                        new Plan.Moving(
+                                orders(0),
+                                ids(1, 2, 3),
+                                ids(1, 2, 4),
+                                GIB,
+                                MoveReason.BROKER_GONE,
+                                new MoveProgress(
+                                        ids(4),
+                                        0,
+                                        new MoveThrottle("barnabas.balance.bytes-per-second", 50 << 20),
+                                        null)),
+                        new Plan.Moving(orders(1), ids(2, 1), ids(2, 4), 20 * GIB, null, JUST_BEGUN)),
                 List.of(
                         new Move(
                                 PartitionId.METADATA,
@@ -54,15 +67,29 @@ public final class SamplePlans {
                         broker(1, BrokerStatus.UP, 36, 28),
                         broker(2, BrokerStatus.UP, 36, 26),
                         broker(3, BrokerStatus.GONE, 2, 0),
-                        broker(4, BrokerStatus.UP, 0, 27)));
+                        broker(4, BrokerStatus.UP, 0, 27)),
+                0);
+    }
+
+    /** One move of 4 GiB is under way. */
+    public static Plan copying(MoveProgress progress) {
+        Plan.Moving moving = new Plan.Moving(orders(0), ids(1), ids(4), 4 * GIB, MoveReason.DRAINING, progress);
+        return new Plan(
+                BalanceMode.ON,
+                null,
+                List.of(moving),
+                List.of(),
+                List.of(),
+                List.of(broker(1, BrokerStatus.UP, 3, 3)),
+                progress.copiedBytes());
     }
 
     public static Plan of(BalanceMode mode, @Nullable String paused, List<Move> moves, Plan.Stuck... stuck) {
-        return new Plan(mode, paused, List.of(), moves, List.of(stuck), List.of(broker(1, BrokerStatus.UP, 3, 3)));
+        return new Plan(mode, paused, List.of(), moves, List.of(stuck), List.of(broker(1, BrokerStatus.UP, 3, 3)), 0);
     }
 
     public static Plan idle(BalanceMode mode, Plan.Broker... brokers) {
-        return new Plan(mode, null, List.of(), List.of(), List.of(), List.of(brokers));
+        return new Plan(mode, null, List.of(), List.of(), List.of(), List.of(brokers), 0);
     }
 
     public static Move move(PartitionId partition, String detail) {

@@ -19,19 +19,22 @@ class BalanceMutationTest {
         W1_REPAIRS_IN_EVERY_MODE("Planner", "Plan plan(", "mode != BalanceMode.OFF", "true"),
         W2_IGNORES_MOVES_UNDER_WAY(
                 "BrokerLoad", "void hold(", "partition.image.removing()", "partition.image.adding()"),
-        W2_TRUSTS_AN_OLD_REPORT("BrokerLoad", "boolean hasRoomFor(", "after.usedBytes + leavingBytes", "0"),
+        W2_TRUSTS_AN_OLD_REPORT("BrokerLoad", "long peakBytes(", "after.usedBytes + leavingBytes", "0"),
         W3_IGNORES_THE_MARK("EvenOut", "boolean isAllowed(", "!partition.image.manual()", "true"),
+        W3_LEAVES_A_SUBSTITUTE("Planner", "Plan plan(", "new PlacementRepair(loads).plan();", ""),
         W4_WEAKENS_THE_RACKS(
                 "EvenOut", "boolean mayMoveReplica(", "!loads.racks.weakens(", "true | loads.racks.weakens("),
         W4_IGNORES_REPLICAS_OUT_OF_SYNC("PartitionLoad", "String obstacle(", "count < replicas.size()", "false"),
         W4_FILLS_THE_DESTINATION("BrokerLoad", "boolean hasRoomFor(", "diskLimit - DISK_MARGIN", "diskLimit"),
+        W5_LEAVES_TWO_VOTES_IN_A_RACK("RackRepair", "void plan(", "isCrowded(loads.voters)", "false"),
+        W5_REPAIRS_UNKNOWN_RACKS("RackRepair", "void plan(", "racks.arePartlyKnown(usable)", "false"),
         W5_IGNORES_THE_BAND("Band", "boolean separates(", "> width", "> 0"),
         W6_CARRIES_MORE_THAN_HALF("EvenOut", "boolean improves(", "return carriesHalfAtMost", "return true"),
         W6_RAISES_AN_EARLIER_EXCESS("EvenOut", "boolean improves(", "to) > 0", "to) > Double.MAX_VALUE"),
         W7_LETS_A_REPLICA_RETURN("History", "boolean hasReplicaLeft(", "return ", "return false && "),
         W7_DOES_NOT_SETTLE("Pauses", "String of(", "Math.min(unchangedMs, announcedMs)", "announcedMs"),
         W7_IGNORES_OFFLINE_BROKERS("Pauses", "String disturbance(", "replicas() > 0", "replicas() < 0"),
-        W8_REPLACES_TOO_SOON("BrokerWatch", "BrokerStatus status(", "nowMs - since.ms()", "nowMs - electedMs"),
+        W8_REPLACES_TOO_SOON("Absences", "void observe(", "Math.max(0, awayMs - passedMs)", "awayMs"),
         W8_REPLACES_A_LOST_ZONE("Evacuation", "void findGone(", "away > 1", "false"),
         W9_FILLS_A_DRAINING_BROKER("BrokerLoad", "boolean isOpen(", " && !isDraining", "");
 

@@ -6,7 +6,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.balance.Balancing;
+import barnabas.balance.BalanceDecider;
 import barnabas.balance.Move;
 import barnabas.balance.Plan;
 import barnabas.metadata.BalancerMoves;
@@ -15,63 +15,15 @@ import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators expect of the balancer, on modelled brokers. Each move also passes the {@link MoveChecker}. */
-class BalancingTest {
-    private static final long DISK = 1000 * GIB;
-    private static final String TOPIC = "orders";
-
-    private final ModelCluster cluster = new ModelCluster();
-    private final ModelController controller = new ModelController(cluster);
-
-    @BeforeEach
-    void switchOn() {
-        cluster.set("mode", "on");
-    }
-
-    private static BrokerId broker(int number) {
-        return new BrokerId(number);
-    }
-
-    private void brokers(int count) {
-        IntStream.range(0, count).forEach(i -> cluster.addBroker(null, DISK));
-    }
-
-    private void brokersIn(String... racks) {
-        Arrays.stream(racks).forEach(rack -> cluster.addBroker(rack, DISK));
-    }
-
-    /** A topic whose replicas and leaders go round the first brokers. */
-    private List<ModelPartition> topic(String name, int partitions, int factor, int brokers, long bytes) {
-        List<List<BrokerId>> replicas = IntStream.range(0, partitions)
-                .mapToObj(partition -> IntStream.range(partition, partition + factor)
-                        .mapToObj(place -> broker(place % brokers + 1))
-                        .toList())
-                .toList();
-        return cluster.addTopic(name, replicas, partition -> bytes);
-    }
-
-    private List<Integer> replicas() {
-        return cluster.brokers.keySet().stream().map(cluster::replicas).toList();
-    }
-
-    private List<Integer> leaders() {
-        return cluster.brokers.keySet().stream().map(cluster::leaders).toList();
-    }
-
-    private List<Move> copies() {
-        return controller.begun.stream().filter(move -> move.added() != null).toList();
-    }
-
+class BalancingTest extends ModelledBrokers {
     private void restartInTurn(Consumer<BrokerId> meanwhile) {
         for (BrokerId broker : List.copyOf(cluster.brokers.keySet())) {
             cluster.setOnline(broker, false);
@@ -241,7 +193,7 @@ class BalancingTest {
 
         assertThat(controller.plan().stuck()).singleElement().satisfies(stuck -> {
             assertThat(stuck.partition()).isEqualTo(lost);
-            assertThat(stuck.detail()).endsWith("but it has no leader");
+            assertThat(stuck.detail()).contains("but it has no leader", "cluster recover", "delete the topic");
         });
     }
 
@@ -412,7 +364,7 @@ class BalancingTest {
         controller.round(false);
         assertThat(copies()).extracting(Move::added).containsExactly(broker(2), broker(3));
 
-        cluster.pass(Balancing.PACE, () -> 1);
+        cluster.pass(BalanceDecider.PACE, () -> 1);
         controller.round(false);
         assertThat(copies()).hasSize(4);
     }

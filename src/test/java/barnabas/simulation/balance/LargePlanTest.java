@@ -2,7 +2,7 @@ package barnabas.simulation.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.balance.Balancing;
+import barnabas.balance.BalanceDecider;
 import barnabas.balance.Move;
 import barnabas.model.BrokerId;
 import java.time.Duration;
@@ -33,13 +33,13 @@ class LargePlanTest {
     void aPlanFillsTheNewBrokerWithinTenSeconds() {
         build();
         BrokerId added = cluster.addBroker("rack-1", 4000 * ModelCluster.GIB);
-        Balancing balancing = new Balancing(ModelController.SETTINGS, Map.of(), 0);
-        balancing.addUsage(cluster.reports(), cluster.image, 0);
+        BalanceDecider decider = new BalanceDecider(ModelController.SETTINGS, Map.of(), 0);
+        decider.addUsage(cluster.reports(), cluster.image, 0);
         double share = 3.0 * TOPICS * PARTITIONS / cluster.brokers.size();
 
         for (int i = 0; i < PLANS; i++) {
             long begun = System.nanoTime();
-            List<Move> moves = balancing.decide(cluster.observe(), 0).plan().moves();
+            List<Move> moves = decider.decide(cluster.observe(), 0).plan().moves();
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
 
             List<Move> copies =

@@ -17,6 +17,12 @@ final class ModelBroker {
     /** When it came online, or went offline. */
     long sinceMs;
 
+    /** How often it has come back since it last stayed for {@code balance.settle}. */
+    int returns;
+
+    /** Until then, it stores nothing of the replicas that move to it. */
+    long stalledUntilMs;
+
     ModelBroker(BrokerId id, @Nullable String rack, long diskBytes, long nowMs) {
         this.id = id;
         this.rack = rack;

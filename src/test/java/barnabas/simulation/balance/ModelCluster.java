@@ -1,5 +1,6 @@
 package barnabas.simulation.balance;
 
+import barnabas.balance.CopyReport;
 import barnabas.balance.Observation;
 import barnabas.balance.Usage;
 import barnabas.balance.UsageReport;
@@ -43,13 +44,14 @@ final class ModelCluster {
     static final long MIB = 1L << 20;
 
     private static final long COPIED_PER_SECOND = 20 * MIB;
+    private static final int FLAPPING_RETURNS = 3;
 
     final Map<BrokerId, ModelBroker> brokers = new TreeMap<>();
     final Map<PartitionId, ModelPartition> partitions = new LinkedHashMap<>();
-    MetadataImage image = MetadataImage.EMPTY.replay(new FeatureLevelRaised(FeatureLevel.BALANCING));
+    MetadataImage image = MetadataImage.EMPTY.replay(new FeatureLevelRaised(FeatureLevel.NEWEST));
     long nowMs;
 
-    /** When a broker last joined, went offline or came back. */
+    /** When a broker last joined, went offline or came back. One that flaps does not count. */
     long changedMs;
 
     /** The first three brokers. */
@@ -82,10 +84,18 @@ final class ModelCluster {
     void setOnline(BrokerId id, boolean isOnline) {
         ModelBroker broker = brokers.get(id);
         if (broker.isOnline != isOnline) {
+            if (isOnline) {
+                broker.returns++;
+            } else if (nowMs - broker.sinceMs
+                    >= ModelController.SETTINGS.settle().toMillis()) {
+                broker.returns = 0;
+            }
             broker.isOnline = isOnline;
             broker.sinceMs = nowMs;
-            changedMs = nowMs;
-            // As LeaderBalance does, a broker that was away gets its preferred leaderships back.
+            if (broker.returns < FLAPPING_RETURNS) {
+                changedMs = nowMs;
+            }
+            // As PreferredLeaderRestorer does, a broker that was away gets its preferred leaderships back.
             for (ModelPartition partition : partitions.values()) {
                 if (isOnline && placement(partition).replicas().get(0).equals(id) && policy().mayLead(id)) {
                     partition.elect(id);
@@ -125,9 +135,12 @@ final class ModelCluster {
                 : value.toString();
     }
 
-    /** An operator's reassignment. Null cancels the one under way. */
-    void reassign(PartitionId id, @Nullable List<BrokerId> replicas) {
-        apply(new Reassignments(image).alter(List.of(new Reassignment(id.topic(), id.partition(), replicas)), true));
+    /** An operator's reassignment. Null cancels the one under way. Returns whether it was accepted. */
+    boolean reassign(PartitionId id, @Nullable List<BrokerId> replicas) {
+        return apply(new Reassignments(image)
+                        .alter(List.of(new Reassignment(id.topic(), id.partition(), replicas)), true))
+                .get(0)
+                .succeeded();
     }
 
     <A> A apply(Decision<A> decision) {
@@ -147,26 +160,41 @@ final class ModelCluster {
     }
 
     private void copy(ModelPartition partition, Duration time) {
-        PartitionImage placement = placement(partition);
-        List<BrokerId> coming =
-                placement.target().stream().filter(placement.adding()::contains).toList();
-        if (!placement.isMoving()
-                || partition.leader == null
-                || !coming.stream().allMatch(this::isOnline)) {
+        partition.hasCopied = false;
+        if (!placement(partition).isMoving() || partition.leader == null) {
             return;
         }
-        partition.copiedBytes = Math.min(partition.bytes, partition.copiedBytes + COPIED_PER_SECOND * time.toSeconds());
-        if (coming.isEmpty() || partition.copiedBytes == partition.bytes) {
+        List<BrokerId> receivers = receivers(partition);
+        if (!receivers.isEmpty() && receivers.stream().allMatch(this::storesCopies)) {
+            partition.hasCopied = true;
+            partition.copiedBytes += COPIED_PER_SECOND * time.toSeconds();
+            if (partition.copiedBytes >= partition.bytes) {
+                partition.joined.addAll(receivers);
+            }
+        }
+        if (receivers(partition).isEmpty()) {
+            partition.copiedBytes = 0;
+            completeIfSafe(partition);
+        }
+    }
+
+    /** As the leader does, which {@code MoveSimulation} checks: a live replica waits for a dead one that stays. */
+    private void completeIfSafe(ModelPartition partition) {
+        PartitionImage placement = placement(partition);
+        boolean removesLiveReplica = voters(partition).stream()
+                .filter(placement.removing()::contains)
+                .anyMatch(replica -> isOnline(replica) && !policy().draining().contains(replica));
+        if (!removesLiveReplica || placement.target().stream().allMatch(this::isOnline)) {
             PartitionId id = partition.id;
             apply(new Reassignments(image)
                     .complete(List.of(
                             new ReplicasMoved(id.topicId(), id.partition(), placement.epoch(), placement.target()))));
-            partition.copiedBytes = 0;
+            partition.joined.clear();
         }
     }
 
     private void electIfNeeded(ModelPartition partition) {
-        List<BrokerId> voters = placement(partition).original();
+        List<BrokerId> voters = voters(partition);
         List<BrokerId> online = voters.stream().filter(this::isOnline).toList();
         if (2 * online.size() <= voters.size()) {
             partition.elect(null);
@@ -181,6 +209,18 @@ final class ModelCluster {
         return brokers.get(broker).isOnline;
     }
 
+    private boolean storesCopies(BrokerId broker) {
+        return isOnline(broker) && nowMs > brokers.get(broker).stalledUntilMs;
+    }
+
+    /** The brokers that get a replica of the partition, and do not vote yet. */
+    List<BrokerId> receivers(ModelPartition partition) {
+        List<BrokerId> voters = voters(partition);
+        return placement(partition).target().stream()
+                .filter(replica -> !voters.contains(replica))
+                .toList();
+    }
+
     BalancePolicy policy() {
         return BalancePolicy.of(image);
     }
@@ -189,14 +229,25 @@ final class ModelCluster {
         return MetadataVoters.of(image, founders);
     }
 
+    private List<BrokerId> voters(ModelPartition partition) {
+        PartitionImage placement = placement(partition);
+        return partition.joined.isEmpty()
+                ? placement.original()
+                : placement.replicas().stream()
+                        .filter(replica -> !placement.adding().contains(replica) || partition.joined.contains(replica))
+                        .toList();
+    }
+
     PartitionImage placement(ModelPartition partition) {
         return image.partition(partition.id.topicId(), partition.id.partition());
     }
 
     Set<BrokerId> inSync(ModelPartition partition) {
-        return placement(partition).original().stream()
+        return voters(partition).stream()
                 .filter(replica -> partition.leader != null && isOnline(replica))
-                .filter(replica -> replica.equals(partition.leader) || !replica.equals(partition.lagging))
+                .filter(replica -> replica.equals(partition.leader)
+                        || !replica.equals(partition.lagging)
+                        || partition.joined.contains(replica))
                 .collect(Collectors.toSet());
     }
 
@@ -229,8 +280,19 @@ final class ModelCluster {
         Set<BrokerId> online = brokers.keySet().stream().filter(this::isOnline).collect(Collectors.toSet());
         return new Observation(image, voters(), online, online, id -> {
             ModelPartition partition = partitions.get(id);
-            return partition.leader == null ? null : new Observation.Leadership(partition.leader, inSync(partition));
+            return partition == null || partition.leader == null
+                    ? null
+                    : new Observation.Leadership(partition.leader, inSync(partition));
         });
+    }
+
+    CopyReport reportCopies(List<TopicIdPartition> asked) {
+        return new CopyReport(image.moving().stream()
+                .filter(id -> asked.contains(id.topicIdPartition()))
+                .map(partitions::get)
+                .collect(Collectors.toMap(
+                        partition -> partition.id.topicIdPartition(),
+                        partition -> new CopyReport.Copy(partition.copiedBytes, partition.copiedBytes))));
     }
 
     Map<BrokerId, UsageReport> reports() {
@@ -241,7 +303,9 @@ final class ModelCluster {
             for (BrokerId replica : placement.replicas()) {
                 held.merge(
                         replica,
-                        placement.adding().contains(replica) ? partition.copiedBytes : partition.bytes,
+                        placement.adding().contains(replica) && !partition.joined.contains(replica)
+                                ? partition.copiedBytes
+                                : partition.bytes,
                         Long::sum);
             }
             if (partition.leader != null) {

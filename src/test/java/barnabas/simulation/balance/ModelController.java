@@ -2,7 +2,8 @@ package barnabas.simulation.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.balance.Balancing;
+import barnabas.balance.BalanceDecider;
+import barnabas.balance.CopyReport;
 import barnabas.balance.Move;
 import barnabas.balance.Observation;
 import barnabas.balance.Plan;
@@ -14,10 +15,11 @@ import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the real {@link Balancing} and the controller's real decisions on a {@link ModelCluster}, under a checker. */
+/** Runs the real {@link BalanceDecider} and the controller's real decisions on a {@link ModelCluster}, under a checker. */
 final class ModelController {
     static final BalanceSettings SETTINGS = new BalanceSettings(
             BalanceMode.ON, Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(15), 0.85);
@@ -30,7 +32,7 @@ final class ModelController {
     int announcements;
 
     private final ModelCluster cluster;
-    private Balancing balancing;
+    private BalanceDecider decider;
     private MoveChecker checker;
     private Map<BrokerId, UsageReport> reports = Map.of();
     private Plan plan;
@@ -42,7 +44,7 @@ final class ModelController {
 
     /** A new controller knows only the metadata. */
     void elect() {
-        balancing = new Balancing(SETTINGS, Map.of(INTERNAL_TOPIC, 3), cluster.nowMs);
+        decider = new BalanceDecider(SETTINGS, Map.of(INTERNAL_TOPIC, 3), cluster.nowMs);
         checker = new MoveChecker(cluster);
         reports = Map.of();
     }
@@ -62,19 +64,25 @@ final class ModelController {
     /** @param hasLateReports whether the brokers' answers are those of the round before */
     void round(boolean hasLateReports) {
         Observation seen = cluster.observe();
-        if (!balancing.observe(seen, cluster.nowMs)) {
+        checker.observeBrokers();
+        if (!decider.observe(seen, cluster.nowMs)) {
             return;
         }
-        if (balancing.needsUsage(seen, cluster.nowMs)) {
+        if (decider.needsUsage(seen, cluster.nowMs)) {
             reports = hasLateReports ? reports : cluster.reports();
-            balancing.addUsage(reports, cluster.image, cluster.nowMs);
+            decider.addUsage(reports, cluster.image, cluster.nowMs);
             checker.reported(reports);
         }
-        Balancing.Step step = balancing.decide(seen, cluster.nowMs);
+        Map<BrokerId, CopyReport> copies = new HashMap<>();
+        decider.copiesToAskAbout(seen, cluster.nowMs)
+                .forEach((broker, asked) -> copies.put(broker, cluster.reportCopies(asked)));
+        decider.addCopies(copies, cluster.nowMs);
+        BalanceDecider.Step step = decider.decide(seen, cluster.nowMs);
         plan = step.plan();
         announcements += step.announcement().isEmpty() ? 0 : 1;
         checker.check(step);
         step.cancellations().forEach(this::request);
+        step.cancellations().forEach(decider::cancelled);
         cancelled.addAll(step.cancellations());
         step.moves().forEach(this::begin);
         checker.checkLimits();
@@ -86,7 +94,7 @@ final class ModelController {
             request(move);
         }
         ModelPartition partition = cluster.partitions.get(move.partition());
-        balancing.began(move, partition == null ? null : partition.leader);
+        decider.began(move, partition == null ? null : partition.leader);
         if (move.leader() != null) {
             partition.elect(move.leader());
         }
@@ -101,6 +109,6 @@ final class ModelController {
 
     /** Lets a move fail, as if the controller had refused it. */
     void fail(Move move, String cause) {
-        balancing.failed(move, cause);
+        decider.failed(move, cause);
     }
 }

@@ -2,7 +2,9 @@ package barnabas.simulation.balance;
 
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the metadata do not say about a partition of the {@link ModelCluster}. */
@@ -27,6 +29,12 @@ final class ModelPartition {
 
     /** How much the replicas that are being added have. */
     long copiedBytes;
+
+    /** The replicas that the move under way has added, and that vote already. */
+    final Set<BrokerId> joined = new HashSet<>();
+
+    /** Whether its move has copied anything in the last step. */
+    boolean hasCopied;
 
     ModelPartition(PartitionId id, long bytes) {
         this.id = id;

@@ -1,6 +1,6 @@
 package barnabas.simulation.balance;
 
-import barnabas.balance.Balancing;
+import barnabas.balance.BalanceDecider;
 import barnabas.balance.Move;
 import barnabas.balance.UsageReport;
 import barnabas.config.BalanceMode;
@@ -26,6 +26,9 @@ import java.util.stream.Collectors;
 /** Checks the moves of one controller against the rules, with what the model knows to be true. */
 final class MoveChecker {
     private static final long SETTLE_MS = ModelController.SETTINGS.settle().toMillis();
+    private static final long REPLACE_AFTER_MS =
+            ModelController.SETTINGS.replaceAfter().toMillis();
+    private static final long AVOIDED_MS = Duration.ofMinutes(10).toMillis();
     private static final long RATES_MS = Duration.ofMinutes(30).toMillis();
     private static final Set<MoveReason> ASKED_FOR =
             EnumSet.of(MoveReason.DRAINING, MoveReason.REPLICATION_FACTOR, MoveReason.LEADER_RACK);
@@ -38,6 +41,14 @@ final class MoveChecker {
     private final Map<Replica, Long> leaderLeftMs = new HashMap<>();
     private final Set<TopicIdPartition> reported = new HashSet<>();
     private final List<Move> copies = new ArrayList<>();
+    private final Map<BrokerId, Long> awayMs = new HashMap<>();
+    private final Map<BrokerId, Long> avoidedUntilMs = new HashMap<>();
+    private final Set<BrokerId> offline = new HashSet<>();
+
+    /** Those that were away for long enough, and have not stayed since. */
+    private final Set<BrokerId> replaceable = new HashSet<>();
+
+    private long observedMs;
     private long announcedMs = Long.MAX_VALUE;
 
     MoveChecker(ModelCluster cluster) {
@@ -45,15 +56,36 @@ final class MoveChecker {
         this.electedMs = cluster.nowMs;
     }
 
+    /** Call this in each round. */
+    void observeBrokers() {
+        long passedMs = cluster.nowMs - observedMs;
+        observedMs = cluster.nowMs;
+        for (ModelBroker broker : cluster.brokers.values()) {
+            long sumMs = awayMs.getOrDefault(broker.id, 0L) + (offline.remove(broker.id) ? passedMs : -passedMs);
+            awayMs.put(broker.id, Math.max(0, Math.min(sumMs, REPLACE_AFTER_MS)));
+            if (sumMs >= REPLACE_AFTER_MS) {
+                replaceable.add(broker.id);
+            }
+            if (!broker.isOnline) {
+                offline.add(broker.id);
+            } else if (sinceMs(broker) >= SETTLE_MS) {
+                replaceable.remove(broker.id);
+            }
+        }
+    }
+
     void reported(Map<BrokerId, UsageReport> reports) {
         reports.values().forEach(report -> reported.addAll(report.partitions().keySet()));
     }
 
-    void check(Balancing.Step step) {
+    void check(BalanceDecider.Step step) {
         if (!step.announcement().isEmpty()) {
             announcedMs = cluster.nowMs;
         }
         copies.clear();
+        step.cancellations().forEach(back -> back.from().stream()
+                .filter(broker -> !back.to().contains(broker))
+                .forEach(destination -> avoidedUntilMs.put(destination, cluster.nowMs + AVOIDED_MS)));
         PlanChecker.check(step.plan(), cluster, reported.size() == cluster.partitions.size());
         require(
                 step.moves().stream().filter(move -> move.leader() != null).count() <= 50,
@@ -79,6 +111,15 @@ final class MoveChecker {
         if (move.reason() == MoveReason.BROKER_GONE) {
             checkGone(move);
         }
+        if (move.reason() == MoveReason.RACK) {
+            require(
+                    cluster.brokers.values().stream()
+                            .noneMatch(broker -> broker.rack == null
+                                    && !replaceable.contains(broker.id)
+                                    && !policy.draining().contains(broker.id)),
+                    "W5: a broker has no rack",
+                    move);
+        }
         if (move.partition().equals(PartitionId.METADATA)) {
             return;
         }
@@ -86,7 +127,8 @@ final class MoveChecker {
         require(
                 !cluster.placement(partition).manual()
                         || ASKED_FOR.contains(move.reason())
-                        || move.reason() == MoveReason.BROKER_GONE,
+                        || move.reason() == MoveReason.BROKER_GONE
+                        || movesASubstitute(move, partition),
                 "W3: an operator has placed it",
                 move);
         if (move.reason().evensOut()) {
@@ -97,6 +139,11 @@ final class MoveChecker {
         } else {
             checkCopy(move, partition, added);
         }
+    }
+
+    private boolean movesASubstitute(Move move, ModelPartition partition) {
+        List<BrokerId> placed = cluster.placement(partition).placement();
+        return move.reason().restoresSafety() && !placed.isEmpty() && !placed.contains(move.removed());
     }
 
     private void checkTransfer(Move move, ModelPartition partition) {
@@ -120,12 +167,13 @@ final class MoveChecker {
                 ? move.from().size() / 2 + 1
                 : move.from().size();
         require(inSync >= needed, "W4: too few replicas are in sync", move);
-        require(fits(partition, added), "W4: the destination gets too full", move);
+        require(fits(partition, added, move.reason()), "W4: the destination gets too full", move);
         BrokerId removed = move.removed();
         if (removed != null) {
             require(move.to().indexOf(added) == move.from().indexOf(removed), "W13: it takes another place", move);
             require(
                     mostInOneRack(move.to()) <= mostInOneRack(move.from())
+                            || move.reason() == MoveReason.PLACEMENT
                             || (move.reason().emptiesBroker() && !hasOtherWay(move, partition)),
                     "W4: it weakens the racks",
                     move);
@@ -135,9 +183,11 @@ final class MoveChecker {
         }
     }
 
-    private boolean fits(ModelPartition partition, BrokerId broker) {
+    private boolean fits(ModelPartition partition, BrokerId broker, MoveReason reason) {
         long bytes = cluster.usedBytes(broker, PartitionImage::replicas) + partition.bytes;
-        return bytes <= 0.8 * cluster.brokers.get(broker).diskBytes;
+        double limit = BalancePolicy.diskLimit(cluster.image, ModelController.SETTINGS.diskLimit());
+        return cluster.inSync(partition).contains(broker)
+                || bytes <= (reason.restoresSafety() ? limit : limit - 0.05) * cluster.brokers.get(broker).diskBytes;
     }
 
     /** Only a broker with ample room counts, because the plan may have promised some of it to earlier moves. */
@@ -151,6 +201,7 @@ final class MoveChecker {
                         && electedMs < cluster.nowMs - SETTLE_MS)
                 .filter(broker -> !cluster.policy().draining().contains(broker.id)
                         && !move.from().contains(broker.id))
+                .filter(broker -> avoidedUntilMs.getOrDefault(broker.id, 0L) <= cluster.nowMs)
                 .filter(broker -> broker.otherBytes + allBytes + partition.bytes <= 0.8 * broker.diskBytes)
                 .anyMatch(broker -> mostInOneRack(move.from().stream()
                                 .map(replica -> replica.equals(move.removed()) ? broker.id : replica)
@@ -169,9 +220,7 @@ final class MoveChecker {
     }
 
     private void checkGone(Move move) {
-        ModelBroker gone = cluster.brokers.get(move.removed());
-        long replaceAfterMs = ModelController.SETTINGS.replaceAfter().toMillis();
-        require(!gone.isOnline && sinceMs(gone) >= replaceAfterMs, "W8: the broker is not gone yet", move);
+        require(replaceable.contains(move.removed()), "W8: the broker is not gone yet", move);
         List<BrokerId> holding = holding();
         long away = holding.stream().filter(broker -> !cluster.isOnline(broker)).count();
         require(away <= 1 || 4 * away <= holding.size(), "W8: too many brokers are away", move);
@@ -192,9 +241,13 @@ final class MoveChecker {
         long nowMs = cluster.nowMs;
         require(nowMs - Math.max(cluster.changedMs, electedMs) >= SETTLE_MS, "W7: the cluster has not settled", move);
         require(nowMs - announcedMs >= SETTLE_MS, "W7: it was not announced in time", move);
-        require(holding().stream().allMatch(cluster::isOnline), "W7: a broker with replicas is offline", move);
+        require(
+                holding().stream().allMatch(broker -> cluster.isOnline(broker) || replaceable.contains(broker)),
+                "W7: a broker with replicas is offline",
+                move);
         require(
                 cluster.partitions.values().stream()
+                        .filter(each -> each.hasCopied)
                         .map(cluster::placement)
                         .noneMatch(placement -> placement.isMoving() && placement.reason() == null),
                 "W7: an operator's reassignment runs",
@@ -244,9 +297,8 @@ final class MoveChecker {
         double sum = 0;
         for (PartitionId id : cluster.image.moving()) {
             ModelPartition partition = cluster.partitions.get(id);
-            PartitionImage placement = cluster.placement(partition);
-            long count = placement.adding().stream()
-                    .filter(to -> placement.target().contains(to) && which.test(partition, to))
+            long count = cluster.receivers(partition).stream()
+                    .filter(to -> cluster.isOnline(to) && which.test(partition, to))
                     .count();
             boolean isKnown = reported.contains(id.topicIdPartition());
             sum += count * (isKnown && partition.bytes >= 16 * ModelCluster.MIB ? 1 : 0.125);

@@ -25,10 +25,12 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One seed: a cluster with unequal racks and disks and skewed partitions goes through two hours of noisy rates, late
- * reports, deaths, restarts, new controllers and an operator. Then its load is constant, and it must come to rest.
+ * reports, deaths, restarts, lost racks, flapping brokers, stalled copies, new controllers and an operator. Then its
+ * load is constant, and it must come to rest.
  */
 final class Simulation {
     private static final Duration STEP = ModelController.SETTINGS.interval();
@@ -44,12 +46,16 @@ final class Simulation {
     private final Random random;
     private final ModelCluster cluster = new ModelCluster();
     private final ModelController controller = new ModelController(cluster);
+    private final RackChecker rackChecker = new RackChecker(cluster);
     private final int racks;
+    private final boolean hasBrokersWithoutRack;
+    private final Map<BrokerId, Long> flapsUntilMs = new TreeMap<>();
     private final Map<BrokerId, Long> returnsMs = new TreeMap<>();
 
     private Simulation(long seed) {
         this.random = new Random(new SplittableRandom(seed).nextLong());
-        this.racks = random.nextInt(4);
+        this.racks = pick(List.of(0, 1, 2, 3, 3, 4));
+        this.hasBrokersWithoutRack = random.nextInt(5) == 0;
     }
 
     /** Returns how often each reason has begun a move. */
@@ -69,7 +75,8 @@ final class Simulation {
     }
 
     private void addBroker() {
-        String rack = racks == 0 ? null : "rack-" + random.nextInt(racks);
+        boolean hasNoRack = racks == 0 || (hasBrokersWithoutRack && random.nextBoolean());
+        String rack = hasNoRack ? null : "rack-" + random.nextInt(racks);
         ModelBroker broker = cluster.brokers.get(cluster.addBroker(rack, (random.nextInt(4) == 0 ? 100 : 400) * GIB));
         broker.otherBytes = (long) (broker.diskBytes * Math.pow(random.nextDouble(), 4) * 0.8);
     }
@@ -103,7 +110,8 @@ final class Simulation {
     private void passEventfulHours() {
         for (int step = 0; step < EVENTFUL_STEPS; step++) {
             returnsMs.forEach((broker, atMs) -> cluster.setOnline(broker, cluster.nowMs >= atMs));
-            if (random.nextInt(12) == 0) {
+            flap();
+            if (random.nextInt(10) == 0) {
                 disturb();
             }
             controller.round(random.nextInt(5) == 0);
@@ -111,11 +119,17 @@ final class Simulation {
         }
     }
 
+    /** A broker that flaps stops again one step after its return. */
+    private void flap() {
+        flapsUntilMs.values().removeIf(untilMs -> untilMs <= cluster.nowMs);
+        flapsUntilMs.keySet().forEach(broker -> stop(broker, STEP.multipliedBy(7)));
+    }
+
     private void disturb() {
         BrokerId broker = pick(cluster.brokers.keySet());
         ModelPartition partition = pick(cluster.partitions.values());
         String topic = partition.id.topic();
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(18)) {
             case 0, 1 -> stop(broker, Duration.ofSeconds(30 + random.nextInt(120)));
             case 2 -> stop(broker, Duration.ofMinutes(10 + random.nextInt(40)));
             case 3 -> List.of(broker, pick(cluster.brokers.keySet()))
@@ -129,16 +143,35 @@ final class Simulation {
             case 6 -> cluster.set("draining", someBrokers(random.nextInt(2)));
             case 7 -> cluster.set("no-leaders", someBrokers(random.nextInt(2)));
             case 8 -> cluster.set("mode", pick(List.of("off", "repair", "on", "on")));
-            case 9 -> cluster.reassign(
-                    partition.id, random.nextInt(5) == 0 ? null : someBrokers(1 + random.nextInt(3)));
+            case 9 -> reassign(partition, random.nextInt(5) == 0 ? null : someBrokers(1 + random.nextInt(3)));
             case 10 -> cluster.apply(BalancerMoves.release(cluster.image, topic));
             case 11 -> cluster.setForTopic(topic, "barnabas.replication.factor", 2 + random.nextInt(3));
             case 12 -> cluster.setForTopic(
                     topic, "barnabas.leader.racks", pick(List.of("rack-0", "rack-1,rack-0", "rack-2,rack-1")));
+            case 13 -> stopRack(cluster.brokers.get(broker).rack);
+            case 14 -> flapsUntilMs.put(broker, afterMinutes(10 + random.nextInt(40)));
+            case 15 -> cluster.brokers.get(broker).stalledUntilMs = afterMinutes(1 + random.nextInt(20));
+            case 16 -> reassign(partition, cluster.placement(partition).target());
             default -> cluster.partitions
                     .values()
                     .forEach(each -> each.lagging = random.nextInt(4) == 0 ? broker : null);
         }
+    }
+
+    private long afterMinutes(int minutes) {
+        return cluster.nowMs + Duration.ofMinutes(minutes).toMillis();
+    }
+
+    private void reassign(ModelPartition partition, @Nullable List<BrokerId> replicas) {
+        if (cluster.reassign(partition.id, replicas)) {
+            rackChecker.placed(partition);
+        }
+    }
+
+    private void stopRack(@Nullable String rack) {
+        cluster.brokers.values().stream()
+                .filter(broker -> rack != null && rack.equals(broker.rack))
+                .forEach(broker -> stop(broker.id, Duration.ofMinutes(25)));
     }
 
     private void stop(BrokerId broker, Duration time) {
@@ -164,6 +197,7 @@ final class Simulation {
             cluster.pass(isBusy ? STEP.multipliedBy(4) : CALM_STEP, () -> 1);
         }
         checkRest(controller.plan());
+        rackChecker.checkRest();
     }
 
     /** What is not as the rules want it is listed as stuck. */

@@ -7,7 +7,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
-import barnabas.broker.balance.Transfers.Move;
+import barnabas.broker.balance.Transfers.LeaderTransfer;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
  * moving   --all have an outcome--> watching
  * </pre>
  */
-public final class LeaderBalance {
+public final class PreferredLeaderRestorer {
     public sealed interface Command {}
 
     private enum Wake implements Command {
@@ -47,7 +47,7 @@ public final class LeaderBalance {
     private final Leaders leaders;
     private final Transfers transfers;
 
-    private LeaderBalance(
+    private PreferredLeaderRestorer(
             ActorContext<Command> context,
             PreferredLeaders preferred,
             ControllerReach controllerReach,
@@ -67,12 +67,12 @@ public final class LeaderBalance {
     public static Behavior<Command> create(
             BrokerId self, MetadataCache metadata, ReplicaDirectory replicas, Leaders leaders, Transfers transfers) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            context.setLoggerName(LeaderBalance.class);
+            context.setLoggerName(PreferredLeaderRestorer.class);
             PreferredLeaders preferred = new PreferredLeaders(self, id -> {
                 Replica replica = replicas.find(id);
                 return replica == null ? -1 : replica.firstLeaderEpoch();
             });
-            return new LeaderBalance(
+            return new PreferredLeaderRestorer(
                             context, preferred, new ControllerReach(self), metadata, replicas, leaders, transfers)
                     .watching(timers);
         }));
@@ -88,7 +88,7 @@ public final class LeaderBalance {
 
     private Behavior<Command> check(TimerScheduler<Command> timers) {
         long nowMs = Duration.ofNanos(System.nanoTime()).toMillis();
-        List<Move> due = new ArrayList<>(preferred.decide(metadata.image(), leaders, hosted(), nowMs));
+        List<LeaderTransfer> due = new ArrayList<>(preferred.decide(metadata.image(), leaders, hosted(), nowMs));
         controllerReach.decide(metadata.image(), leaders, nowMs).ifPresent(move -> {
             context.getLog().info("the controller lacks a link to a broker, and hands over to broker={}", move.to());
             due.add(move);

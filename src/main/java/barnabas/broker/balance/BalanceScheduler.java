@@ -26,14 +26,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link BalanceRounds} while this broker is the controller, one at a time.
+ * Starts the rounds of the {@link PlanExecutor} while this broker is the controller, one at a time.
  *
  * <pre>
  * waiting --a round is due--> working
  * working --it has ended----> waiting
  * </pre>
  */
-public final class Balancer {
+public final class BalanceScheduler {
     public sealed interface Command {}
 
     private enum Wake implements Command {
@@ -57,6 +57,7 @@ public final class Balancer {
             Supplier<List<BrokerId>> voters,
             Supplier<Set<BrokerId>> up,
             UsageReports usage,
+            CopyReports copies,
             ControllerApi controller,
             Transfers transfers,
             Events events,
@@ -77,11 +78,12 @@ public final class Balancer {
     private final Parts parts;
     private final PublishedPlans plans;
 
-    private @Nullable BalanceRounds rounds;
+    private @Nullable PlanExecutor executor;
     private MetadataImage lastImage = MetadataImage.EMPTY;
     private long lastNanos;
 
-    private Balancer(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts, PublishedPlans plans) {
+    private BalanceScheduler(
+            ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts, PublishedPlans plans) {
         this.context = context;
         this.timers = timers;
         this.parts = parts;
@@ -90,8 +92,8 @@ public final class Balancer {
 
     public static Behavior<Command> create(Parts parts, PublishedPlans plans) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            context.setLoggerName(Balancer.class);
-            return new Balancer(context, timers, parts, plans).waiting(CHECK_INTERVAL);
+            context.setLoggerName(BalanceScheduler.class);
+            return new BalanceScheduler(context, timers, parts, plans).waiting(CHECK_INTERVAL);
         }));
     }
 
@@ -106,7 +108,7 @@ public final class Balancer {
     private Behavior<Command> check() {
         CompletableFuture<Optional<Plan>> wanted = plans.takeWanted();
         MetadataImage image = parts.cluster().image();
-        BalanceRounds current = roundsOfThisController(image);
+        PlanExecutor current = executorOfThisController(image);
         if (current == null) {
             plans.publish(Optional.empty());
             if (wanted != null) {
@@ -127,19 +129,19 @@ public final class Balancer {
     }
 
     /** Null unless this broker is the controller of a cluster that balances itself. */
-    private @Nullable BalanceRounds roundsOfThisController(MetadataImage image) {
+    private @Nullable PlanExecutor executorOfThisController(MetadataImage image) {
         Leader controller = parts.cluster().leaders().leader(PartitionId.METADATA);
         boolean isHere =
                 controller != null && controller.broker().equals(parts.cluster().self());
         if (controller == null || !isHere || image.featureLevel() < FeatureLevel.BALANCING) {
-            rounds = null;
-        } else if (rounds == null || rounds.epoch() != controller.epoch()) {
-            rounds = new BalanceRounds(parts, controller.epoch());
+            executor = null;
+        } else if (executor == null || executor.epoch() != controller.epoch()) {
+            executor = new PlanExecutor(parts, controller.epoch());
         }
-        return rounds;
+        return executor;
     }
 
-    private CompletionStage<Duration> run(BalanceRounds current, @Nullable CompletableFuture<Optional<Plan>> wanted) {
+    private CompletionStage<Duration> run(PlanExecutor current, @Nullable CompletableFuture<Optional<Plan>> wanted) {
         CompletableFuture<Optional<Plan>> planned = wanted == null ? new CompletableFuture<>() : wanted;
         return current.run(wanted != null, plan -> {
                     plans.publish(Optional.of(plan));

@@ -7,12 +7,10 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import barnabas.model.TopicIdPartition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.function.Function;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * because the metadata have all moves that are under way. Times are those of a monotonic clock. For one thread at a
  * time.
  */
-public final class Balancing {
+public final class BalanceDecider {
     /**
      * What to do, in this order.
      *
      * @param announcement the moves that will even out the loads, if operators are to be told of them now (rule W7)
-     * @param cancellations see rule W15
+     * @param cancellations see rule W15. Report each with {@link #cancelled} or {@link #failed}
      * @param moves those that begin now. Report each with {@link #began} or {@link #failed}
      */
     public record Step(Plan plan, List<Move> announcement, List<Move> cancellations, List<Move> moves) {}
@@ -45,18 +43,19 @@ public final class Balancing {
     private final BrokerWatch brokers;
     private final History history;
     private final UsageHistory usage = new UsageHistory();
+    private final MoveWatch underWay = new MoveWatch();
+    private final Announcements announcements = new Announcements();
 
     private @Nullable MetadataImage plannedImage;
     private Map<BrokerId, BrokerStatus> plannedStatuses = Map.of();
     private long planDueMs;
     private long usageDueMs;
-    private OptionalLong announcedMs = OptionalLong.empty();
 
     /** @param internalFactors the configured replication factors of internal topics, by name */
-    public Balancing(BalanceSettings settings, Map<String, Integer> internalFactors, long electedMs) {
+    public BalanceDecider(BalanceSettings settings, Map<String, Integer> internalFactors, long electedMs) {
         this.settings = settings;
         this.internalFactors = Map.copyOf(internalFactors);
-        this.brokers = new BrokerWatch(settings.replaceAfter(), electedMs);
+        this.brokers = new BrokerWatch(settings, electedMs);
         this.history = new History(settings.settle());
         this.planDueMs = electedMs;
         this.usageDueMs = electedMs;
@@ -99,80 +98,52 @@ public final class Balancing {
         usageDueMs = nowMs + settings.interval().toMillis();
     }
 
+    /** The copies about which each broker is to be asked BEFORE the next plan. */
+    public Map<BrokerId, List<TopicIdPartition>> copiesToAskAbout(Observation seen, long nowMs) {
+        return underWay.copiesToAskAbout(seen, nowMs);
+    }
+
+    public void addCopies(Map<BrokerId, CopyReport> reports, long nowMs) {
+        underWay.addReports(reports, nowMs);
+    }
+
     public Step decide(Observation seen, long nowMs) {
+        Facts facts = gatherFacts(seen, nowMs);
+        MoveSchedule schedule = new MoveSchedule(facts, Planner.plan(facts, BalanceMode.ON), announcements, nowMs);
+        prepareNextPlan(seen, schedule, nowMs);
+        return schedule.step();
+    }
+
+    private Facts gatherFacts(Observation seen, long nowMs) {
+        Usage known = usage.usage();
         brokers.observe(seen, nowMs);
         history.observe(seen, nowMs);
-        BalancePolicy policy = BalancePolicy.of(seen.image());
-        Facts facts = new Facts(seen, policy, settings, internalFactors, usage.usage(), brokers, history);
+        underWay.observe(seen, known, nowMs);
+        return new Facts(
+                seen, BalancePolicy.of(seen.image()), settings, internalFactors, known, brokers, history, underWay);
+    }
 
-        Plan whole = Planner.plan(facts, BalanceMode.ON);
-        List<Move> allowed = allowed(whole, facts);
-        Pauses pauses = new Pauses(facts, whole);
-        List<Move> announcement = announce(allowed, pauses, whole, nowMs);
-        Function<Move, @Nullable String> pause = move -> pauses.of(move, nowMs - announcedMs.orElse(nowMs));
-        List<Move> moves = new MoveLimits(seen, whole.moving(), history.justReceiving())
-                .choose(allowed, move -> pause.apply(move) == null && isItsTurn(move, allowed.get(0), whole));
-
+    private void prepareNextPlan(Observation seen, MoveSchedule schedule, long nowMs) {
         plannedImage = seen.image();
         plannedStatuses = brokers.statuses();
-        boolean isUnfinished = !allowed.isEmpty()
-                || needsUsage(seen, nowMs)
-                || !whole.moving().isEmpty()
-                || whole.stuck().stream().anyMatch(stuck -> stuck.partition() != null);
-        boolean isWorking = allowed.stream().anyMatch(move -> pause.apply(move) == null);
-        planDueMs = isUnfinished ? nowMs + (isWorking ? PACE.toMillis() : RECHECK_MS) : usageDueMs;
-
-        String paused = allowed.stream()
-                .map(pause)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(
-                        allowed.size() < whole.moves().size()
-                                ? Plan.heldBy(policy.mode().label())
-                                : null);
-        return new Step(whole.pausedBy(paused), announcement, Cancellations.of(whole.moving(), facts), moves);
-    }
-
-    /** The moves that the mode allows (rule W1). */
-    private static List<Move> allowed(Plan whole, Facts facts) {
-        return switch (facts.policy().mode()) {
-            case ON -> whole.moves();
-            case REPAIR -> whole.moves().stream()
-                    .filter(move -> !move.reason().evensOut())
-                    .toList();
-                // What operators have asked for must not build on repairs that will not happen.
-            case OFF -> whole.moves().isEmpty()
-                    ? List.of()
-                    : Planner.plan(facts, BalanceMode.OFF).moves();
-        };
-    }
-
-    private List<Move> announce(List<Move> allowed, Pauses pauses, Plan plan, long nowMs) {
-        List<Move> evening =
-                allowed.stream().filter(move -> move.reason().evensOut()).toList();
-        if (evening.isEmpty() && plan.moving().isEmpty()) {
-            announcedMs = OptionalLong.empty();
+        if (schedule.isIdle()) {
+            underWay.resetCopiedBytes();
         }
-        if (evening.isEmpty() || announcedMs.isPresent() || pauses.isDisturbed()) {
-            return List.of();
-        }
-        announcedMs = OptionalLong.of(nowMs);
-        return evening;
-    }
-
-    /**
-     * A move that evens out was planned for the loads after all moves of earlier reasons. So these begin first. Moves of
-     * replicas also change leaders, so they end before leaders are evened out.
-     */
-    private static boolean isItsTurn(Move move, Move first, Plan plan) {
-        return !move.reason().evensOut()
-                || (move.reason() == first.reason()
-                        && (move.leader() == null || plan.moving().isEmpty()));
+        boolean isUnfinished = !schedule.isIdle() || schedule.hasStuckPartitions() || needsUsage(seen, nowMs);
+        planDueMs = isUnfinished ? nowMs + (schedule.hasReadyMoves() ? PACE.toMillis() : RECHECK_MS) : usageDueMs;
     }
 
     /** A move has begun. {@code leader} is the partition's leader before it, or null if there was none. */
     public void began(Move move, @Nullable BrokerId leader) {
         history.began(move, leader);
+        if (move.leader() == null) {
+            underWay.began(move);
+        }
+    }
+
+    public void cancelled(Move back) {
+        history.cancelled(back);
+        underWay.began(back);
     }
 
     /** A move or a cancellation was refused, or its result is unknown. The plan shows the {@code cause}. */

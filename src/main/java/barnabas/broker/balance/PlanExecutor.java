@@ -2,7 +2,7 @@ package barnabas.broker.balance;
 
 import static java.util.Objects.requireNonNull;
 
-import barnabas.balance.Balancing;
+import barnabas.balance.BalanceDecider;
 import barnabas.balance.Move;
 import barnabas.balance.Observation;
 import barnabas.balance.Plan;
@@ -11,6 +11,7 @@ import barnabas.broker.Leaders.Leader;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.model.BrokerId;
+import barnabas.model.TopicIdPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,24 +28,24 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what {@link Balancing} decides, for one epoch of the controller. A round looks at the brokers. If a plan is
+ * Carries out what {@link BalanceDecider} decides, for one epoch of the controller. A round looks at the brokers. If a plan is
  * due, it asks for their usage, plans, and begins the moves. All decisions are made on the balancer's own thread.
  */
-final class BalanceRounds {
+final class PlanExecutor {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final Balancer.Parts parts;
+    private final BalanceScheduler.Parts parts;
     private final ClusterView cluster;
     private final Executor thread;
     private final int epoch;
-    private final Balancing balancing;
+    private final BalanceDecider decider;
 
-    BalanceRounds(Balancer.Parts parts, int epoch) {
+    PlanExecutor(BalanceScheduler.Parts parts, int epoch) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.thread = parts.thread();
         this.epoch = epoch;
-        this.balancing = new Balancing(parts.settings(), parts.internalFactors(), nowMs());
+        this.decider = new BalanceDecider(parts.settings(), parts.internalFactors(), nowMs());
     }
 
     int epoch() {
@@ -57,10 +58,12 @@ final class BalanceRounds {
      * @param isWanted whether to plan even if nothing has changed
      */
     CompletionStage<Duration> run(boolean isWanted, Consumer<Plan> publish) {
-        return CompletableFuture.supplyAsync(() -> balancing.observe(observe(), nowMs()) || isWanted, thread)
+        return CompletableFuture.supplyAsync(() -> decider.observe(observe(), nowMs()) || isWanted, thread)
                 .thenComposeAsync(
                         isDue -> isDue
-                                ? updateUsage().thenComposeAsync(done -> plan(publish), thread)
+                                ? updateUsage()
+                                        .thenComposeAsync(done -> updateCopies(), thread)
+                                        .thenComposeAsync(done -> plan(publish), thread)
                                 : CompletableFuture.completedFuture(Duration.ZERO),
                         thread);
     }
@@ -78,20 +81,30 @@ final class BalanceRounds {
     }
 
     private CompletionStage<?> updateUsage() {
-        return balancing.needsUsage(observe(), nowMs())
+        return decider.needsUsage(observe(), nowMs())
                 ? parts.usage()
                         .collect()
-                        .thenAcceptAsync(reports -> balancing.addUsage(reports, cluster.image(), nowMs()), thread)
+                        .thenAcceptAsync(reports -> decider.addUsage(reports, cluster.image(), nowMs()), thread)
                 : CompletableFuture.completedFuture(null);
+    }
+
+    private CompletionStage<Void> updateCopies() {
+        Map<BrokerId, List<TopicIdPartition>> copies = decider.copiesToAskAbout(observe(), nowMs());
+        return copies.isEmpty()
+                ? CompletableFuture.allOf()
+                : parts.copies()
+                        .collect(copies)
+                        .thenAcceptAsync(reports -> decider.addCopies(reports, nowMs()), thread);
     }
 
     private CompletionStage<Duration> plan(Consumer<Plan> publish) {
         long begunMs = nowMs();
-        Balancing.Step step = balancing.decide(observe(), begunMs);
+        BalanceDecider.Step step = decider.decide(observe(), begunMs);
         Duration planning = Duration.ofMillis(nowMs() - begunMs);
         publish.accept(step.plan());
         announce(step.announcement());
         return reassign(step.cancellations())
+                .thenAcceptAsync(accepted -> accepted.forEach(decider::cancelled), thread)
                 .thenComposeAsync(cancelled -> reassign(step.moves()), thread)
                 .thenComposeAsync(this::begin, thread)
                 .thenApply(done -> planning);
@@ -134,15 +147,15 @@ final class BalanceRounds {
 
     /** Replicas move by themselves from here on. Leaderships have to be transferred (rule W13). */
     private CompletionStage<Void> begin(List<Move> moves) {
-        moves.stream().filter(move -> move.leader() == null).forEach(move -> balancing.began(move, null));
+        moves.stream().filter(move -> move.leader() == null).forEach(move -> decider.began(move, null));
         List<Move> ofLeaders =
                 moves.stream().filter(move -> move.leader() != null).toList();
         List<@Nullable BrokerId> before = new ArrayList<>();
-        List<Transfers.Move> transfers = new ArrayList<>();
+        List<Transfers.LeaderTransfer> transfers = new ArrayList<>();
         for (Move move : ofLeaders) {
             Leader leader = cluster.leaders().leader(move.partition());
             before.add(leader == null ? null : leader.broker());
-            transfers.add(new Transfers.Move(move.partition(), requireNonNull(move.leader())));
+            transfers.add(new Transfers.LeaderTransfer(move.partition(), requireNonNull(move.leader())));
         }
         return parts.transfers()
                 .transfer(transfers, TIMEOUT)
@@ -157,7 +170,7 @@ final class BalanceRounds {
             failed(move, outcome);
             return;
         }
-        balancing.began(move, before);
+        decider.began(move, before);
         Event event = event(EventKind.LEADER_MOVED, move)
                 .at(move.partition().topic(), move.partition().partition())
                 .with("to", requireNonNull(move.leader()));
@@ -165,7 +178,7 @@ final class BalanceRounds {
     }
 
     private void failed(Move move, Errors error) {
-        balancing.failed(move, "its last move has failed with " + error);
+        decider.failed(move, "its last move has failed with " + error);
     }
 
     private static Event event(EventKind kind, Move move) {

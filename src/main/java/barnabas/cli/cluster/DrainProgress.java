@@ -1,0 +1,21 @@
+package barnabas.cli.cluster;
+
+/** Describes how far a drain is. The time left follows from the rate so far. */
+final class DrainProgress {
+    private final long begunMs;
+    private long totalBytes;
+
+    DrainProgress(long totalBytes, long nowMs) {
+        this.totalBytes = totalBytes;
+        this.begunMs = nowMs;
+    }
+
+    String describe(int leftReplicas, long leftBytes, long nowMs) {
+        totalBytes = Math.max(totalBytes, leftBytes); // producers continue
+        long copiedBytes = totalBytes - leftBytes;
+        String line =
+                BalanceText.count(leftReplicas, "replica") + " left, " + BalanceText.copied(copiedBytes, totalBytes);
+        long seconds = copiedBytes == 0 ? 0 : Math.round((nowMs - begunMs) / 1000.0 * leftBytes / copiedBytes);
+        return seconds == 0 ? line : line + ", about " + BalanceText.time(seconds);
+    }
+}
