@@ -117,7 +117,7 @@ final class EvenOut {
                 boolean isBetter = best == null
                         || merit > bestMerit
                         || (merit == bestMerit && partition.hash(from.id) < best.hash(from.id));
-                if (isBetter && isAllowed(partition, from, to) && improves(partition, from, to)) {
+                if (isBetter && improves(partition, from, to) && isAllowed(partition, from, to)) {
                     best = partition;
                     bestMerit = merit;
                 }

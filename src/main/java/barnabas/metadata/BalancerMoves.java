@@ -92,7 +92,10 @@ public final class BalancerMoves {
     private Outcome validate(BalancerMove move, PartitionImage partition) {
         boolean spreadsSubstitute = move.reason() == MoveReason.RACK
                 && without(move.from(), move.to()).stream().anyMatch(partition::isChosenByBalancer);
-        if (partition.manual() && !move.reason().overridesOperator() && !spreadsSubstitute) {
+        if (partition.manual()
+                && !move.reason().overridesOperator()
+                && !spreadsSubstitute
+                && !restoresPlacement(move)) {
             return Outcome.refused(Errors.POLICY_VIOLATION, "An operator has placed the partition's replicas.");
         }
         // A move to a broker that is gone would never end, and so nothing could replace that broker.
@@ -100,6 +103,13 @@ public final class BalancerMoves {
             return Outcome.refused(Errors.REASSIGNMENT_IN_PROGRESS, "The partition's replicas are moving already.");
         }
         return validateStep(move);
+    }
+
+    private boolean restoresPlacement(BalancerMove move) {
+        PartitionImage partition = image.partition(move.topicId(), move.partition());
+        return move.reason() == MoveReason.PLACEMENT
+                && partition != null
+                && without(move.to(), move.from()).stream().anyMatch(partition.placement()::contains);
     }
 
     private Outcome validateStep(BalancerMove move) {
@@ -118,7 +128,7 @@ public final class BalancerMoves {
         if (move.reason() == MoveReason.DRAINING && !policy.draining().containsAll(removed)) {
             return outOfDate("Broker " + removed.get(0) + " is not draining.");
         }
-        boolean mayWeaken = move.reason().emptiesBroker() || move.reason() == MoveReason.PLACEMENT;
+        boolean mayWeaken = move.reason().emptiesBroker() || restoresPlacement(move);
         // A further replica takes nothing away, even if its rack has one already.
         if (!removed.isEmpty() && !mayWeaken && racks.weakens(move.from(), move.to())) {
             return Outcome.refused(

@@ -49,6 +49,6 @@ public enum MoveReason {
 
     /** Whether such a move may change a partition that an operator has placed (rule W3). */
     public boolean overridesOperator() {
-        return emptiesBroker() || this == REPLICATION_FACTOR || this == PLACEMENT || this == LEADER_RACK;
+        return emptiesBroker() || this == REPLICATION_FACTOR || this == LEADER_RACK;
     }
 }

@@ -63,9 +63,17 @@ public final class Racks {
         return most;
     }
 
-    /** Whether the loss of a rack could take more replicas after a change than before it. */
+    /** Whether a replacement puts the new replica beside more others in its rack than the old one was. */
     public boolean weakens(List<BrokerId> before, List<BrokerId> after) {
-        return most(after) > most(before);
+        return pairsInOneRack(after) > pairsInOneRack(before);
+    }
+
+    private int pairsInOneRack(List<BrokerId> replicas) {
+        int pairs = 0;
+        for (int i = 1; i < replicas.size(); i++) {
+            pairs += count(replicas.subList(0, i), of(replicas.get(i)));
+        }
+        return pairs;
     }
 
     /** The lowest value of {@link #most} that so many replicas can have on these brokers. */

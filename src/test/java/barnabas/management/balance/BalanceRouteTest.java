@@ -225,7 +225,7 @@ class BalanceRouteTest extends ManagementTestBase {
                         "Paused: evening out begins in 90 s.",
                         "Broker 1 ✓ up east 36 → afterwards 28 12 → afterwards 9 36 GiB → afterwards 28 GiB 100 GiB",
                         "Broker 3 ✕ gone",
-                        "orders-1 2, 1 2, 4 20 GiB an operator",
+                        "orders-1 2, 1 2, 4 0 B 20 GiB an operator",
                         "vote on the metadata 1, 2, 3 1, 2, 4",
                         "orders-4 1, 2 leader 2 – leader-count: broker 1 leads 20");
     }
@@ -254,7 +254,7 @@ class BalanceRouteTest extends ManagementTestBase {
         assertThat(run("").succeeded())
                 .isEqualTo(
                         """
-                        mode on, 3 moves, 2 under way, 23 GiB, about 52 s, 2 stuck; replicas per broker 0 to 36 now, 26 to 28 afterwards
+                        mode on, 3 moves, 2 under way, 0 B of 23 GiB copied, about 52 s, 2 stuck; replicas per broker 0 to 36 now, 26 to 28 afterwards
                         Paused: evening out begins in 90 s.
                         Broker 3 is gone. It has 2 replicas.
                         PARTITION        FROM   TO        SIZE     REASON
@@ -263,9 +263,9 @@ class BalanceRouteTest extends ManagementTestBase {
                         orders-4         1,2    leader 2  -        leader-count: broker 1 leads 20
 
                         Under way:
-                        PARTITION  FROM   TO     SIZE     REASON
-                        orders-0   1,2,3  1,2,4  1.0 GiB  broker-gone
-                        orders-1   2,1    2,4    20 GiB   an operator's reassignment
+                        PARTITION  FROM   TO     COPIED  SIZE     REASON
+                        orders-0   1,2,3  1,2,4  0 B     1.0 GiB  broker-gone
+                        orders-1   2,1    2,4    0 B     20 GiB   an operator's reassignment
 
                         Stuck:
                         PARTITION  REASON

@@ -6,6 +6,7 @@ import barnabas.metadata.MoveReason;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,9 +39,10 @@ class BalanceSimulationTest {
 
     private static void playAll(long first, long last) {
         Map<MoveReason, Long> counts = new EnumMap<>(MoveReason.class);
-        for (long seed = first; seed <= last; seed++) {
-            play(seed).forEach((reason, count) -> counts.merge(reason, count, Long::sum));
-        }
+        LongStream.rangeClosed(first, last)
+                .parallel()
+                .mapToObj(BalanceSimulationTest::play)
+                .forEachOrdered(moves -> moves.forEach((reason, count) -> counts.merge(reason, count, Long::sum)));
         System.out.println("balance simulation seeds=" + (last - first + 1) + " " + counts);
         assertThat(counts).as("the reasons of the moves").containsKeys(MoveReason.values());
     }

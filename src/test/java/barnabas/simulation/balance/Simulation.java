@@ -189,7 +189,7 @@ final class Simulation {
         long endMs = cluster.nowMs + CALM_MAX.toMillis();
         long busyMs = cluster.nowMs;
         while (cluster.nowMs - busyMs < REST.toMillis()) {
-            require(cluster.nowMs < endMs, "the cluster does not come to rest", controller.plan());
+            require(cluster.nowMs < endMs, "the cluster does not come to rest; its last moves", lastMoves());
             controller.round(false);
             boolean isBusy = !controller.plan().moves().isEmpty()
                     || !controller.plan().moving().isEmpty();
@@ -198,6 +198,11 @@ final class Simulation {
         }
         checkRest(controller.plan());
         rackChecker.checkRest();
+    }
+
+    private List<Move> lastMoves() {
+        int count = controller.begun.size();
+        return controller.begun.subList(Math.max(0, count - 12), count);
     }
 
     /** What is not as the rules want it is listed as stuck. */
