@@ -84,7 +84,8 @@ public final class BalanceDecider {
                 || seen.up().stream()
                         .anyMatch(broker -> seen.reachable().contains(broker)
                                 && !known.disks().containsKey(broker))
-                || seen.image().topics().values().stream().anyMatch(topic -> lacksSize(topic, seen, known));
+                || (!usage.knowsAllPartitions(seen.image())
+                        && seen.image().topics().values().stream().anyMatch(topic -> lacksSize(topic, seen, known)));
     }
 
     private static boolean lacksSize(TopicImage topic, Observation seen, Usage known) {

@@ -33,7 +33,8 @@ final class RackRepair {
     }
 
     void plan() {
-        if (racks.arePartlyKnown(usable)) {
+        boolean hasOneRack = usable.stream().map(racks::of).distinct().count() <= 1;
+        if (hasOneRack || racks.arePartlyKnown(usable)) {
             return;
         }
         if (isCrowded(loads.voters)) {

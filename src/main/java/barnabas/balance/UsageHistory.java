@@ -88,6 +88,8 @@ public final class UsageHistory {
     private final Map<BrokerId, ReportedDisk> disks = new HashMap<>();
     private final Map<TopicIdPartition, Watched> partitions = new HashMap<>();
     private long round;
+    private MetadataImage lastImage = MetadataImage.EMPTY;
+    private Usage usage = Usage.NONE;
 
     /**
      * Adds one round of reports, and forgets the partitions that the image does not have.
@@ -96,6 +98,7 @@ public final class UsageHistory {
      */
     public void add(Map<BrokerId, UsageReport> reports, MetadataImage image, long nowMs) {
         round++;
+        int knownBefore = partitions.size();
         reports.forEach((broker, report) -> {
             Usage.Disk disk = report.disk();
             if (disk != null) {
@@ -106,11 +109,24 @@ public final class UsageHistory {
                     .add(led, nowMs));
         });
         disks.values().removeIf(reported -> round - reported.round() >= DISK_ROUNDS);
-        partitions.keySet().removeIf(known -> image.partition(known.topicId(), known.partition()) == null);
+        if (!image.equals(lastImage) || partitions.size() > knownBefore) {
+            partitions.keySet().removeIf(known -> image.partition(known.topicId(), known.partition()) == null);
+        }
+        lastImage = image;
+        usage = summarize();
+    }
+
+    /** Whether the last round, with this image, left no partition unknown. That saves looking at each. */
+    boolean knowsAllPartitions(MetadataImage image) {
+        return image.equals(lastImage) && partitions.size() == image.partitionCount();
     }
 
     /** What is known now. Later rounds do not change the result. */
     public Usage usage() {
+        return usage;
+    }
+
+    private Usage summarize() {
         Map<BrokerId, Usage.Disk> knownDisks = new HashMap<>();
         disks.forEach((broker, reported) -> knownDisks.put(broker, reported.disk()));
         Map<TopicIdPartition, Usage.Partition> known = new HashMap<>(2 * partitions.size());

@@ -36,8 +36,10 @@ public final class FeedThrottle {
         long balancer(PartitionId partition);
     }
 
-    /** Unused capacity can be saved up for one second. */
-    private static final long SAVED_MS = 1000;
+    private static final long SECOND_MS = 1000;
+
+    /** A burst of this size disturbs nobody. */
+    private static final long SMALL_BURST_BYTES = 1 << 20;
 
     /**
      * How much may be sent at this moment within one limit. After a batch that was too large, this is negative for a
@@ -48,22 +50,27 @@ public final class FeedThrottle {
         private long filledMs;
 
         Bucket(long rate, long nowMs) {
-            bytes = rate;
+            bytes = burstBytes(rate);
             filledMs = nowMs;
         }
 
         void fill(long rate, long nowMs) {
-            long passedMs = Math.min(SAVED_MS, nowMs - filledMs);
+            long passedMs = Math.min(SECOND_MS, nowMs - filledMs);
             // Fractions of a byte are not lost: while less than one byte has accrued, filledMs stays.
-            long come = multiplied(rate, passedMs) / SAVED_MS;
+            long come = multiplied(rate, passedMs) / SECOND_MS;
             if (come > 0) {
-                bytes = Math.min(bytes, rate - come) + come;
+                bytes = Math.min(bytes, burstBytes(rate) - come) + come;
                 filledMs = nowMs;
             }
         }
 
+        /** How much unused capacity is saved up. With that of a whole second, most replicas would move at full speed. */
+        private static long burstBytes(long rate) {
+            return Math.max(rate / 10, Math.min(rate, SMALL_BURST_BYTES));
+        }
+
         private static long multiplied(long rate, long ms) {
-            return rate > Long.MAX_VALUE / SAVED_MS ? Long.MAX_VALUE : rate * ms;
+            return rate > Long.MAX_VALUE / SECOND_MS ? Long.MAX_VALUE : rate * ms;
         }
     }
 

@@ -144,4 +144,13 @@ class FeedThrottleTest {
         assertThat(throttle.take(BILLS, TWO, 900, 1000)).isEqualTo(900);
         assertThat(throttle.take(ORDERS, TWO, 5000, 1000)).isEqualTo(100);
     }
+
+    @Test
+    void aHighRateIsSavedUpForATenthOfASecondOnly() {
+        balancer.put(ORDERS, 50_000_000L);
+
+        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 0)).isEqualTo(5_000_000);
+        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 50)).isEqualTo(2_500_000);
+        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 60_000)).isEqualTo(5_000_000);
+    }
 }

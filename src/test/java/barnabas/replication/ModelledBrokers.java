@@ -1,6 +1,7 @@
 package barnabas.replication;
 
 import akka.actor.typed.ActorSystem;
+import barnabas.broker.balance.IdleUsage;
 import barnabas.consensus.Message;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Uuid;
 
@@ -25,6 +28,7 @@ public final class ModelledBrokers implements AutoCloseable {
 
     private final ActorSystem<?> system = LinkedBroker.system();
     private final Map<BrokerId, TcpReplicationLinks> brokers = new HashMap<>();
+    private final Map<BrokerId, Set<TopicIdPartition>> led = new HashMap<>();
 
     /** The id of a broker's data directory. */
     public static Uuid directory(BrokerId broker) {
@@ -36,6 +40,12 @@ public final class ModelledBrokers implements AutoCloseable {
         brokers.put(
                 broker,
                 LinkedBroker.started(system, LinkedBroker.patient(LinkedBroker.settings(broker, 0, Optional.empty()))));
+        Set<TopicIdPartition> partitions = ConcurrentHashMap.newKeySet();
+        led.put(broker, partitions);
+        brokers.get(broker)
+                .registerHandler(
+                        RequestKind.USAGE.number(),
+                        request -> CompletableFuture.completedFuture(IdleUsage.page(partitions)));
     }
 
     /** The real broker does not get the address, because only Akka's membership could tell it. */
@@ -47,6 +57,7 @@ public final class ModelledBrokers implements AutoCloseable {
         RaftLink link = brokers.get(broker).join(partition, new Member());
         link.announceLeader(epoch);
         link.announceInSync(epoch, Set.copyOf(inSync));
+        led.get(broker).add(partition);
     }
 
     /** Tells a replica of the real broker that this one leads in a newer epoch. */

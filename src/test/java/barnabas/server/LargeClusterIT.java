@@ -24,10 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("bench")
 class LargeClusterIT {
 
-    private static final Duration IDLE = Duration.ofSeconds(Long.getLong("idle.seconds", 15));
+    /** One {@code balance.interval}, so that the controller makes one plan. */
+    private static final Duration IDLE = Duration.ofSeconds(Long.getLong("idle.seconds", 30));
+
     private static final double TASK_MAX_MS = 50;
-    private static final List<String> PATHS =
-            List.of("/ready", "/metrics", "/api/cluster", "/api/brokers/2", "/api/topics", "/api/load", "/");
+    private static final List<String> PATHS = List.of(
+            "/ready", "/metrics", "/api/cluster", "/api/brokers/2", "/api/topics", "/api/load", "/api/balance", "/");
 
     @TempDir
     Path dir;
@@ -43,13 +45,16 @@ class LargeClusterIT {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void anIdleBrokerTakesAtMostTwiceTheTimeAndHoldsNoThreadThatServesSockets() throws Exception {
         double large;
+        double controller;
         try (ModelledCluster cluster = new ModelledCluster(dir.resolve("large"), 99, 100_000);
                 TaskTimes tasks = cluster.watchTasks()) {
             measure("create 99,000 partitions", tasks, cluster::register);
             measure("97 brokers connect, create 1,000", tasks, cluster::connect);
             longestTasksMs.clear(); // only printed, because these steps load classes
-            measure("idle controller", tasks, () -> idle("100 brokers, controller", cluster));
             requests(cluster, tasks);
+            controller = idle("100 brokers, controller", cluster);
+            recordLongestTask("idle controller", tasks);
+
             cluster.moveController();
             large = idle("100 brokers", cluster);
             cluster.assertHealthy();
@@ -62,11 +67,12 @@ class LargeClusterIT {
             small = idle("3 brokers", cluster);
             cluster.assertHealthy();
         }
-        System.out.printf("idle, 100 brokers to 3: %.2f%n", large / small);
+        System.out.printf("idle, 100 brokers to 3: %.2f; as the controller: %.2f%n", large / small, controller / small);
 
         assertThat(longestTasksMs)
                 .allSatisfy((step, ms) -> assertThat(ms).as(step).isLessThan(TASK_MAX_MS));
         assertThat(large).isLessThanOrEqualTo(2 * small);
+        assertThat(controller).as("as the controller").isLessThanOrEqualTo(2 * small);
     }
 
     private void requests(ModelledCluster cluster, TaskTimes tasks) throws Exception {
@@ -91,6 +97,10 @@ class LargeClusterIT {
     private void measure(String name, TaskTimes tasks, Step step) throws Exception {
         tasks.takeLongestMs();
         step.run();
+        recordLongestTask(name, tasks);
+    }
+
+    private void recordLongestTask(String name, TaskTimes tasks) {
         longestTasksMs.put(name, tasks.takeLongestMs());
         System.out.printf("longest task %6.1f ms  %s%n", longestTasksMs.get(name), name);
     }

@@ -68,7 +68,7 @@ record UsagePage(
     static UsagePage decode(ByteBuffer in) {
         Usage.Disk disk = new Usage.Disk(in.getLong(), in.getLong(), in.getLong());
         boolean more = in.get() != 0;
-        Map<TopicIdPartition, UsageReport.Led> partitions = new LinkedHashMap<>();
+        Map<TopicIdPartition, UsageReport.Led> partitions = new LinkedHashMap<>(2 * in.remaining() / ENTRY_BYTES);
         TopicIdPartition last = null;
         while (in.hasRemaining()) {
             last = partition(in);

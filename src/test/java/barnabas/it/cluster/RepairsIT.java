@@ -123,9 +123,10 @@ class RepairsIT {
     void aDeadBrokerWithOneOfTwoReplicasIsRemovedAsTheMessagesSay() throws Exception {
         createAndFill("pair", 2, 3);
         cluster.node(3).kill();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(doctor()).contains("pair-0", "barnabas cluster recover"));
         assertThat(run("cluster drain 3").err()).contains("pair-0", "barnabas cluster recover", "delete the topic");
         assertThat(run("cluster remove 3").err()).contains("pair-0", "barnabas cluster recover");
-        assertThat(doctor()).contains("pair-0", "barnabas cluster recover");
 
         assertThat(cluster.node(2).terminate()).isZero();
         assertThat(RecoverIT.recover(cluster.node(2), "--lost", "3", "--unsafe", "--yes")

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators expect of the balancer, on modelled brokers. Each move also passes the {@link MoveChecker}. */
-class BalancingTest extends ModelledBrokers {
+class BalancingTest extends BalancingFixture {
     private void restartInTurn(Consumer<BrokerId> meanwhile) {
         for (BrokerId broker : List.copyOf(cluster.brokers.keySet())) {
             cluster.setOnline(broker, false);

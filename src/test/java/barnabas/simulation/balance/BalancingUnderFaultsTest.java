@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What operators expect of a balancer that stays switched on while brokers, racks and copies fail. */
-class BalancingUnderFaultsTest extends ModelledBrokers {
+class BalancingUnderFaultsTest extends BalancingFixture {
     private static final List<BrokerId> FIRST_THREE = List.of(broker(1), broker(2), broker(3));
 
     private Plan.Moving moving() {

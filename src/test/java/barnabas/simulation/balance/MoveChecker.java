@@ -40,6 +40,7 @@ final class MoveChecker {
     private final Map<Replica, Long> replicaLeftMs = new HashMap<>();
     private final Map<Replica, Long> leaderLeftMs = new HashMap<>();
     private final Set<TopicIdPartition> reported = new HashSet<>();
+    private final Map<BrokerId, Long> reportedUsedBytes = new HashMap<>();
     private final List<Move> copies = new ArrayList<>();
     private final Map<BrokerId, Long> awayMs = new HashMap<>();
     private final Map<BrokerId, Long> avoidedUntilMs = new HashMap<>();
@@ -76,6 +77,8 @@ final class MoveChecker {
 
     void reported(Map<BrokerId, UsageReport> reports) {
         reports.values().forEach(report -> reported.addAll(report.partitions().keySet()));
+        reports.forEach(
+                (broker, report) -> reportedUsedBytes.put(broker, report.disk().usedBytes()));
     }
 
     void check(BalanceDecider.Step step) {
@@ -184,10 +187,20 @@ final class MoveChecker {
     }
 
     private boolean fits(ModelPartition partition, BrokerId broker, MoveReason reason) {
-        long bytes = cluster.usedBytes(broker, PartitionImage::replicas) + partition.bytes;
+        long bytes = knowableBytes(broker) + partition.bytes;
         double limit = BalancePolicy.diskLimit(cluster.image, ModelController.SETTINGS.diskLimit());
         return cluster.inSync(partition).contains(broker)
                 || bytes <= (reason.restoresSafety() ? limit : limit - 0.05) * cluster.brokers.get(broker).diskBytes;
+    }
+
+    /** What the disk will hold. Partitions that no leader has reported show only in the disk's last report (rule W2). */
+    private long knowableBytes(BrokerId broker) {
+        long all = cluster.usedBytes(broker, PartitionImage::replicas);
+        long unknown = cluster.on(broker, PartitionImage::replicas).stream()
+                .filter(partition -> !reported.contains(partition.id.topicIdPartition()))
+                .mapToLong(partition -> partition.bytes)
+                .sum();
+        return unknown == 0 ? all : Math.max(all - unknown, reportedUsedBytes.get(broker));
     }
 
     /** Only a broker with ample room counts, because the plan may have promised some of it to earlier moves. */
@@ -247,7 +260,8 @@ final class MoveChecker {
                 move);
         require(
                 cluster.partitions.values().stream()
-                        .filter(each -> each.hasCopied)
+                        .filter(each -> each.hasCopied
+                                && cluster.receivers(each).stream().allMatch(cluster::isOnline))
                         .map(cluster::placement)
                         .noneMatch(placement -> placement.isMoving() && placement.reason() == null),
                 "W7: an operator's reassignment runs",

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A modelled cluster in the mode {@code on}, for tests that tell one story each. */
-abstract class ModelledBrokers {
+abstract class BalancingFixture {
     static final long DISK = 1000 * GIB;
     static final String TOPIC = "orders";
 
