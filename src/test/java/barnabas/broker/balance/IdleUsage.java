@@ -14,7 +14,7 @@ public final class IdleUsage {
 
     private IdleUsage() {}
 
-    /** @param led must fit on one page */
+    /** Reports these partitions as empty. They must fit on one page. */
     public static ByteBuffer page(Collection<TopicIdPartition> led) {
         return new UsagePage(
                         EMPTY_DISK,
