@@ -25,7 +25,7 @@ class BalanceMutationTest {
         W4_WEAKENS_THE_RACKS(
                 "EvenOut", "boolean mayMoveReplica(", "!loads.racks.weakens(", "true | loads.racks.weakens("),
         W4_IGNORES_REPLICAS_OUT_OF_SYNC("PartitionLoad", "String obstacle(", "count < replicas.size()", "false"),
-        W4_FILLS_THE_DESTINATION("BrokerLoad", "boolean hasRoomFor(", "diskLimit - DISK_MARGIN", "diskLimit"),
+        W4_FILLS_THE_DESTINATION("BrokerLoad", "hasRoomFor(long bytes)", "diskLimit - DISK_MARGIN", "diskLimit"),
         W5_LEAVES_TWO_VOTES_IN_A_RACK("RackRepair", "void plan(", "isCrowded(loads.voters)", "false"),
         W5_REPAIRS_UNKNOWN_RACKS("RackRepair", "void plan(", "racks.arePartlyKnown(usable)", "false"),
         W5_IGNORES_THE_BAND("Band", "boolean separates(", "> width", "> 0"),
@@ -34,7 +34,7 @@ class BalanceMutationTest {
         W7_LETS_A_REPLICA_RETURN("History", "boolean hasReplicaLeft(", "return ", "return false && "),
         W7_DOES_NOT_SETTLE("Pauses", "String of(", "Math.min(unchangedMs, announcedMs)", "announcedMs"),
         W7_IGNORES_OFFLINE_BROKERS("Pauses", "String disturbance(", "replicas() > 0", "replicas() < 0"),
-        W8_REPLACES_TOO_SOON("Absences", "void observe(", "Math.max(0, awayMs - passedMs)", "awayMs"),
+        W8_REPLACES_TOO_SOON("Absences", "void observe(", "awayMs >= replaceAfterMs", "awayMs >= settleMs"),
         W8_REPLACES_A_LOST_ZONE("Evacuation", "void findGone(", "away > 1", "false"),
         W9_FILLS_A_DRAINING_BROKER("BrokerLoad", "boolean isOpen(", " && !isDraining", "");
 
