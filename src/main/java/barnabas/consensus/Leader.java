@@ -256,8 +256,9 @@ final class Leader extends Role {
         if (withdrawn || state.rules.stepsDown(sinceMs, now, state.links().silenceTimeoutMs())) {
             return stepDown();
         }
+        int connectedVoters = connectedVoters();
         if (state.rules.stepsDownForHungDisk(
-                state.diskHangs(), connectedVoters() - 1, state.membership().size())) {
+                state.diskHangs(), connectedVoters - 1, state.membership().size())) {
             // A leader that has just accepted batches steps down a moment later. So the driver can first note who waits
             // for them.
             if (!state.hasPendingPersists()) {
@@ -271,8 +272,10 @@ final class Leader extends Role {
         acknowledge(hasLease);
         if (hasLease) {
             changeMembership();
-        } else {
-            state.wakeAt(Math.min(sinceMs + 2 * state.settings.electionTimeoutMs(), now + state.settings.staggerMs()));
+        }
+        // A killed broker counts as dead before the lease ends, and nothing else would wake an idle leader later.
+        if (!hasLease || connectedVoters < Quorum.majority(state.membership().size())) {
+            state.wakeAt(Math.min(sinceMs + 2 * state.links().silenceTimeoutMs(), now + state.settings.staggerMs()));
         }
         replication.replicateTo(followers.values());
         return handOver == null ? this : continueHandOver(handOver);

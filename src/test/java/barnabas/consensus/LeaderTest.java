@@ -149,6 +149,23 @@ class LeaderTest {
     }
 
     @Test
+    void anIdleLeaderStepsDownByItselfIfItsFollowersDieDuringTheLease() {
+        Bench bench = Bench.leader(10, 1);
+        bench.receive(bench.ack(TWO, 2, 10));
+        long echoedMs = bench.nowMs;
+        bench.links.echoedMs.put(TWO.broker(), echoedMs);
+        bench.links.alive.clear();
+        bench.on(new Input.Tick());
+
+        while (bench.replica.kind() == RaftNode.Kind.LEADER) {
+            assertThat(bench.last.wakeAtMs()).isBetween(bench.nowMs + 1, echoedMs + 2000);
+            bench.nowMs = bench.last.wakeAtMs();
+            bench.on(new Input.Tick());
+        }
+        assertThat(bench.nowMs).isEqualTo(echoedMs + 2000);
+    }
+
+    @Test
     void leadsLongerWithoutAMajorityWhileBrokersAreWaitedForLonger() {
         Bench bench = Bench.leader(10, 1);
         bench.links.silenceTimeoutMs = 5000;

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,15 +32,19 @@ import org.junit.jupiter.api.Timeout;
 @Tag("bench")
 @Timeout(1800)
 class NewBrokerIT {
-    private static final int TURNS = Integer.getInteger("balance.turns", 5);
-    private static final int WARM_TURNS = Integer.getInteger("balance.warm-turns", 2);
-    private static final int PARTITION_MIB = Integer.getInteger("balance.partition-mib", 2);
+    private static final int TURNS = Integer.getInteger("balance.turns", 3);
+    private static final int WARM_TURNS = Integer.getInteger("balance.warm-turns", 1);
+    private static final int PARTITION_MIB = Integer.getInteger("balance.partition-mib", 50);
     private static final int PER_SECOND = Integer.getInteger("balance.rate", 500);
-    private static final int BEFORE_SECONDS = Integer.getInteger("balance.seconds", 20);
+    private static final int BEFORE_SECONDS = Integer.getInteger("balance.seconds", 10);
+
+    /** The calmest counts, so that no stall before the moves makes the ratio look good. */
+    private static final int PERIODS_BEFORE = 3;
 
     private static final int PARTITIONS = 100;
     private static final int REPLICAS = 3;
     private static final int NEW = 4;
+    private static final int FILLING_RECORD_BYTES = 256 << 10;
     private static final double SHARE = (double) PARTITIONS * REPLICAS / NEW;
 
     /** In this time, the producer connects, and the brokers flush what the filling has left. */
@@ -84,14 +89,18 @@ class NewBrokerIT {
 
     /** Each turn has a new topic, because a replica does not return soon to a broker that it has left (rule W7). */
     private Turn turn(String topic) throws Exception {
+
         createOnThreeBrokers(topic);
-        Histogram before;
+        List<Histogram> calm = new ArrayList<>();
         Histogram moving;
         try (SteadyProducer producer = new SteadyProducer(cluster.clients(), topic, PER_SECOND)) {
             watch(SETTLE_SECONDS);
-            before = producer.during(() -> watch(BEFORE_SECONDS));
+            for (int period = 0; period < PERIODS_BEFORE; period++) {
+                calm.add(producer.during(() -> watch(BEFORE_SECONDS)));
+            }
             moving = producer.during(this::balance);
         }
+        Histogram before = Collections.min(calm, Comparator.comparingDouble(period -> millis(period, 99)));
         List<TopicPartitionInfo> partitions = cluster.describe(topic).partitions();
         int replicas = (int) partitions.stream()
                 .filter(partition -> partition.replicas().stream().anyMatch(replica -> replica.id() == NEW))
@@ -133,8 +142,8 @@ class NewBrokerIT {
         cluster.clients().createTopic(topic, PARTITIONS, REPLICAS, Map.of());
         cluster.awaitInSync(topic, Duration.ofMinutes(1));
         set(DRAINING, "");
-        int records = PARTITIONS * (PARTITION_MIB << 20) / SteadyProducer.RECORD_BYTES;
-        byte[] value = new byte[SteadyProducer.RECORD_BYTES];
+        int records = PARTITIONS * ((PARTITION_MIB << 20) / FILLING_RECORD_BYTES);
+        byte[] value = new byte[FILLING_RECORD_BYTES];
         try (Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of())) {
             for (int i = 0; i < records; i++) {
                 producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, value));

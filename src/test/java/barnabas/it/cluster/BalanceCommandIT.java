@@ -34,6 +34,8 @@ class BalanceCommandIT {
     @Test
     void theCommandAndTheDoctorNameABrokerThatIsGoneAndCannotBeReplaced() throws Exception {
         cluster.createTopic("orders", 2, Map.of());
+        // A broker that starts late misses its elections, and the mode repair would not even that out.
+        cluster.electPreferredLeaders();
         int asked = cluster.controller().id() % 3 + 1;
         int lost = asked % 3 + 1;
         String management = " -m 127.0.0.1:" + cluster.broker(asked).managementPort();

@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -317,6 +318,17 @@ public final class Cluster implements AutoCloseable {
                             + log.substring(Math.max(0, log.length() - charactersMax));
                 })
                 .collect(Collectors.joining(System.lineSeparator()));
+    }
+
+    /**
+     * Returns all leaderships to the preferred leaders, as the brokers do some seconds after an outage. Then no leader or
+     * coordinator moves unless a broker dies.
+     */
+    public void electPreferredLeaders() {
+        await().ignoreExceptions().until(() -> admin().electLeaders(ElectionType.PREFERRED, null)
+                .partitions()
+                .get(15, TimeUnit.SECONDS)
+                .isEmpty());
     }
 
     @Override

@@ -23,7 +23,6 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -113,16 +112,19 @@ class RepairsIT {
         cluster.node(3).start();
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(doctor()).contains("BAD  placement"));
 
-        balance("--mode repair --wait").succeeded();
+        balance("--mode repair").succeeded();
         awaitReplicas("placed", 1, 2, 3);
-        assertThat(voters()).hasSize(3).contains(2, 3);
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(voters()).hasSize(3).contains(2, 3));
         assertThat(cluster.clients().readAll("placed").get(0)).hasSize(RECORDS);
     }
 
     @Test
     @Order(3)
-    @Disabled("Fails for an unknown cause: doctor does not advise to recover the partition within 90 s")
     void aDeadBrokerWithOneOfTwoReplicasIsRemovedAsTheMessagesSay() throws Exception {
+        // While its lease lasts, the leader could still take the new replica that a repair gives it.
+        balance("--mode off").succeeded();
         createAndFill("pair", 2, 3);
         cluster.node(3).kill();
         await().atMost(TIMEOUT)

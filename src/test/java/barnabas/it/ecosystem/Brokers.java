@@ -1,7 +1,5 @@
 package barnabas.it.ecosystem;
 
-import static org.awaitility.Awaitility.await;
-
 import barnabas.it.Clients;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
@@ -12,9 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.kafka.common.ElectionType;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -87,16 +83,8 @@ final class Brokers implements BeforeAllCallback {
         cluster.createTopic(name, partitions, Map.of());
     }
 
-    /**
-     * Returns all leaderships to the preferred leaders, as the brokers do some seconds after an outage. Then no leader or
-     * coordinator moves unless a broker dies.
-     */
     void electPreferredLeaders() {
-        await().ignoreExceptions().until(() -> cluster.admin()
-                .electLeaders(ElectionType.PREFERRED, null)
-                .partitions()
-                .get(15, TimeUnit.SECONDS)
-                .isEmpty());
+        cluster.electPreferredLeaders();
     }
 
     /** Ends the leader of the topic's partition 0 with {@code kill -9}. */
