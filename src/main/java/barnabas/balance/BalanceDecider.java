@@ -38,6 +38,9 @@ public final class BalanceDecider {
     /** Leaders and in-sync replicas change without the metadata. So unfinished work is looked at this often. */
     private static final long RECHECK_MS = 1_000;
 
+    /** With more partitions, an idle balancer skips intervals, so that its cost does not grow with the cluster. */
+    private static final int PARTITIONS_PER_INTERVAL = 25_000;
+
     private final BalanceSettings settings;
     private final Map<String, Integer> internalFactors;
     private final BrokerWatch brokers;
@@ -49,6 +52,7 @@ public final class BalanceDecider {
     private @Nullable MetadataImage plannedImage;
     private Map<BrokerId, BrokerStatus> plannedStatuses = Map.of();
     private long planDueMs;
+    private long usageAddedMs;
     private long usageDueMs;
 
     /** @param internalFactors the configured replication factors of internal topics, by name */
@@ -58,6 +62,7 @@ public final class BalanceDecider {
         this.brokers = new BrokerWatch(settings, electedMs);
         this.history = new History(settings.settle());
         this.planDueMs = electedMs;
+        this.usageAddedMs = electedMs - settings.interval().toMillis();
         this.usageDueMs = electedMs;
     }
 
@@ -96,6 +101,7 @@ public final class BalanceDecider {
 
     public void addUsage(Map<BrokerId, UsageReport> reports, MetadataImage image, long nowMs) {
         usage.add(reports, image, nowMs);
+        usageAddedMs = nowMs;
         usageDueMs = nowMs + settings.interval().toMillis();
     }
 
@@ -130,6 +136,8 @@ public final class BalanceDecider {
         if (schedule.isIdle()) {
             underWay.resetCopiedBytes();
         }
+        int intervals = schedule.isIdle() ? Math.max(1, seen.image().partitionCount() / PARTITIONS_PER_INTERVAL) : 1;
+        usageDueMs = usageAddedMs + intervals * settings.interval().toMillis();
         boolean isUnfinished = !schedule.isIdle() || schedule.hasStuckPartitions() || needsUsage(seen, nowMs);
         planDueMs = isUnfinished ? nowMs + (schedule.hasReadyMoves() ? PACE.toMillis() : RECHECK_MS) : usageDueMs;
     }

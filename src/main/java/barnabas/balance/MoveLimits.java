@@ -71,7 +71,7 @@ final class MoveLimits {
         BrokerId leader = seen.leader(move.partition());
         int weight = weight(move.bytes());
         boolean fits = leader != null
-                && !(move.reason().evensOut() && justReceiving.contains(to))
+                && !(move.reason().evensOut() && isBusy(to))
                 && received.getOrDefault(to, 0) + weight <= COPIES_MAX
                 && sent.getOrDefault(leader, 0) + weight <= COPIES_MAX;
         if (fits) {
@@ -79,6 +79,11 @@ final class MoveLimits {
             justReceiving.add(to);
         }
         return fits;
+    }
+
+    /** Evening out is not urgent, so it adds nothing to a large copy or to one that has just begun (decision 50). */
+    private boolean isBusy(BrokerId receiver) {
+        return justReceiving.contains(receiver) || received.getOrDefault(receiver, 0) >= LARGE;
     }
 
     private void count(@Nullable BrokerId leader, BrokerId to, int weight) {

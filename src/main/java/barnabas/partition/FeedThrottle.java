@@ -3,6 +3,7 @@ package barnabas.partition;
 import barnabas.metadata.KafkaThrottles;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class FeedThrottle {
 
     private static final long SECOND_MS = 1000;
 
+    private static final Duration RETRY = Duration.ofMillis(50);
+    private static final Duration BALANCER_RETRY = Duration.ofMillis(5);
+
     /** A burst of this size disturbs nobody. */
     private static final long SMALL_BURST_BYTES = 1 << 20;
 
@@ -66,7 +70,7 @@ public final class FeedThrottle {
 
         /** How much unused capacity is saved up. With that of a whole second, most replicas would move at full speed. */
         private static long burstBytes(long rate) {
-            return Math.max(rate / 10, Math.min(rate, SMALL_BURST_BYTES));
+            return Math.max(rate / 25, Math.min(rate, SMALL_BURST_BYTES));
         }
 
         private static long multiplied(long rate, long ms) {
@@ -116,6 +120,14 @@ public final class FeedThrottle {
         synchronized (this) {
             refillBuckets(to, asLeader, asFollower, forBalancer, nowMs).forEach(bound -> bound.bytes -= bytes - taken);
         }
+    }
+
+    /**
+     * When a follower that has to wait asks again. A short pause keeps bursts small. The balancer's few moves can afford
+     * it, but an operator may move thousands of partitions at once.
+     */
+    Duration retryAfter(PartitionId partition) {
+        return rates.balancer(partition) == UNLIMITED ? RETRY : BALANCER_RETRY;
     }
 
     /** The limits that apply now. What is sent without a limit does not use up any limit either. */

@@ -13,7 +13,6 @@ import barnabas.records.RecordBatches;
 import barnabas.replication.RaftLink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * null if that follows later or never. Then consensus asks again after a while. Used by the replica's actor only.
  */
 final class FollowerReads {
-    /** The pause after which a follower that was held back by the {@link FeedThrottle} is looked at again. */
-    private static final Duration THROTTLE_RETRY = Duration.ofMillis(50);
 
     private final ReplicaContext shared;
     private final PartitionId id;
@@ -66,7 +63,7 @@ final class FollowerReads {
                                 "broker " + to.broker() + " gets batches more slowly because of a replication throttle")
                         .at(id.topic(), id.partition()));
         held.put(to, feed);
-        mailbox.startTimer(RaftCommand.Tick.HELD, THROTTLE_RETRY);
+        mailbox.startTimer(RaftCommand.Tick.HELD, shared.throttle().retryAfter(id));
         return null;
     }
 

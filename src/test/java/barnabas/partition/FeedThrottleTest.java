@@ -146,11 +146,11 @@ class FeedThrottleTest {
     }
 
     @Test
-    void aHighRateIsSavedUpForATenthOfASecondOnly() {
+    void aHighRateIsSavedUpFor40MillisecondsOnly() {
         balancer.put(ORDERS, 50_000_000L);
 
-        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 0)).isEqualTo(5_000_000);
-        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 50)).isEqualTo(2_500_000);
-        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 60_000)).isEqualTo(5_000_000);
+        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 0)).isEqualTo(2_000_000);
+        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 20)).isEqualTo(1_000_000);
+        assertThat(throttle.take(ORDERS, TWO, 50_000_000, 60_000)).isEqualTo(2_000_000);
     }
 }

@@ -24,8 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("bench")
 class LargeClusterIT {
 
-    /** One {@code balance.interval}, so that the controller makes one plan. */
     private static final Duration IDLE = Duration.ofSeconds(Long.getLong("idle.seconds", 30));
+
+    /** In four times {@code balance.interval}, the controller of this cluster makes one plan (rule W2). */
+    private static final Duration IDLE_CONTROLLER = IDLE.multipliedBy(4);
 
     private static final double TASK_MAX_MS = 50;
     private static final List<String> PATHS = List.of(
@@ -52,11 +54,11 @@ class LargeClusterIT {
             measure("97 brokers connect, create 1,000", tasks, cluster::connect);
             longestTasksMs.clear(); // only printed, because these steps load classes
             requests(cluster, tasks);
-            controller = idle("100 brokers, controller", cluster);
+            controller = idle("100 brokers, controller", cluster, IDLE_CONTROLLER);
             recordLongestTask("idle controller", tasks);
 
             cluster.moveController();
-            large = idle("100 brokers", cluster);
+            large = idle("100 brokers", cluster, IDLE);
             cluster.assertHealthy();
         }
         double small;
@@ -64,7 +66,7 @@ class LargeClusterIT {
             cluster.register();
             cluster.connect();
             cluster.moveController();
-            small = idle("3 brokers", cluster);
+            small = idle("3 brokers", cluster, IDLE);
             cluster.assertHealthy();
         }
         System.out.printf("idle, 100 brokers to 3: %.2f; as the controller: %.2f%n", large / small, controller / small);
@@ -106,15 +108,15 @@ class LargeClusterIT {
     }
 
     /** Returns the milliseconds of processor time in a second. */
-    private static double idle(String name, ModelledCluster cluster) throws InterruptedException {
+    private static double idle(String name, ModelledCluster cluster, Duration time) throws InterruptedException {
         Thread.sleep(IDLE.toMillis() / 3); // for what follows the last change, such as flushes
         Map<Thread, Long> before = cluster.processorNanos();
-        Thread.sleep(IDLE.toMillis());
+        Thread.sleep(time.toMillis());
         Map<String, Double> byPool = new TreeMap<>();
         cluster.processorNanos()
                 .forEach((thread, nanos) -> byPool.merge(
                         thread.getName().replaceAll("-\\d+$", ""),
-                        Math.max(0, nanos - before.getOrDefault(thread, 0L)) / 1e6 / IDLE.toSeconds(),
+                        Math.max(0, nanos - before.getOrDefault(thread, 0L)) / 1e6 / time.toSeconds(),
                         Double::sum));
         double all = byPool.values().stream().mapToDouble(ms -> ms).sum();
         System.out.printf("idle %6.1f ms/s  %s%n", all, name);

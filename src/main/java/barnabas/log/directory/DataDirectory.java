@@ -4,6 +4,7 @@ import barnabas.log.file.DamageFile;
 import barnabas.log.file.DataDirectoryException;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.FolderLock;
+import barnabas.log.file.GradualDeletion;
 import barnabas.log.file.StorageException;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
@@ -254,6 +255,7 @@ public final class DataDirectory implements AutoCloseable {
                             Path doomed = folder.resolveSibling(partition.name() + DELETED);
                             DurableFiles.deleteTree(doomed);
                             DurableFiles.rename(folder, doomed);
+                            GradualDeletion.shrinkFiles(doomed);
                             DurableFiles.deleteTree(doomed);
                         }
                     } catch (IOException e) {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns a plan into a response that fits into one message between brokers. */
@@ -101,15 +100,18 @@ record PlanReader(Plan plan, MetadataImage image) {
         return Math.max(sendingSeconds(), pacedSeconds());
     }
 
-    /** Many small replicas take longer than their bytes (rule W14). */
+    /** For evening out, a broker receives one replica after the other (rule W14). */
     private long pacedSeconds() {
-        Map<BrokerId, Long> received = plan.moves().stream()
-                .filter(move -> move.reason().evensOut())
-                .flatMap(move -> Stream.ofNullable(move.added()))
-                .collect(Collectors.groupingBy(broker -> broker, Collectors.counting()));
-        return BalanceDecider.PACE
-                .multipliedBy(received.values().stream().max(Long::compare).orElse(0L))
-                .toSeconds();
+        double rate = BalancePolicy.of(image).bytesPerSecond();
+        double paceSeconds = BalanceDecider.PACE.toMillis() / 1000.0;
+        Map<BrokerId, Double> seconds = new HashMap<>();
+        for (Move move : plan.moves()) {
+            BrokerId receiver = move.added();
+            if (receiver != null && move.reason().evensOut()) {
+                seconds.merge(receiver, Math.max(paceSeconds, move.bytes() / rate), Double::sum);
+            }
+        }
+        return Math.round(seconds.values().stream().max(Double::compare).orElse(0.0));
     }
 
     /** Each sender has its own rate (rule W14), so the busiest one decides. The preferred leader usually sends. */

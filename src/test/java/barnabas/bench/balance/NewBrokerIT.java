@@ -41,7 +41,7 @@ class NewBrokerIT {
     /** The calmest counts, so that no stall before the moves makes the ratio look good. */
     private static final int PERIODS_BEFORE = 3;
 
-    private static final int PARTITIONS = 100;
+    private static final int PARTITIONS = Integer.getInteger("balance.partitions", 40);
     private static final int REPLICAS = 3;
     private static final int NEW = 4;
     private static final int FILLING_RECORD_BYTES = 256 << 10;

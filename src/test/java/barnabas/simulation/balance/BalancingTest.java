@@ -356,6 +356,18 @@ class BalancingTest extends BalancingFixture {
     }
 
     @Test
+    void eveningOutAddsNothingToALargeCopy() {
+        brokers(2);
+        topic(TOPIC, 10, 1, 1, GIB);
+        controller.run(ofMinutes(2));
+        controller.round(false);
+        cluster.pass(BalanceDecider.PACE, () -> 1);
+        controller.round(false);
+
+        assertThat(copies()).hasSize(1);
+    }
+
+    @Test
     void eveningOutBeginsOneReplicaAtATimeForEachBroker() {
         brokers(3);
         topic(TOPIC, 30, 1, 1, MIB);

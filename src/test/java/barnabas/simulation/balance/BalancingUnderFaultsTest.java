@@ -113,19 +113,19 @@ class BalancingUnderFaultsTest extends BalancingFixture {
     }
 
     @Test
-void theTimeThatABrokerIsOnlineCountsAgainstItsTimeAway() {
-brokers(4);
-topic(TOPIC, 20, 3, 4, MIB);
-for (int minute = 0; minute < 60; minute++) {
-cluster.setOnline(broker(4), minute % 20 < 10);
-controller.round(false);
-cluster.pass(ofMinutes(1), () -> 1);
-}
+    void theTimeThatABrokerIsOnlineCountsAgainstItsTimeAway() {
+        brokers(4);
+        topic(TOPIC, 20, 3, 4, MIB);
+        for (int minute = 0; minute < 60; minute++) {
+            cluster.setOnline(broker(4), minute % 20 < 10);
+            controller.round(false);
+            cluster.pass(ofMinutes(1), () -> 1);
+        }
 
-assertThat(copies()).isEmpty();
-}
+        assertThat(copies()).isEmpty();
+    }
 
-@Test
+    @Test
     void aBrokerThatRunsForTwoSecondsInSeventeenIsReplacedAndGetsNothingBack() {
         brokers(4);
         topic(TOPIC, 20, 3, 4, MIB);
