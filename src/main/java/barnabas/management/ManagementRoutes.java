@@ -2,6 +2,7 @@ package barnabas.management;
 
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
+import akka.dispatch.ExecutionContexts;
 import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
@@ -42,9 +43,11 @@ final class ManagementRoutes extends AllDirectives {
      * @param rendering threads that may block
      */
     ManagementRoutes(List<Subject> subjects, boolean writable, ActorSystem<?> system, Executor rendering) {
-        this.endpoints = Endpoint.anyOf(Stream.concat(subjects.stream(), Stream.of(new OpenApi()))
+        Route any = Endpoint.anyOf(Stream.concat(subjects.stream(), Stream.of(new OpenApi()))
                 .flatMap(subject -> subject.endpoints().stream())
                 .toList());
+        // A route that has waited for other brokers would otherwise continue on a thread that serves sockets.
+        this.endpoints = withExecutionContext(ExecutionContexts.fromExecutor(rendering), () -> any);
         this.console = new LazyHandler(() -> console(writable, system, rendering), rendering);
     }
 

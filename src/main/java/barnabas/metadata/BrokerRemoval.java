@@ -16,7 +16,8 @@ import org.apache.kafka.common.protocol.Errors;
 public final class BrokerRemoval {
     /** What an operator can do about a partition that has lost its majority. */
     public static final String WITHOUT_MAJORITY =
-            "start its brokers; if they are lost for good, run `barnabas cluster recover` on a survivor, or delete the topic";
+            "start its brokers; if they are lost for good, run `barnabas cluster recover` on a survivor,"
+                    + " or delete the topic";
 
     private BrokerRemoval() {}
 

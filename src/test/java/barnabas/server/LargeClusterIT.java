@@ -29,6 +29,9 @@ class LargeClusterIT {
     /** In four times {@code balance.interval}, the controller of this cluster makes one plan (rule W2). */
     private static final Duration IDLE_CONTROLLER = IDLE.multipliedBy(4);
 
+    /** After this, a request has to wait for new reports of the other brokers. */
+    private static final Duration REPORTS_EXPIRED = Duration.ofMillis(2500);
+
     private static final double TASK_MAX_MS = 50;
     private static final List<String> PATHS = List.of(
             "/ready", "/metrics", "/api/cluster", "/api/brokers/2", "/api/topics", "/api/load", "/api/balance", "/");
@@ -42,39 +45,35 @@ class LargeClusterIT {
 
     private final Map<String, Double> longestTasksMs = new LinkedHashMap<>();
 
-    /** The large cluster comes first, so that code which Java has compiled meanwhile favours the small one. */
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void anIdleBrokerTakesAtMostTwiceTheTimeAndHoldsNoThreadThatServesSockets() throws Exception {
-        double large;
+        double follower;
         double controller;
-        try (ModelledCluster cluster = new ModelledCluster(dir.resolve("large"), 99, 100_000);
+        try (ModelledCluster small = new ModelledCluster(dir.resolve("small"), 2, ModelledCluster.OWN_PARTITIONS);
+                ModelledCluster cluster = new ModelledCluster(dir.resolve("large"), 99, 100_000);
                 TaskTimes tasks = cluster.watchTasks()) {
+            small.register();
+            small.connect();
+            small.moveController();
             measure("create 99,000 partitions", tasks, cluster::register);
             measure("97 brokers connect, create 1,000", tasks, cluster::connect);
             longestTasksMs.clear(); // only printed, because these steps load classes
             requests(cluster, tasks);
-            controller = idle("100 brokers, controller", cluster, IDLE_CONTROLLER);
+            controller = idleRatio("100 brokers, controller", cluster, small, IDLE_CONTROLLER);
             recordLongestTask("idle controller", tasks);
 
             cluster.moveController();
-            large = idle("100 brokers", cluster, IDLE);
+            follower = idleRatio("100 brokers", cluster, small, IDLE);
             cluster.assertHealthy();
+            small.assertHealthy();
         }
-        double small;
-        try (ModelledCluster cluster = new ModelledCluster(dir.resolve("small"), 2, ModelledCluster.OWN_PARTITIONS)) {
-            cluster.register();
-            cluster.connect();
-            cluster.moveController();
-            small = idle("3 brokers", cluster, IDLE);
-            cluster.assertHealthy();
-        }
-        System.out.printf("idle, 100 brokers to 3: %.2f; as the controller: %.2f%n", large / small, controller / small);
+        System.out.printf("idle, 100 brokers to 3: %.2f; as the controller: %.2f%n", follower, controller);
 
         assertThat(longestTasksMs)
                 .allSatisfy((step, ms) -> assertThat(ms).as(step).isLessThan(TASK_MAX_MS));
-        assertThat(large).isLessThanOrEqualTo(2 * small);
-        assertThat(controller).as("as the controller").isLessThanOrEqualTo(2 * small);
+        assertThat(follower).isLessThanOrEqualTo(2);
+        assertThat(controller).as("as the controller").isLessThanOrEqualTo(2);
     }
 
     private void requests(ModelledCluster cluster, TaskTimes tasks) throws Exception {
@@ -91,6 +90,7 @@ class LargeClusterIT {
                     () -> admin.listPartitionReassignments().reassignments().get());
             for (Map.Entry<String, Step> request : requests.entrySet()) {
                 request.getValue().run(); // the first one loads classes
+                Thread.sleep(REPORTS_EXPIRED.toMillis());
                 measure(request.getKey(), tasks, request.getValue());
             }
         }
@@ -107,11 +107,18 @@ class LargeClusterIT {
         System.out.printf("longest task %6.1f ms  %s%n", longestTasksMs.get(name), name);
     }
 
-    /** Returns the milliseconds of processor time in a second. */
-    private static double idle(String name, ModelledCluster cluster, Duration time) throws InterruptedException {
+    /** Measures both at once, because the speed of a virtual machine can halve from one minute to the next. */
+    private static double idleRatio(String name, ModelledCluster large, ModelledCluster small, Duration time)
+            throws InterruptedException {
         Thread.sleep(IDLE.toMillis() / 3); // for what follows the last change, such as flushes
-        Map<Thread, Long> before = cluster.processorNanos();
+        Map<Thread, Long> largeBefore = large.processorNanos();
+        Map<Thread, Long> smallBefore = small.processorNanos();
         Thread.sleep(time.toMillis());
+        return usedSince(largeBefore, name, large, time) / usedSince(smallBefore, "3 brokers", small, time);
+    }
+
+    /** Returns the milliseconds of processor time in a second. */
+    private static double usedSince(Map<Thread, Long> before, String name, ModelledCluster cluster, Duration time) {
         Map<String, Double> byPool = new TreeMap<>();
         cluster.processorNanos()
                 .forEach((thread, nanos) -> byPool.merge(

@@ -28,8 +28,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what {@link BalanceDecider} decides, for one epoch of the controller. A round looks at the brokers. If a plan is
- * due, it asks for their usage, plans, and begins the moves. All decisions are made on the balancer's own thread.
+ * Carries out what {@link BalanceDecider} decides, for one epoch of the controller. A round looks at the brokers. If a
+ * plan is due, it asks for their usage, plans, and begins the moves. All decisions are made on the balancer's own
+ * thread.
  */
 final class PlanExecutor {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -6,7 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Passes plans from the {@link BalanceScheduler} to operators. All who wait at the same time share one plan. Thread-safe. */
+/**
+ * Passes plans from the {@link BalanceScheduler} to operators. All who wait at the same time share one plan.
+ * Thread-safe.
+ */
 public final class PublishedPlans implements Plans {
     private volatile Optional<Plan> latest = Optional.empty();
     private @Nullable CompletableFuture<Optional<Plan>> wanted;

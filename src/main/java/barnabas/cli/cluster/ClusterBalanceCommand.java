@@ -66,9 +66,8 @@ final class ClusterBalanceCommand extends KafkaCommand {
 
     @Option(
             names = "--wait",
-            description =
-                    "Show the progress until nothing moves any more. The exit code is 1 if a repair or a move is stuck, or"
-                            + " if the mode does not allow the moves that are left")
+            description = "Show the progress until nothing moves any more. The exit code is 1 if a repair or a move"
+                    + " is stuck, or if the mode does not allow the moves that are left")
     private boolean waits;
 
     @Option(

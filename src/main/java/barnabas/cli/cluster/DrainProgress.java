@@ -2,6 +2,9 @@ package barnabas.cli.cluster;
 
 /** Describes how far a drain is. The time left follows from the rate so far. */
 final class DrainProgress {
+    /** Before this, the rate mostly shows how long the first moves take to begin. */
+    private static final long ESTIMATE_AFTER_MS = 5_000;
+
     private final long begunMs;
     private long totalBytes;
 
@@ -16,6 +19,8 @@ final class DrainProgress {
         String line =
                 BalanceText.count(leftReplicas, "replica") + " left, " + BalanceText.copied(copiedBytes, totalBytes);
         long seconds = copiedBytes == 0 ? 0 : Math.round((nowMs - begunMs) / 1000.0 * leftBytes / copiedBytes);
-        return seconds == 0 ? line : line + ", about " + BalanceText.time(seconds);
+        return seconds == 0 || nowMs - begunMs < ESTIMATE_AFTER_MS
+                ? line
+                : line + ", about " + BalanceText.time(seconds);
     }
 }

@@ -321,8 +321,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Returns all leaderships to the preferred leaders, as the brokers do some seconds after an outage. Then no leader or
-     * coordinator moves unless a broker dies.
+     * Returns all leaderships to the preferred leaders, as the brokers do some seconds after an outage. Then no leader
+     * or coordinator moves unless a broker dies.
      */
     public void electPreferredLeaders() {
         await().ignoreExceptions().until(() -> admin().electLeaders(ElectionType.PREFERRED, null)

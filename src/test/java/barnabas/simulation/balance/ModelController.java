@@ -19,7 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the real {@link BalanceDecider} and the controller's real decisions on a {@link ModelCluster}, under a checker. */
+/**
+ * Runs the real {@link BalanceDecider} and the controller's real decisions on a {@link ModelCluster}, under a checker.
+ */
 final class ModelController {
     static final BalanceSettings SETTINGS = new BalanceSettings(
             BalanceMode.ON, Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(15), 0.85);
