@@ -28,6 +28,11 @@ public interface Exercise {
 
     Outcome turn(Bout bout) throws Exception;
 
+    /** A turn that does not count. It may be shorter. */
+    default void warmUp(Bout bout) throws Exception {
+        turn(bout);
+    }
+
     /** Runs after a contender's last turn, and deletes what {@link #prepare} has written. */
     default void finish(Bout bout) throws Exception {}
 }

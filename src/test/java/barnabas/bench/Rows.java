@@ -65,7 +65,7 @@ public final class Rows {
 
     /** Barnabas flushes before each acknowledgement, and Apache Kafka does not. */
     private static List<Row> defaults() {
-        String title = "default settings, every ack flushed against none, one producer with random keys, 1 KiB, ";
+        String title = "default settings, every ack flushed against none, a producer and a consumer, 1 KiB with keys, ";
         Systems one = Systems.onlyOursFlushed(1);
         List<Row> rows = new ArrayList<>();
         for (int partitions : List.of(6, 100, 1000)) {
@@ -74,8 +74,11 @@ public final class Rows {
                     title + "one broker, " + partitions + " partitions; latencies at 5,000 records/s",
                     one,
                     new Defaults.WarmClient(partitions, 5000),
-                    medianRatio(Figure.THROUGHPUT, 0.9, 1.2),
-                    medianRatio(Figure.P99, 1.5, 0.8)));
+                    // With six partitions, the disk limits the throughput.
+                    partitions == 6
+                            ? medianRatio(Figure.THROUGHPUT, 0.57, 0.9)
+                            : medianRatio(Figure.THROUGHPUT, 0.9, 1.2),
+                    medianRatio(Figure.P99, partitions == 6 ? 1.5 : 2, 1.1)));
         }
         rows.add(Row.of(
                 "defaults-100-cold",
@@ -88,7 +91,7 @@ public final class Rows {
                         title + "three brokers, 3 replicas, 100 partitions; latencies at 2,000 records/s",
                         Systems.onlyOursFlushed(3),
                         new Defaults.WarmClient(100, 2000),
-                        medianRatio(Figure.THROUGHPUT, 1, 1.5),
+                        medianRatio(Figure.THROUGHPUT, 0.8, 1.2),
                         medianRatio(Figure.P99, 0.8, 0.4))
                 .untuned());
         return rows;

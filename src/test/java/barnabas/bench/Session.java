@@ -97,7 +97,7 @@ final class Session {
                     + options.warm().toNanos()
                             * (wereRunning ? 1 : row.systems().brokers());
             do {
-                row.exercise().turn(bout);
+                row.exercise().warmUp(bout);
             } while (System.nanoTime() - warm < 0);
             brokers.warmedUp(contender, row.exercise());
         }
