@@ -1,6 +1,10 @@
 package barnabas.log;
 
-import barnabas.log.FlushCounters.OwnFlush;
+import barnabas.log.flush.CopiedLog;
+import barnabas.log.flush.FlushCounters;
+import barnabas.log.flush.FlushCounters.OwnFlush;
+import barnabas.log.flush.FlushLog;
+import barnabas.log.flush.FlushThreads;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,8 +55,13 @@ public final class Flusher implements AutoCloseable {
     }
 
     private record Securing(
-            Flusher flusher, PartitionLog log, long upTo, FlushCounters counters, CompletableFuture<Long> done)
+            Flusher flusher, PartitionLog waiting, long upTo, FlushCounters counters, CompletableFuture<Long> done)
             implements FlushLog.Request {
+        @Override
+        public CopiedLog log() {
+            return waiting.flushes();
+        }
+
         @Override
         public void safeUpTo(long offset) {
             done.complete(offset);
@@ -61,7 +70,7 @@ public final class Flusher implements AutoCloseable {
         @Override
         public void flushOwnFiles(OwnFlush reason) {
             counters.recordOwnFlush(reason);
-            flusher.flush(log, upTo).whenComplete((offset, failure) -> {
+            flusher.flush(waiting, upTo).whenComplete((offset, failure) -> {
                 if (failure == null) {
                     done.complete(offset);
                 } else {

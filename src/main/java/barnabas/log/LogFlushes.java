@@ -1,6 +1,9 @@
 package barnabas.log;
 
 import barnabas.log.file.DurableFiles;
+import barnabas.log.flush.CopiedLog;
+import barnabas.log.flush.FlushLog;
+import barnabas.log.flush.UnsafeEnd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -17,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>Its monitor is the log's <i>flush lock</i>. It is held during a flush, and by everything that lowers the flushed
  * offset or deletes files. Otherwise a flush would create deleted files again, as empty ones.
  */
-final class LogFlushes {
+final class LogFlushes implements CopiedLog {
     private static final Logger LOG = LoggerFactory.getLogger(LogFlushes.class);
 
     private final Path directory;
@@ -83,22 +86,18 @@ final class LogFlushes {
         return folderUnflushed;
     }
 
-    /** A write that a full disk had refused was cut off, without a flush. */
+    /**
+     * A write that a full disk had refused was cut off, without a flush. So the disk may still have its batches. A replay
+     * would not overwrite them (rule B6), so the batches in their place need an own flush.
+     */
     void writeWasCut() {
         cuts.incrementAndGet();
     }
 
-    /**
-     * Whether the disk may still have batches that were cut off. A replay would not overwrite them (rule B6), so the
-     * batches in their place need an own flush.
-     */
-    boolean hasUnflushedCut() {
-        return cuts.get() > flushedCuts;
-    }
-
     // flushing
 
-    synchronized void flush() throws IOException {
+    @Override
+    public synchronized void flush() throws IOException {
         flush(newest.get());
     }
 
@@ -142,8 +141,27 @@ final class LogFlushes {
         return flushLog;
     }
 
-    LogToken token() {
-        return token;
+    @Override
+    public Path folder() {
+        return directory;
+    }
+
+    @Override
+    public @Nullable UnsafeEnd unsafeEnd() {
+        LogToken.End safe = token.safe();
+        return safe == null
+                ? null
+                : new SegmentEnd(token, safe, LogToken.End.of(safe.token(), newest.get()), cuts.get() > flushedCuts);
+    }
+
+    @Override
+    public void requestToken() {
+        token.request();
+    }
+
+    @Override
+    public boolean hasTokenFile() throws IOException {
+        return token.hasFile();
     }
 
     /** Flushes, and joins the flush log if that was requested (rule B4). */

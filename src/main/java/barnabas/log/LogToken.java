@@ -1,5 +1,7 @@
 package barnabas.log;
 
+import barnabas.log.file.LogFile;
+import barnabas.log.flush.TokenFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;

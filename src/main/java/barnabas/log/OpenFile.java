@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.file.LogFile;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;

@@ -4,6 +4,8 @@ import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.DamageFile;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.SpareSpace;
+import barnabas.log.flush.FlushLog;
+import barnabas.log.flush.TokenFile;
 import barnabas.log.producer.Checkpoint;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
@@ -85,7 +87,7 @@ public final class PartitionLog implements AutoCloseable {
             @Nullable FlushLog flushLog)
             throws IOException {
         if (flushLog != null) {
-            flushLog.beforeOpening(directory);
+            flushLog.beforeOpening(directory, ReplayedLog.factory());
         }
         if (DamageFile.applyIfPresent(directory)) {
             files.failedLogs().remove(directory); // the flushed offset of the old files does not apply any more

@@ -1,7 +1,11 @@
 package barnabas.log;
 
-import barnabas.log.FlushLogFormat.Entry;
+import barnabas.log.file.DurableFiles;
 import barnabas.log.file.LogFolder;
+import barnabas.log.flush.ClosedLog;
+import barnabas.log.flush.Entry;
+import barnabas.log.flush.FlushLog;
+import barnabas.log.flush.TokenFile;
 import barnabas.records.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,11 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A closed log during a {@link FlushLogReplay}. It gets its entries twice: to compare them with its segments, and then
- * to write them. It keeps a failure to itself, so that the replay of the others goes on. For one thread at a time.
- */
-final class ReplayedLog {
+/** Writes the entries of the flush log back into the segments of one log. */
+final class ReplayedLog implements ClosedLog {
     /** What is done with the bytes of adjacent entries. */
     @FunctionalInterface
     private interface Step {
@@ -41,26 +42,40 @@ final class ReplayedLog {
     private long bytes;
     private long restoredBytes;
 
-    ReplayedLog(Path folder, List<TokenFile> tokens, SegmentFiles files) {
+    private ReplayedLog(Path folder, List<TokenFile> tokens, SegmentFiles files) {
         this.folder = folder;
         this.tokens = tokens;
         this.files = files;
     }
 
-    Path folder() {
+    /** Its logs share a limit on open files. */
+    static ClosedLog.Factory factory() {
+        SegmentFiles files = new SegmentFiles(SegmentFiles.OPEN_MAX);
+        return (folder, tokens) -> new ReplayedLog(folder, tokens, files);
+    }
+
+    @Override
+    public boolean isMarkedAsFailed() throws IOException {
+        return DurableFiles.exists(folder.resolve(FailedLogs.MARK));
+    }
+
+    @Override
+    public Path folder() {
         return folder;
     }
 
-    List<TokenFile> tokens() {
+    @Override
+    public List<TokenFile> tokens() {
         return tokens;
     }
 
-    void compare(List<Entry> inOrder) {
+    @Override
+    public void compare(List<Entry> inOrder) {
         forEachRun(inOrder, ReplayedSegment::compare);
     }
 
-    /** Call this AFTER all entries were compared, and BEFORE any is written. */
-    void findConflict() {
+    @Override
+    public void findConflict() {
         try {
             for (ReplayedSegment segment : segments.values()) {
                 if (conflictingOffset.isEmpty()) {
@@ -74,9 +89,9 @@ final class ReplayedLog {
 
     /**
      * Writes even if the segments seem to have these bytes, because after a failed flush only the page cache has them.
-     * Writes nothing to a log with a conflict.
      */
-    void write(List<Entry> inOrder) {
+    @Override
+    public void write(List<Entry> inOrder) {
         if (conflictingOffset.isPresent()) {
             inOrder.forEach(this::skip);
             return;
@@ -142,14 +157,15 @@ final class ReplayedLog {
         }
     }
 
-    void fail(IOException cause) {
+    @Override
+    public void fail(IOException cause) {
         if (failure == null) {
             failure = cause;
         }
     }
 
-    /** Flushes the segments, and then deletes the token files. */
-    void finish() {
+    @Override
+    public void finish() {
         try {
             if (failure == null) {
                 flush();
@@ -175,26 +191,30 @@ final class ReplayedLog {
         }
     }
 
-    Optional<IOException> failure() {
+    @Override
+    public Optional<IOException> failure() {
         return Optional.ofNullable(failure);
     }
 
-    /** Present if the entries were not written, because the log has other batches in their place. */
-    Optional<FlushLog.Conflict> conflict() {
+    @Override
+    public Optional<FlushLog.Conflict> conflict() {
         return failure != null || conflictingOffset.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new FlushLog.Conflict(folder, conflictingOffset.getAsLong(), lastSkippedOffset));
     }
 
-    long entries() {
+    @Override
+    public long entries() {
         return entries;
     }
 
-    long bytes() {
+    @Override
+    public long bytes() {
         return bytes;
     }
 
-    long restoredBytes() {
+    @Override
+    public long restoredBytes() {
         return restoredBytes;
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.log;
 
 import barnabas.log.SparseIndex.Hint;
+import barnabas.log.file.LogFile;
 import barnabas.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,8 @@
 package barnabas.log;
 
+import barnabas.log.file.ChannelFile;
 import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFile;
 import barnabas.log.file.SpareSpace;
 import java.io.IOException;
 import java.nio.file.Files;

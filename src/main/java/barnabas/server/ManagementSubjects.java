@@ -14,7 +14,7 @@ import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.EventFilter;
 import barnabas.events.EventLog;
-import barnabas.log.FlushCounters;
+import barnabas.log.flush.FlushCounters;
 import barnabas.management.balance.BalanceApi;
 import barnabas.management.cluster.ClusterApi;
 import barnabas.management.deadletters.DeadLettersApi;

@@ -3,6 +3,7 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.log.file.ChannelFile;
 import barnabas.log.producer.Checkpoint;
 import barnabas.log.producer.CheckpointFile;
 import barnabas.log.producer.ProducerStates;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.LogFolder;
+import barnabas.log.flush.FlushLog;
+import barnabas.log.flush.TokenFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -3,9 +3,9 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import barnabas.log.FlushCounters.OwnFlush;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.file.DurableFiles;
+import barnabas.log.flush.FlushCounters.OwnFlush;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

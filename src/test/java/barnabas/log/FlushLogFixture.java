@@ -2,8 +2,13 @@ package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.log.FlushCounters.OwnFlush;
 import barnabas.log.PageCacheDisk.Kind;
+import barnabas.log.file.ChannelFile;
+import barnabas.log.file.LogFile;
+import barnabas.log.flush.FlushCounters.OwnFlush;
+import barnabas.log.flush.FlushLog;
+import barnabas.log.flush.Frames;
+import barnabas.log.flush.TokenFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A process with a flush log on a {@link PageCacheDisk}, and the steps that the tests of its rules share. */
 abstract class FlushLogFixture {
-    static final int BLOCK = FlushLogFormat.BLOCK_BYTES;
+    static final int BLOCK = Frames.BLOCK_BYTES;
     /** The end of a log that has just joined. */
     static final long JOINED = 2;
 
@@ -118,7 +123,7 @@ abstract class FlushLogFixture {
     static int entriesIn(Path file) throws IOException {
         List<Long> tokens = new ArrayList<>();
         try (LogFile open = ChannelFile.open(file, false)) {
-            new FlushLogReader(open, entries -> entries.forEach(entry -> tokens.add(entry.token()))).read();
+            Frames.read(open, entry -> tokens.add(entry.token()));
         }
         return tokens.size();
     }

@@ -1,6 +1,9 @@
 package barnabas.log;
 
 import barnabas.log.ExpectedLog.Batch;
+import barnabas.log.file.LogFile;
+import barnabas.log.flush.Entry;
+import barnabas.log.flush.Frames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -107,13 +110,13 @@ final class FlushLogInvariants {
 
     private static Parsed parse(byte[] stored) throws IOException {
         Map<String, List<Copy>> entries = new HashMap<>();
-        Consumer<FlushLogFormat.Entry> add = entry -> {
+        Consumer<Entry> add = entry -> {
             byte[] bytes = new byte[entry.bytes().remaining()];
             entry.bytes().get(bytes);
             entries.computeIfAbsent("shared-" + HexFormat.of().toHexDigits(entry.token()), name -> new ArrayList<>())
                     .add(new Copy(entry.baseOffset(), entry.position(), bytes));
         };
-        return new Parsed(stored, entries, new FlushLogReader(fileOf(stored), some -> some.forEach(add)).read());
+        return new Parsed(stored, entries, Frames.read(fileOf(stored), add));
     }
 
     private static LogFile fileOf(byte[] bytes) {

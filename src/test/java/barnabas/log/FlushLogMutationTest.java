@@ -16,35 +16,35 @@ class FlushLogMutationTest {
     private static final String LEAVE = "flushes.leaveFlushLog();";
 
     enum Flaw {
-        B2_ANSWERS_WITHOUT_A_FLUSH(FlushLogFile.class, "int write(", "file.force();"),
-        B4_JOINS_WITHOUT_FLUSHING_THE_FOLDER(LogFlushes.class, "void flushAndJoin(", "folderUnflushed = true;"),
-        B5_STAYS_DURING_A_TRUNCATION(LogEditor.class, "void truncateTo(", LEAVE),
-        B5_STAYS_DURING_A_RESET(LogEditor.class, "void reset(", LEAVE),
-        B5_STAYS_DURING_A_SWAP(LogEditor.class, "boolean replace(", LEAVE),
-        B5_STAYS_WHILE_SEGMENTS_ARE_DELETED(LogEditor.class, "void dropOldest(", LEAVE),
-        B5_STAYS_WHEN_IT_IS_CLOSED(PartitionLog.class, "void close(", "flushes.leaveToClose();"),
-        B5_STAYS_WHEN_IT_RESTS(Retention.class, "long prepare(int drop)", LEAVE),
-        B5_LEAVES_WITHOUT_AN_OWN_FLUSH(LogFlushes.class, "void leaveFlushLog(", "flush();"),
-        B5_LEAVES_WITHOUT_FLUSHING_THE_FOLDER(TokenFile.class, "void delete(", "DurableFiles.syncFolder(folder);"),
-        B5_KEEPS_A_COPY_WHOSE_TOKEN_IS_GONE(LogToken.class, "boolean stillHas(", "return ", "return true | "),
-        B5_ANSWERS_FOR_A_TOKEN_THAT_IS_GONE(LogToken.class, "boolean advanceSafeEnd(", "return ", "return true | "),
-        B6_REPLAYS_WITHOUT_A_FLUSH(ReplayedSegment.class, "long flush(", "lease.file().force();"),
-        B7_KEEPS_ITS_SALT(FlushLogFile.class, "void empty(", "salt = salts.nextLong();"),
-        B7_HAS_NO_LATE_FLUSH(FlushLogFile.class, "void flushLate(", "log.flush();"),
-        B10_EMPTIES_THE_FILE_OF_A_FAILED_LOG(FlushLogFile.class, "boolean isNeeded(", "return true;"),
-        B10_OPENS_A_FAILED_LOG_WITHOUT_A_REPLAY(FlushLog.class, "void closedWithToken(", "replay.expect(folder);");
+        B2_ANSWERS_WITHOUT_A_FLUSH("flush.FlushLogFile", "int write(", "file.force();"),
+        B4_JOINS_WITHOUT_FLUSHING_THE_FOLDER("LogFlushes", "void flushAndJoin(", "folderUnflushed = true;"),
+        B5_STAYS_DURING_A_TRUNCATION("LogEditor", "void truncateTo(", LEAVE),
+        B5_STAYS_DURING_A_RESET("LogEditor", "void reset(", LEAVE),
+        B5_STAYS_DURING_A_SWAP("LogEditor", "boolean replace(", LEAVE),
+        B5_STAYS_WHILE_SEGMENTS_ARE_DELETED("LogEditor", "void dropOldest(", LEAVE),
+        B5_STAYS_WHEN_IT_IS_CLOSED("PartitionLog", "void close(", "flushes.leaveToClose();"),
+        B5_STAYS_WHEN_IT_RESTS("Retention", "long prepare(int drop)", LEAVE),
+        B5_LEAVES_WITHOUT_AN_OWN_FLUSH("LogFlushes", "void leaveFlushLog(", "flush();"),
+        B5_LEAVES_WITHOUT_FLUSHING_THE_FOLDER("flush.TokenFile", "void delete(", "DurableFiles.syncFolder(folder);"),
+        B5_KEEPS_A_COPY_WHOSE_TOKEN_IS_GONE("LogToken", "boolean stillHas(", "return ", "return true | "),
+        B5_ANSWERS_FOR_A_TOKEN_THAT_IS_GONE("LogToken", "boolean advanceSafeEnd(", "return ", "return true | "),
+        B6_REPLAYS_WITHOUT_A_FLUSH("ReplayedSegment", "long flush(", "lease.file().force();"),
+        B7_KEEPS_ITS_SALT("flush.FlushLogFile", "void empty(", "salt = salts.nextLong();"),
+        B7_HAS_NO_LATE_FLUSH("flush.FlushLogFile", "void flushLate(", "log.flush();"),
+        B10_EMPTIES_THE_FILE_OF_A_FAILED_LOG("flush.FlushLogFile", "boolean isNeeded(", "return true;"),
+        B10_OPENS_A_FAILED_LOG_WITHOUT_A_REPLAY("flush.FlushLog", "void closedWithToken(", "replay.expect(folder);");
 
-        private final Class<?> type;
+        private final String type;
         private final String method;
         private final String text;
         private final String replacement;
 
         /** Skips a statement. */
-        Flaw(Class<?> type, String method, String statement) {
+        Flaw(String type, String method, String statement) {
             this(type, method, statement, "if (false) " + statement);
         }
 
-        Flaw(Class<?> type, String method, String text, String replacement) {
+        Flaw(String type, String method, String text, String replacement) {
             this.type = type;
             this.method = method;
             this.text = text;
@@ -55,7 +55,8 @@ class FlushLogMutationTest {
     @ParameterizedTest
     @EnumSource(Flaw.class)
     void theSimulationDetectsABrokenRule(Flaw flaw, @TempDir Path scratch) throws Exception {
-        String finding = Mutant.of(flaw.type, flaw.method, flaw.text, flaw.replacement, scratch)
+        String finding = Mutant.of(
+                        Class.forName("barnabas.log." + flaw.type), flaw.method, flaw.text, flaw.replacement, scratch)
                 .firstFinding(FlushLogSimulation.class, "withRandomFaults", FlushLogSimulationTest.SEEDS_OF_MUTATIONS);
 
         assertThat(finding).as("what the simulation finds").isNotNull();

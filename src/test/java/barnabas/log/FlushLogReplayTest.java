@@ -3,7 +3,6 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import barnabas.log.FlushCounters.OwnFlush;
 import barnabas.log.directory.PartitionFolder;
 import barnabas.log.directory.ReplicaRecord.AckedFrom;
 import barnabas.log.directory.StateLog;
@@ -11,6 +10,11 @@ import barnabas.log.directory.StateLogs;
 import barnabas.log.file.DamageFile;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.LogFolder;
+import barnabas.log.flush.FlushCounters.OwnFlush;
+import barnabas.log.flush.FlushLog;
+import barnabas.log.flush.FlushLogs;
+import barnabas.log.flush.Frames;
+import barnabas.log.flush.TokenFile;
 import barnabas.model.TopicIdPartition;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
@@ -148,16 +152,10 @@ class FlushLogReplayTest extends FlushLogFixture {
     @Test
     void aRecordThatImitatesAFrameIsNeitherReplayedNorDamage() throws IOException {
         PartitionLog log = joined(0);
-        ByteBuffer imitation = ByteBuffer.allocate(BLOCK).position(FlushLogFormat.FRAME_HEAD_BYTES);
-        FlushLogFormat.putEntryHead(imitation, TokenFile.in(folder(0)).get(0).token(), 0, 0, 8);
-        FlushLogFormat.seal(imitation.putLong(-1), 0); // all is right but the salt, which no client knows
+        ByteBuffer imitation = Frames.imitation(TokenFile.in(folder(0)).get(0).token());
         int valueBytes = 5_000;
         // Behind the value, a record has only the number of its headers.
-        int valueAt = FlushLogFormat.FRAME_HEAD_BYTES
-                + FlushLogFormat.ENTRY_HEAD_BYTES
-                + batchWith(new byte[valueBytes]).remaining()
-                - 1
-                - valueBytes;
+        int valueAt = Frames.COPY_AT + batchWith(new byte[valueBytes]).remaining() - 1 - valueBytes;
         byte[] value = new byte[valueBytes];
         imitation.get(0, value, BLOCK - valueAt, 100);
         log.append(new ByteBuffer[] {batchWith(value)}, JOINED);
@@ -213,7 +211,7 @@ class FlushLogReplayTest extends FlushLogFixture {
         try (StateLog stateLog = StateLogs.open(root)) {
             stateLog.update(partition, state -> state.opened(before, AckedFrom.DISK));
             stateLog.update(partition, state -> clean ? state.closed(0, 0) : state);
-            doubts = new RecordedDoubts(stateLog, now);
+            doubts = FlushLogs.doubtsIn(stateLog, now);
             open(0);
         }
         try (StateLog stateLog = StateLogs.open(root)) {

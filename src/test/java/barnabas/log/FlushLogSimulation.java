@@ -5,6 +5,7 @@ import barnabas.log.PageCacheDisk.Call;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.file.DurableFiles;
+import barnabas.log.flush.FlushLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -2,10 +2,11 @@ package barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.log.FlushCounters.OwnFlush;
 import barnabas.log.PageCacheDisk.Call;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.file.LogFolder;
+import barnabas.log.flush.FlushCounters.OwnFlush;
+import barnabas.log.flush.TokenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

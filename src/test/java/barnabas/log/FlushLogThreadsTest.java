@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.file.DurableFiles;
+import barnabas.log.flush.FlushLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -25,28 +26,17 @@ import org.junit.jupiter.api.Test;
 class FlushLogThreadsTest extends FlushLogFixture {
     private static final int LOGS = 24;
 
-    private final FlushLogThreads threads = new FlushLogThreads();
+    private final FlushLog.Machine threads = FlushLog.Machine.withThreads(new Random(1));
     private final Flusher flusher = new Flusher(4);
     private final ExecutorService writers = Executors.newFixedThreadPool(LOGS);
-    private final FlushLog flushLog = new FlushLog(
-            disk.root(),
-            () -> true,
-            SteppedFlushLog.LIMITS,
-            new FlushLog.Machine(
-                    ChannelFile::open,
-                    threads.frames(),
-                    threads::later,
-                    threads::runInParallel,
-                    new Random(1),
-                    threads::stop),
-            doubts,
-            process);
+    private final FlushLog flushLog =
+            new FlushLog(disk.root(), () -> true, SteppedFlushLog.LIMITS, threads, doubts, process);
 
     @AfterEach
     void stopThreads() {
         writers.shutdownNow();
         flusher.close();
-        threads.stop();
+        threads.stop().run();
     }
 
     private PartitionLog openWithThreads(int partition) throws IOException {
@@ -140,6 +130,7 @@ class FlushLogThreadsTest extends FlushLogFixture {
             begun.countDown();
             await().until(() -> begun.getCount() == 0);
         };
-        assertThatNoException().isThrownBy(() -> threads.runInParallel(List.of(waitsForTheOther, waitsForTheOther)));
+        assertThatNoException()
+                .isThrownBy(() -> threads.sideBySide().accept(List.of(waitsForTheOther, waitsForTheOther)));
     }
 }

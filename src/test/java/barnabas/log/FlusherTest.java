@@ -3,6 +3,8 @@ package barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.log.file.ChannelFile;
+import barnabas.log.file.LogFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

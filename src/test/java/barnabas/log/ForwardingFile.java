@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.file.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;

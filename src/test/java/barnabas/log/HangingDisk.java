@@ -1,5 +1,7 @@
 package barnabas.log;
 
+import barnabas.log.file.ChannelFile;
+import barnabas.log.file.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package barnabas.log;
 
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.PartitionFolder;
+import barnabas.log.flush.FlushLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,8 +49,7 @@ final class SteppedFlushLog implements FlushLog.Listener {
     private final Flusher flusher = new Flusher(ownFlushes);
 
     SteppedFlushLog(Path root, FlushLog.Limits limits, RandomGenerator random, FlushLog.Doubts doubts) {
-        FlushLog.Machine machine =
-                new FlushLog.Machine(ChannelFile::open, frames, this::later, this::sideBySide, random, frames::runAll);
+        FlushLog.Machine machine = new FlushLog.Machine(frames, this::later, this::sideBySide, random, frames::runAll);
         this.flushLog = new FlushLog(root, () -> allowed, limits, machine, doubts, this);
     }
 

@@ -24,7 +24,7 @@ import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.Event;
 import barnabas.events.EventLog;
-import barnabas.log.FlushCounters;
+import barnabas.log.flush.FlushCounters;
 import barnabas.management.access.Access;
 import barnabas.management.access.Tls;
 import barnabas.management.access.Visitors;

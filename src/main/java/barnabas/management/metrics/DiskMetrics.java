@@ -1,7 +1,7 @@
 package barnabas.management.metrics;
 
-import barnabas.log.FlushCounters;
-import barnabas.log.FlushCounters.OwnFlush;
+import barnabas.log.flush.FlushCounters;
+import barnabas.log.flush.FlushCounters.OwnFlush;
 
 /** Metrics on how this broker writes and flushes its logs. */
 record DiskMetrics(FlushCounters flushes) {

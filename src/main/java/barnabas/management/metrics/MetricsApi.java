@@ -16,7 +16,7 @@ import barnabas.broker.balance.Plans;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
-import barnabas.log.FlushCounters;
+import barnabas.log.flush.FlushCounters;
 import barnabas.management.groups.GroupViews;
 import barnabas.management.groups.GroupsReader;
 import barnabas.management.groups.SharesReader;

@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import barnabas.model.Backoff;
 import java.io.IOException;

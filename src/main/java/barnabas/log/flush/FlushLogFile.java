@@ -1,7 +1,8 @@
-package barnabas.log;
+package barnabas.log.flush;
 
-import barnabas.log.FlushLogFormat.Entry;
+import barnabas.log.file.ChannelFile;
 import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -29,19 +30,17 @@ final class FlushLogFile {
 
     private final Path folder;
     private final Path path;
-    private final LogFile.Disk disk;
     private final long bytesMax;
-    private final Set<PartitionLog> logs = new LinkedHashSet<>();
+    private final Set<CopiedLog> logs = new LinkedHashSet<>();
     /** Null until this process has emptied the file. */
     private @Nullable LogFile writing;
 
     private long salt;
     private volatile long end;
 
-    FlushLogFile(Path folder, int number, LogFile.Disk disk, long bytesMax) {
+    FlushLogFile(Path folder, int number, long bytesMax) {
         this.folder = folder;
         this.path = folder.resolve("flush-" + number + ".log");
-        this.disk = disk;
         this.bytesMax = bytesMax;
     }
 
@@ -64,7 +63,7 @@ final class FlushLogFile {
      * @param frame its entries end at the buffer's position
      * @return the number of bytes written
      */
-    synchronized int append(ByteBuffer frame, Collection<PartitionLog> copied) throws IOException {
+    synchronized int append(ByteBuffer frame, Collection<CopiedLog> copied) throws IOException {
         logs.addAll(copied);
         int bytes = write(FlushLogFormat.seal(frame, salt), end);
         end += bytes;
@@ -95,37 +94,37 @@ final class FlushLogFile {
         }
     }
 
-    private void flushLate(PartitionLog log) {
+    private void flushLate(CopiedLog log) {
         try {
             log.flush();
             forget(log);
         } catch (IOException closedOrFailed) {
-            LOG.debug("log={} gets no late flush", log.directory(), closedOrFailed);
+            LOG.debug("log={} gets no late flush", log.folder(), closedOrFailed);
         }
     }
 
     /** Whether the file may have the only copy on disk of acknowledged records (rule B10). */
     boolean isNeeded() throws IOException {
-        for (PartitionLog log : logs()) {
-            if (log.flushes().token().hasFile()) {
+        for (CopiedLog log : logs()) {
+            if (log.hasTokenFile()) {
                 return true;
             }
         }
         return false;
     }
 
-    private synchronized List<PartitionLog> logs() {
+    private synchronized List<CopiedLog> logs() {
         return new ArrayList<>(logs);
     }
 
-    private synchronized void forget(PartitionLog log) {
+    private synchronized void forget(CopiedLog log) {
         logs.remove(log);
     }
 
     /** Voids all frames with a new salt. Creates the file if it is missing. */
     synchronized void empty(RandomGenerator salts) throws IOException {
         close(); // opening it again also replaces a file that somebody has deleted
-        writing = disk.open(path, true);
+        writing = ChannelFile.open(path, true);
         salt = salts.nextLong();
         end = write(FlushLogFormat.header(salt), 0);
         DurableFiles.syncFolder(folder);
@@ -139,7 +138,7 @@ final class FlushLogFile {
 
     /** See {@link FlushLogReader}. */
     synchronized Optional<String> read(Consumer<List<Entry>> entries) throws IOException {
-        try (LogFile file = disk.open(path, false)) {
+        try (LogFile file = ChannelFile.open(path, false)) {
             return new FlushLogReader(file, entries).read();
         } catch (NoSuchFileException missing) {
             return Optional.of("it is missing");

@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,6 @@
-package barnabas.log;
+package barnabas.log.flush;
 
-import static barnabas.log.LateFlushPace.endOfRound;
+import static barnabas.log.flush.LateFlushPace.endOfRound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
-package barnabas.log;
+package barnabas.log.flush;
 
-import static barnabas.log.FlushLogFormat.BLOCK_BYTES;
-import static barnabas.log.FlushLogFormat.FRAME_BYTES_MAX;
+import static barnabas.log.flush.FlushLogFormat.BLOCK_BYTES;
+import static barnabas.log.flush.FlushLogFormat.FRAME_BYTES_MAX;
 
-import barnabas.log.FlushLogFormat.Entry;
+import barnabas.log.file.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import barnabas.log.directory.PartitionFolder;
 import barnabas.log.directory.ReplicaRecord;

@@ -1,9 +1,10 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.StateLog;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.apache.kafka.common.Uuid;
 
 /** Flush logs for tests that are about something else. */
 public final class FlushLogs {
@@ -30,10 +31,14 @@ public final class FlushLogs {
         return FlushLog.of(directory, stateLog, NOBODY);
     }
 
+    public static FlushLog.Doubts doubtsIn(StateLog stateLog, Uuid bootId) {
+        return new RecordedDoubts(stateLog, bootId);
+    }
+
     /** One below its feature level, which touches no file. */
     public static FlushLog unused(Path root) {
-        FlushLog.Machine machine = new FlushLog.Machine(
-                ChannelFile::open, Runnable::run, (pause, task) -> {}, tasks -> {}, () -> 0, () -> {});
+        FlushLog.Machine machine =
+                new FlushLog.Machine(Runnable::run, (pause, task) -> {}, tasks -> {}, () -> 0, () -> {});
         return new FlushLog(root, () -> false, FlushLog.Limits.DEFAULT, machine, logs -> {}, NOBODY);
     }
 }

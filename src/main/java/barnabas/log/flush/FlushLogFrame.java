@@ -1,10 +1,9 @@
-package barnabas.log;
+package barnabas.log.flush;
 
-import static barnabas.log.FlushLogFormat.ENTRY_HEAD_BYTES;
-import static barnabas.log.FlushLogFormat.FRAME_BYTES_MAX;
-import static barnabas.log.FlushLogFormat.FRAME_HEAD_BYTES;
+import static barnabas.log.flush.FlushLogFormat.ENTRY_HEAD_BYTES;
+import static barnabas.log.flush.FlushLogFormat.FRAME_BYTES_MAX;
+import static barnabas.log.flush.FlushLogFormat.FRAME_HEAD_BYTES;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -31,23 +30,18 @@ final class FlushLogFrame {
     }
 
     /**
-     * Adds a copy of a segment's bytes from a position up to an end.
+     * Adds a copy of these bytes.
      *
      * @return false if the token has changed while they were read. Then nothing was added (rule B5)
      */
-    boolean add(LogToken token, int from, LogToken.End to) throws IOException {
-        int length = to.position() - from;
+    boolean add(UnsafeEnd end) throws IOException {
+        int length = end.length();
         int bytesAt = buffer.position() + ENTRY_HEAD_BYTES;
         growTo(bytesAt + length);
-        ByteBuffer bytes = buffer.slice(bytesAt, length);
-        to.segment().read(bytes, from);
-        if (!token.stillHas(to)) {
+        if (!end.copyTo(buffer.slice(bytesAt, length))) {
             return false;
         }
-        if (bytes.remaining() < length) {
-            throw new EOFException("segment=" + to.segment().path() + " ends before position=" + to.position());
-        }
-        FlushLogFormat.putEntryHead(buffer, to.token(), to.segment().baseOffset(), from, length);
+        FlushLogFormat.putEntryHead(buffer, end.token(), end.baseOffset(), end.position(), length);
         buffer.position(bytesAt + length);
         return true;
     }

@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.LogFolder;
@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
  * The empty file {@code shared-<token>} in a log's folder. The entries of the {@link FlushLog} with this token count
  * only while it exists (rule B4).
  */
-record TokenFile(Path folder, long token) {
+public record TokenFile(Path folder, long token) {
     private static final String PREFIX = "shared-";
     private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f]{16}");
 
     /** The token files in a folder. None if there is no such folder. */
-    static List<TokenFile> in(Path folder) throws IOException {
+    public static List<TokenFile> in(Path folder) throws IOException {
         return LogFolder.names(folder).stream()
                 .filter(name -> name.startsWith(PREFIX) && NAME.matcher(name).matches())
                 .map(name -> new TokenFile(folder, HexFormat.fromHexDigitsToLong(name.substring(PREFIX.length()))))
@@ -33,19 +33,19 @@ record TokenFile(Path folder, long token) {
     }
 
     /** Creates and flushes the file. The caller flushes the folder. */
-    void create() throws IOException {
+    public void create() throws IOException {
         try (FileChannel file =
                 DurableFiles.open(path(), Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
             file.force(true);
         }
     }
 
-    boolean exists() throws IOException {
+    public boolean exists() throws IOException {
         return DurableFiles.exists(path());
     }
 
     /** Returns when the deletion is on disk. */
-    void delete() throws IOException {
+    public void delete() throws IOException {
         Files.deleteIfExists(path());
         DurableFiles.syncFolder(folder);
     }

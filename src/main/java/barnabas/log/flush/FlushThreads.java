@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
@@ -17,7 +17,7 @@ public final class FlushThreads {
     private FlushThreads() {}
 
     /** Its threads start on demand, and end when they are idle. */
-    static ExecutorService pool(String name, int threads) {
+    public static ExecutorService pool(String name, int threads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads, threads, IDLE_MAX.toSeconds(), TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
         pool.allowCoreThreadTimeOut(true);
@@ -40,7 +40,7 @@ public final class FlushThreads {
     }
 
     /** Lets the accepted tasks end. Blocks for ten seconds at most. */
-    static void stop(ExecutorService pool) {
+    public static void stop(ExecutorService pool) {
         pool.shutdown();
         try {
             if (!pool.awaitTermination(CLOSING_MAX.toSeconds(), TimeUnit.SECONDS)) {

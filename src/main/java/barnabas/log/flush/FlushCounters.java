@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import java.time.Duration;
 import java.util.Locale;
@@ -38,7 +38,7 @@ public final class FlushCounters {
         bytes.add(written);
     }
 
-    void recordOwnFlush(OwnFlush reason) {
+    public void recordOwnFlush(OwnFlush reason) {
         count(reason).increment();
     }
 

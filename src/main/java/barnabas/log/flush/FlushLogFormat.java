@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import barnabas.log.file.Crc;
 import java.nio.ByteBuffer;
@@ -25,13 +25,6 @@ final class FlushLogFormat {
     private static final int MAGIC = 0x42464c31;
     private static final int HEADER_CRC_AT = 12;
     private static final byte[] PADDING = new byte[BLOCK_BYTES];
-
-    /** A copy of the bytes at a position of a segment. */
-    record Entry(long token, long baseOffset, int position, ByteBuffer bytes) {
-        boolean continues(Entry before) {
-            return baseOffset == before.baseOffset && position == before.position + before.bytes.remaining();
-        }
-    }
 
     private FlushLogFormat() {}
 

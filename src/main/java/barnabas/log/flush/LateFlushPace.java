@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 /**
  * Decides how many logs a late flush takes at a time (rule B7, decision 43). With many, a frame waits long at the disk,

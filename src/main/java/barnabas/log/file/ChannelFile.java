@@ -1,6 +1,5 @@
-package barnabas.log;
+package barnabas.log.file;
 
-import barnabas.log.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
 /** A {@link LogFile} in the file system. */
-final class ChannelFile implements LogFile {
+public final class ChannelFile implements LogFile {
     private static final Set<StandardOpenOption> READ = Set.of(StandardOpenOption.READ);
     private static final Set<StandardOpenOption> WRITE = Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE);
 
@@ -36,7 +35,7 @@ final class ChannelFile implements LogFile {
         this.channel = channel;
     }
 
-    static LogFile open(Path path, boolean writable) throws IOException {
+    public static LogFile open(Path path, boolean writable) throws IOException {
         return new ChannelFile(DurableFiles.open(path, writable ? WRITE : READ));
     }
 

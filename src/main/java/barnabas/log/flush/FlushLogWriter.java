@@ -1,7 +1,6 @@
-package barnabas.log;
+package barnabas.log.flush;
 
-import barnabas.log.FlushCounters.OwnFlush;
-import barnabas.log.LogToken.End;
+import barnabas.log.flush.FlushCounters.OwnFlush;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class FlushLogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogWriter.class);
 
-    private record Copy(FlushLog.Request request, End end) {}
+    private record Copy(FlushLog.Request request, UnsafeEnd end) {}
 
     private final FlushLogFiles files;
     private final Supplier<@Nullable FlushLogFile> usableFile;
@@ -52,15 +51,10 @@ final class FlushLogWriter {
         this.listener = listener;
     }
 
-    /** Why the end of this view cannot be copied (rule B3); null if it can. */
-    @Nullable OwnFlush whyNotCopied(PartitionLog log, End safe, LogView view) {
-        if (log.flushes().hasUnflushedCut()) {
-            return OwnFlush.UNAVAILABLE;
-        }
-        if (safe.segment() != view.activeSegment() || safe.position() == 0) {
-            return OwnFlush.NEW_SEGMENT;
-        }
-        return view.active().bytes() - safe.position() > copyBytesMax ? OwnFlush.LARGE : null;
+    /** Why this end cannot be copied (rule B3); null if it can. */
+    @Nullable OwnFlush whyNotCopied(UnsafeEnd end) {
+        OwnFlush reason = end.whyNotCopied();
+        return reason == null && end.length() > copyBytesMax ? OwnFlush.LARGE : reason;
     }
 
     void add(FlushLog.Request request) {
@@ -113,30 +107,27 @@ final class FlushLogWriter {
 
     /** Returns why the log has to flush its own files; null if it need not. */
     private @Nullable OwnFlush copy(FlushLog.Request request) {
-        LogToken token = request.log().flushes().token();
-        End safe = token.safe();
-        if (safe == null) {
+        UnsafeEnd end = request.log().unsafeEnd();
+        if (end == null) {
             return OwnFlush.NO_TOKEN;
         }
-        LogView view = request.log().view();
-        OwnFlush reason = whyNotCopied(request.log(), safe, view);
+        OwnFlush reason = whyNotCopied(end);
         if (reason != null) {
             return reason;
         }
-        End end = End.of(safe.token(), view);
-        if (end.position() == safe.position()) {
-            request.safeUpTo(safe.offset());
+        if (end.length() == 0) {
+            request.safeUpTo(end.endOffset());
             return null;
         }
-        if (!ensureFrameFits(end.position() - safe.position())) {
+        if (!ensureFrameFits(end.length())) {
             return OwnFlush.UNAVAILABLE;
         }
         try {
-            if (!frame.add(token, safe.position(), end)) {
+            if (!frame.add(end)) {
                 return OwnFlush.NO_TOKEN;
             }
         } catch (IOException e) {
-            LOG.debug("log={} cannot be copied", request.log().directory(), e);
+            LOG.debug("log={} cannot be copied", request.log().folder(), e);
             return OwnFlush.UNAVAILABLE;
         }
         copies.add(new Copy(request, end));
@@ -165,8 +156,8 @@ final class FlushLogWriter {
         boolean written = append(file);
         for (Copy copy : copies) {
             FlushLog.Request request = copy.request();
-            if (written && request.log().flushes().token().advanceSafeEnd(copy.end())) {
-                request.safeUpTo(copy.end().offset());
+            if (written && copy.end().markSafe()) {
+                request.safeUpTo(copy.end().endOffset());
             } else {
                 request.flushOwnFiles(written ? OwnFlush.NO_TOKEN : OwnFlush.UNAVAILABLE);
             }
@@ -178,7 +169,7 @@ final class FlushLogWriter {
      * Rule B9: a failed write or flush is not repeated. The pages of the segments are still dirty, so no log need fail.
      */
     private boolean append(FlushLogFile file) {
-        List<PartitionLog> logs = new ArrayList<>(copies.size());
+        List<CopiedLog> logs = new ArrayList<>(copies.size());
         copies.forEach(copy -> logs.add(copy.request().log()));
         try {
             counters.recordFrame(file.append(frame.buffer(), logs));

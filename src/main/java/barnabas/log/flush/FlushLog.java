@@ -1,10 +1,10 @@
-package barnabas.log;
+package barnabas.log.flush;
 
-import barnabas.log.FlushCounters.OwnFlush;
 import barnabas.log.directory.BootId;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.StateLog;
 import barnabas.log.file.DurableFiles;
+import barnabas.log.flush.FlushCounters.OwnFlush;
 import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ public final class FlushLog implements AutoCloseable {
 
     /** Records that logs may have lost acknowledged records, because the flush log is damaged (rule B8). */
     @FunctionalInterface
-    interface Doubts {
+    public interface Doubts {
         /**
          * Returns when that is on disk.
          *
@@ -74,8 +74,8 @@ public final class FlushLog implements AutoCloseable {
     }
 
     /** A log that waits to become safe. The first answer counts, and may come on any thread. */
-    interface Request {
-        PartitionLog log();
+    public interface Request {
+        CopiedLog log();
 
         void safeUpTo(long offset);
 
@@ -88,8 +88,8 @@ public final class FlushLog implements AutoCloseable {
      * @param fileBytes of each file (rule B7); a multiple of a block
      * @param copyBytes of the largest unsafe end that is copied (rule B3)
      */
-    record Limits(long fileBytes, int copyBytes) {
-        static final Limits DEFAULT = new Limits(128 << 20, 128 << 10);
+    public record Limits(long fileBytes, int copyBytes) {
+        public static final Limits DEFAULT = new Limits(128 << 20, 128 << 10);
     }
 
     /**
@@ -101,13 +101,17 @@ public final class FlushLog implements AutoCloseable {
      * @param random draws tokens and salts, which clients must not be able to guess
      * @param stop ends all threads, and waits for them
      */
-    record Machine(
-            LogFile.Disk disk,
+    public record Machine(
             Executor frames,
             BiConsumer<Duration, Runnable> lateFlushes,
             Consumer<List<Runnable>> sideBySide,
             RandomGenerator random,
-            Runnable stop) {}
+            Runnable stop) {
+        public static Machine withThreads(RandomGenerator random) {
+            FlushLogThreads threads = new FlushLogThreads();
+            return new Machine(threads.frames(), threads::later, threads::runInParallel, random, threads::stop);
+        }
+    }
 
     private final Path partitions;
     private final BooleanSupplier allowed;
@@ -122,13 +126,13 @@ public final class FlushLog implements AutoCloseable {
     private boolean oldFrames;
 
     /** @param allowed whether the feature level has a flush log. Once true, it stays true, also after a restart */
-    FlushLog(Path root, BooleanSupplier allowed, Limits limits, Machine machine, Doubts doubts, Listener listener) {
+    public FlushLog(
+            Path root, BooleanSupplier allowed, Limits limits, Machine machine, Doubts doubts, Listener listener) {
         this.partitions = root.resolve(DataDirectory.PARTITIONS);
         this.allowed = allowed;
         this.machine = machine;
-        List<FlushLogFile> both = List.of(
-                new FlushLogFile(root, 0, machine.disk(), limits.fileBytes()),
-                new FlushLogFile(root, 1, machine.disk(), limits.fileBytes()));
+        List<FlushLogFile> both =
+                List.of(new FlushLogFile(root, 0, limits.fileBytes()), new FlushLogFile(root, 1, limits.fileBytes()));
         this.replay = new FlushLogReplay(both, machine, doubts, listener);
         this.files = new FlushLogFiles(both, replay, machine, listener);
         this.writer =
@@ -137,18 +141,12 @@ public final class FlushLog implements AutoCloseable {
 
     /** The flush log of a data directory. It touches no file before a log is opened with it. */
     public static FlushLog of(DataDirectory directory, StateLog stateLog, Listener listener) {
-        FlushLogThreads threads = new FlushLogThreads();
+
         return new FlushLog(
                 directory.root(),
                 () -> directory.meta().formatVersion() >= FeatureLevel.FLUSH_LOG,
                 Limits.DEFAULT,
-                new Machine(
-                        ChannelFile::open,
-                        threads.frames(),
-                        threads::later,
-                        threads::runInParallel,
-                        new SecureRandom(),
-                        threads::stop),
+                Machine.withThreads(new SecureRandom()),
                 new RecordedDoubts(stateLog, BootId.current()),
                 listener);
     }
@@ -158,7 +156,7 @@ public final class FlushLog implements AutoCloseable {
     }
 
     /** Rule B6: replays all closed logs if this one needs it, or if it is the first one. Blocks. */
-    synchronized void beforeOpening(Path folder) throws IOException {
+    public synchronized void beforeOpening(Path folder, ClosedLog.Factory closedLogs) throws IOException {
         if (!partitions.equals(folder.getParent())) {
             // Logs are known by their paths. Under another name, a log would miss the failure of its replay.
             throw new IllegalArgumentException("log=" + folder + " is not named by its path in folder=" + partitions);
@@ -166,10 +164,10 @@ public final class FlushLog implements AutoCloseable {
         Map<Path, IOException> failures = Map.of();
         if (!started && allowed.getAsBoolean()) {
             replay.expectIn(partitions);
-            failures = replay.run();
+            failures = replay.run(closedLogs);
             oldFrames = !files.emptyRetired();
         } else if (replay.isDue(folder)) {
-            failures = replay.run();
+            failures = replay.run(closedLogs);
         }
         started = true;
         IOException failure = failures.get(folder);
@@ -183,7 +181,7 @@ public final class FlushLog implements AutoCloseable {
     }
 
     /** Rule B10: a log has failed, and was closed with its token file. */
-    void closedWithToken(Path folder) {
+    public void closedWithToken(Path folder) {
         replay.expect(folder);
         try {
             machine.frames().execute(files::retireBoth);
@@ -193,7 +191,7 @@ public final class FlushLog implements AutoCloseable {
     }
 
     /** Makes what was appended to a log safe, or tells it to flush its own files (rule B3). Never blocks. */
-    void makeDurable(Request request) {
+    public void makeDurable(Request request) {
         OwnFlush reason = whyNotCopied(request.log());
         if (reason == null) {
             writer.add(request);
@@ -202,10 +200,10 @@ public final class FlushLog implements AutoCloseable {
         }
     }
 
-    private @Nullable OwnFlush whyNotCopied(PartitionLog log) {
-        LogToken.End safe = log.flushes().token().safe();
-        if (safe != null) {
-            return writer.whyNotCopied(log, safe, log.view());
+    private @Nullable OwnFlush whyNotCopied(CopiedLog log) {
+        UnsafeEnd end = log.unsafeEnd();
+        if (end != null) {
+            return writer.whyNotCopied(end);
         }
         if (!allowed.getAsBoolean()) {
             return OwnFlush.FEATURE_LEVEL;
@@ -213,7 +211,7 @@ public final class FlushLog implements AutoCloseable {
         if (usableFile() == null) {
             return OwnFlush.UNAVAILABLE;
         }
-        log.flushes().token().request();
+        log.requestToken();
         return OwnFlush.NO_TOKEN;
     }
 
@@ -223,7 +221,7 @@ public final class FlushLog implements AutoCloseable {
         return replay.isDue() || !files.haveHeaders() ? null : current;
     }
 
-    long drawToken() {
+    public long drawToken() {
         return machine.random().nextLong();
     }
 

@@ -1,6 +1,5 @@
-package barnabas.log;
+package barnabas.log.flush;
 
-import barnabas.log.FlushLogFormat.Entry;
 import barnabas.log.directory.PartitionFolder;
 import barnabas.log.file.DamageFile;
 import barnabas.log.file.DurableFiles;
@@ -101,9 +100,9 @@ final class FlushLogReplay {
      *
      * @return the failures, by the folder of their log. These logs keep their token files
      */
-    synchronized Map<Path, IOException> run() {
+    synchronized Map<Path, IOException> run(ClosedLog.Factory factory) {
         Map<Path, IOException> failures = new HashMap<>();
-        List<ReplayedLog> logs = list(failures);
+        List<ClosedLog> logs = list(factory, failures);
         if (!logs.isEmpty()) {
             replay(logs, failures);
         }
@@ -115,12 +114,12 @@ final class FlushLogReplay {
         return failures;
     }
 
-    private void replay(List<ReplayedLog> logs, Map<Path, IOException> failures) {
+    private void replay(List<ClosedLog> logs, Map<Path, IOException> failures) {
         long began = System.nanoTime();
         try {
-            boolean damaged = readEntries(logs, ReplayedLog::compare);
-            logs.forEach(ReplayedLog::findConflict);
-            damaged |= readEntries(logs, ReplayedLog::write);
+            boolean damaged = readEntries(logs, ClosedLog::compare);
+            logs.forEach(ClosedLog::findConflict);
+            damaged |= readEntries(logs, ClosedLog::write);
             if (damaged) {
                 recordDoubts(logs);
             }
@@ -130,22 +129,22 @@ final class FlushLogReplay {
         }
         machine.sideBySide()
                 .accept(logs.stream().<Runnable>map(log -> log::finish).toList());
-        for (ReplayedLog log : logs) {
+        for (ClosedLog log : logs) {
             log.failure().ifPresentOrElse(failure -> failures.put(log.folder(), failure), () -> done(log.folder()));
         }
         report(logs.stream().filter(log -> !failures.containsKey(log.folder())).toList(), began);
     }
 
-    private List<ReplayedLog> list(Map<Path, IOException> failures) {
-        SegmentFiles segments = new SegmentFiles(SegmentFiles.OPEN_MAX, machine.disk());
-        List<ReplayedLog> logs = new ArrayList<>();
+    private List<ClosedLog> list(ClosedLog.Factory factory, Map<Path, IOException> failures) {
+
+        List<ClosedLog> logs = new ArrayList<>();
         for (Path folder : closedLogs) {
             try {
                 List<TokenFile> tokens = tokenFiles(folder);
                 if (tokens.isEmpty()) {
                     done(folder);
                 } else {
-                    logs.add(new ReplayedLog(folder, tokens, segments));
+                    logs.add(factory.create(folder, tokens));
                 }
             } catch (IOException e) {
                 failures.put(folder, e);
@@ -155,9 +154,8 @@ final class FlushLogReplay {
     }
 
     /** Gives each log its entries. Returns whether a file is damaged. */
-    private boolean readEntries(List<ReplayedLog> logs, BiConsumer<ReplayedLog, List<Entry>> consumer)
-            throws IOException {
-        Map<Long, ReplayedLog> byToken = new HashMap<>();
+    private boolean readEntries(List<ClosedLog> logs, BiConsumer<ClosedLog, List<Entry>> consumer) throws IOException {
+        Map<Long, ClosedLog> byToken = new HashMap<>();
         logs.forEach(log -> log.tokens().forEach(file -> byToken.put(file.token(), log)));
         boolean damaged = false;
         for (FlushLogFile file : files) {
@@ -169,7 +167,7 @@ final class FlushLogReplay {
         return damaged;
     }
 
-    private static Map<ReplayedLog, List<Entry>> byLog(List<Entry> entries, Map<Long, ReplayedLog> byToken) {
+    private static Map<ClosedLog, List<Entry>> byLog(List<Entry> entries, Map<Long, ClosedLog> byToken) {
         return entries.stream()
                 .filter(entry -> byToken.containsKey(entry.token()))
                 .collect(Collectors.groupingBy(
@@ -177,8 +175,8 @@ final class FlushLogReplay {
     }
 
     /** The files may have the only copy of the skipped records, so they are kept BEFORE the token files are deleted. */
-    private void reportConflicts(List<ReplayedLog> logs) {
-        List<ReplayedLog> conflicting =
+    private void reportConflicts(List<ClosedLog> logs) {
+        List<ClosedLog> conflicting =
                 logs.stream().filter(log -> log.conflict().isPresent()).toList();
         if (conflicting.isEmpty()) {
             return;
@@ -228,22 +226,22 @@ final class FlushLogReplay {
         listener.damaged(file, damage);
     }
 
-    private void recordDoubts(List<ReplayedLog> logs) throws IOException {
+    private void recordDoubts(List<ClosedLog> logs) throws IOException {
         Map<Path, Boolean> failed = new HashMap<>();
-        for (ReplayedLog log : logs) {
+        for (ClosedLog log : logs) {
             Path folder = log.folder();
-            failed.put(folder, failedLogs.contains(folder) || DurableFiles.exists(folder.resolve(FailedLogs.MARK)));
+            failed.put(folder, failedLogs.contains(folder) || log.isMarkedAsFailed());
         }
         doubts.record(failed);
     }
 
-    private void report(List<ReplayedLog> logs, long beganNanos) {
+    private void report(List<ClosedLog> logs, long beganNanos) {
         if (!logs.isEmpty()) {
             listener.replayed(new FlushLog.Replayed(
                     logs.size(),
-                    logs.stream().mapToLong(ReplayedLog::entries).sum(),
-                    logs.stream().mapToLong(ReplayedLog::bytes).sum(),
-                    logs.stream().mapToLong(ReplayedLog::restoredBytes).sum(),
+                    logs.stream().mapToLong(ClosedLog::entries).sum(),
+                    logs.stream().mapToLong(ClosedLog::bytes).sum(),
+                    logs.stream().mapToLong(ClosedLog::restoredBytes).sum(),
                     Duration.ofNanos(System.nanoTime() - beganNanos)));
         }
     }

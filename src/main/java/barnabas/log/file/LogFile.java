@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.file;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * The operations on an open file of a log. Tests replace them to simulate a disk that fails. Any number of threads may
  * read while one writes.
  */
-interface LogFile extends Closeable {
+public interface LogFile extends Closeable {
     /** Opens files. Outside tests this is {@link ChannelFile#open}. */
     @FunctionalInterface
     interface Disk {

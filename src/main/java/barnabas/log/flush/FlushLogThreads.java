@@ -1,4 +1,4 @@
-package barnabas.log;
+package barnabas.log.flush;
 
 import java.time.Duration;
 import java.util.List;
