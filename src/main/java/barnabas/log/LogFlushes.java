@@ -35,6 +35,7 @@ final class LogFlushes implements CopiedLog {
     /** Whether the folder has entries that a power failure can take (rule L10). */
     private volatile boolean folderUnflushed;
 
+    private final AtomicLong bytesSinceFlush = new AtomicLong();
     private final AtomicLong cuts = new AtomicLong();
     private volatile long flushedCuts;
     private volatile boolean flushing;
@@ -59,8 +60,18 @@ final class LogFlushes implements CopiedLog {
         this.folderUnflushed = recovered.unflushed();
     }
 
-    long flushedOffset() {
+    @Override
+    public long flushedOffset() {
         return flushedOffset;
+    }
+
+    @Override
+    public long bytesSinceFlush() {
+        return bytesSinceFlush.get();
+    }
+
+    void appended(int bytes) {
+        bytesSinceFlush.addAndGet(bytes);
     }
 
     /** For a truncation or a reset. Needs the flush lock. */
@@ -102,6 +113,7 @@ final class LogFlushes implements CopiedLog {
     }
 
     private void flush(LogView now) throws IOException {
+        bytesSinceFlush.set(0);
         requireUsable();
         if (now.endOffset() <= flushedOffset && !folderUnflushed) {
             return;

@@ -148,6 +148,11 @@ public final class PartitionLog implements AutoCloseable {
         return flushes.safeOffset();
     }
 
+    /** What was appended since the last flush began. Thread-safe. */
+    public long bytesSinceFlush() {
+        return flushes.bytesSinceFlush();
+    }
+
     /** Epoch of the last batch and end offset (rule L1). Thread-safe. */
     public Position position() {
         return view().position();

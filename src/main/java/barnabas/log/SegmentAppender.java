@@ -42,6 +42,7 @@ final class SegmentAppender {
             LogView.Active reach = appending.index(before, log.options().indexIntervalBytes());
             appending.index(before, transactions);
             log.publishAppend(before, appending.end(), reach);
+            flushes.appended(appending.bytes());
             return new Appended(expectedEndOffset, appending.end().endOffset(), appending.bytes());
         } finally {
             appending.clear();

@@ -38,8 +38,9 @@ final class LogAppender {
     static final long CHECKPOINT_BATCHES = 50_000;
 
     /**
-     * The segments are flushed in the background after this much was written. An append may have to wait for a flush,
-     * which is long if it writes all that lies between two checkpoints.
+     * The segments are flushed in the background after this much was written, at the latest. That is with {@code flush =
+     * os}, or if the paced flushes are behind (rule V8). An append may have to wait for a flush, which is long if it
+     * writes all that lies between two checkpoints.
      */
     static final long BACKGROUND_FLUSH_BYTES = 8L * 1024 * 1024;
 
@@ -71,7 +72,7 @@ final class LogAppender {
     private long sequenceNr;
     private boolean writing;
     private boolean flushing;
-    private long bytesSinceBackgroundFlush;
+
     private long bytesSinceCheckpoint;
     private long batchesSinceCheckpoint;
     private @Nullable Checkpoint dueCheckpoint;
@@ -203,7 +204,7 @@ final class LogAppender {
     }
 
     private void trackWrite(long bytes, int batches) {
-        bytesSinceBackgroundFlush += bytes;
+
         bytesSinceCheckpoint += bytes;
         batchesSinceCheckpoint += batches;
         boolean due = bytesSinceCheckpoint >= CHECKPOINT_BYTES || batchesSinceCheckpoint >= CHECKPOINT_BATCHES;
@@ -248,8 +249,8 @@ final class LogAppender {
 
     /** Nobody waits for this. If it fails, so does the next write. */
     private void flushInBackground() {
-        if (bytesSinceBackgroundFlush >= BACKGROUND_FLUSH_BYTES) {
-            bytesSinceBackgroundFlush = 0;
+        if (open.log().bytesSinceFlush() >= BACKGROUND_FLUSH_BYTES) {
+
             shared.flusher().flush(open.log(), writtenEnd);
         }
     }

@@ -6,6 +6,7 @@ import barnabas.log.PageCacheDisk.Call;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.file.LogFolder;
 import barnabas.log.flush.FlushCounters.OwnFlush;
+import barnabas.log.flush.FlushLog;
 import barnabas.log.flush.TokenFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -241,6 +242,32 @@ class FlushLogTest extends FlushLogFixture {
         process.lateFlushes.runAll();
         assertThat(process.rounds).startsWith(20);
         assertThat(logs).allMatch(log -> log.flushedOffset() > JOINED);
+    }
+
+    /** Rule V8. */
+    @Test
+    void aLateFlushLeavesOutALogWhoseEntriesAreFlushedAlready() throws IOException {
+        PartitionLog log = joined(0);
+        fillFile(log);
+        log.flush();
+        writeFrames(log, 1);
+        process.lateFlushes.runAll();
+        assertThat(entriesIn(first)).isZero();
+        assertThat(log.flushedOffset()).isEqualTo(log.endOffset() - 1);
+    }
+
+    /** Rule V8. */
+    @Test
+    void aLogIsFlushedInTheBackgroundAfterOneMebibyte() throws IOException {
+        limits = FlushLog.Limits.DEFAULT;
+        kill();
+        PartitionLog log = joined(0);
+        log.reconfigure(LogOptions.DEFAULT);
+        for (int i = 0; i < 15; i++) {
+            appendSafely(log, 100_000);
+            process.lateFlushes.runAll();
+        }
+        assertThat(log.flushedOffset()).isEqualTo(JOINED + 11);
     }
 
     private List<PartitionLog> twentyLogsInAFullFile() throws IOException {

@@ -49,7 +49,8 @@ final class SteppedFlushLog implements FlushLog.Listener {
     private final Flusher flusher = new Flusher(ownFlushes);
 
     SteppedFlushLog(Path root, FlushLog.Limits limits, RandomGenerator random, FlushLog.Doubts doubts) {
-        FlushLog.Machine machine = new FlushLog.Machine(frames, this::later, this::sideBySide, random, frames::runAll);
+        FlushLog.Machine machine =
+                new FlushLog.Machine(frames, this::later, pause -> {}, this::sideBySide, random, frames::runAll);
         this.flushLog = new FlushLog(root, () -> allowed, limits, machine, doubts, this);
     }
 

@@ -17,6 +17,12 @@ public interface CopiedLog {
     /** A replay or the deletion of the folder may have removed the file, so this looks at the disk. */
     boolean hasTokenFile() throws IOException;
 
+    /** Everything below this offset is on disk, in its segment. */
+    long flushedOffset();
+
+    /** What was appended since the last flush of its own files began. */
+    long bytesSinceFlush();
+
     /** Flushes the log's own files. Throws if the log is closed or has failed. */
     void flush() throws IOException;
 }

@@ -97,6 +97,7 @@ public final class FlushLog implements AutoCloseable {
      *
      * @param frames one thread that writes the frames
      * @param lateFlushes runs a task after a pause, on one other thread
+     * @param pause lets that thread wait
      * @param sideBySide runs tasks that wait for the disk, many at a time, and returns when all have ended
      * @param random draws tokens and salts, which clients must not be able to guess
      * @param stop ends all threads, and waits for them
@@ -104,12 +105,14 @@ public final class FlushLog implements AutoCloseable {
     public record Machine(
             Executor frames,
             BiConsumer<Duration, Runnable> lateFlushes,
+            Consumer<Duration> pause,
             Consumer<List<Runnable>> sideBySide,
             RandomGenerator random,
             Runnable stop) {
         public static Machine withThreads(RandomGenerator random) {
             FlushLogThreads threads = new FlushLogThreads();
-            return new Machine(threads.frames(), threads::later, threads::runInParallel, random, threads::stop);
+            return new Machine(
+                    threads.frames(), threads::later, threads::pause, threads::runInParallel, random, threads::stop);
         }
     }
 
@@ -118,6 +121,7 @@ public final class FlushLog implements AutoCloseable {
     private final Machine machine;
     private final FlushCounters counters = new FlushCounters();
     private final FlushLogReplay replay;
+    private final FlushQueue queue;
     private final FlushLogFiles files;
     private final FlushLogWriter writer;
 
@@ -134,7 +138,8 @@ public final class FlushLog implements AutoCloseable {
         List<FlushLogFile> both =
                 List.of(new FlushLogFile(root, 0, limits.fileBytes()), new FlushLogFile(root, 1, limits.fileBytes()));
         this.replay = new FlushLogReplay(both, machine, doubts, listener);
-        this.files = new FlushLogFiles(both, replay, machine, listener);
+        this.queue = new FlushQueue(machine);
+        this.files = new FlushLogFiles(both, replay, queue, machine, listener);
         this.writer =
                 new FlushLogWriter(files, this::usableFile, limits.copyBytes(), machine.frames(), counters, listener);
     }
@@ -195,6 +200,7 @@ public final class FlushLog implements AutoCloseable {
         OwnFlush reason = whyNotCopied(request.log());
         if (reason == null) {
             writer.add(request);
+            queue.addIfDue(request.log());
         } else {
             request.flushOwnFiles(reason);
         }

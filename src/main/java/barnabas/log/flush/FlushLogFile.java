@@ -8,14 +8,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +29,9 @@ final class FlushLogFile {
     private final Path folder;
     private final Path path;
     private final long bytesMax;
-    private final Set<CopiedLog> logs = new LinkedHashSet<>();
+    /** With the end offset of their last entry. */
+    private final Map<CopiedLog, Long> logs = new LinkedHashMap<>();
+
     /** Null until this process has emptied the file. */
     private @Nullable LogFile writing;
 
@@ -61,10 +61,11 @@ final class FlushLogFile {
      * Writes a frame and flushes it. After a failure, the file must be emptied before it gets another one.
      *
      * @param frame its entries end at the buffer's position
+     * @param copied the end offset of each log in the frame
      * @return the number of bytes written
      */
-    synchronized int append(ByteBuffer frame, Collection<CopiedLog> copied) throws IOException {
-        logs.addAll(copied);
+    synchronized int append(ByteBuffer frame, Map<CopiedLog, Long> copied) throws IOException {
+        copied.forEach((log, endOffset) -> logs.merge(log, endOffset, Math::max));
         int bytes = write(FlushLogFormat.seal(frame, salt), end);
         end += bytes;
         return bytes;
@@ -78,25 +79,18 @@ final class FlushLogFile {
         return bytes;
     }
 
-    /**
-     * The late flush (rule B7): flushes the segments that have entries here.
-     *
-     * @param othersFill how full the file is that gets the frames meanwhile, from 0 to 1
-     */
-    void flushLogs(Consumer<List<Runnable>> sideBySide, DoubleSupplier othersFill) {
-        List<Runnable> flushes =
-                logs().stream().<Runnable>map(log -> () -> flushLate(log)).toList();
-        int done = 0;
-        while (done < flushes.size()) {
-            int next = LateFlushPace.endOfRound(flushes.size(), done, othersFill.getAsDouble());
-            sideBySide.accept(flushes.subList(done, next));
-            done = next;
-        }
+    /** The late flush (rule B7): a task for each log that has entries here. */
+    List<Runnable> lateFlushes() {
+        List<Runnable> flushes = new ArrayList<>();
+        logs().forEach((log, endOffset) -> flushes.add(() -> flushLate(log, endOffset)));
+        return flushes;
     }
 
-    private void flushLate(CopiedLog log) {
+    private void flushLate(CopiedLog log, long endOffset) {
         try {
-            log.flush();
+            if (log.flushedOffset() < endOffset) {
+                log.flush();
+            }
             forget(log);
         } catch (IOException closedOrFailed) {
             LOG.debug("log={} gets no late flush", log.folder(), closedOrFailed);
@@ -105,7 +99,7 @@ final class FlushLogFile {
 
     /** Whether the file may have the only copy on disk of acknowledged records (rule B10). */
     boolean isNeeded() throws IOException {
-        for (CopiedLog log : logs()) {
+        for (CopiedLog log : logs().keySet()) {
             if (log.hasTokenFile()) {
                 return true;
             }
@@ -113,8 +107,8 @@ final class FlushLogFile {
         return false;
     }
 
-    private synchronized List<CopiedLog> logs() {
-        return new ArrayList<>(logs);
+    private synchronized Map<CopiedLog, Long> logs() {
+        return new LinkedHashMap<>(logs);
     }
 
     private synchronized void forget(CopiedLog log) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class FlushLogFiles {
     private final List<FlushLogFile> both;
     private final FlushLogReplay replay;
+    private final FlushQueue queue;
     private final FlushLog.Machine machine;
     private final FlushLog.Listener listener;
     /** Frames go to the first one. */
@@ -34,9 +35,14 @@ final class FlushLogFiles {
     private volatile boolean haveHeaders;
 
     FlushLogFiles(
-            List<FlushLogFile> both, FlushLogReplay replay, FlushLog.Machine machine, FlushLog.Listener listener) {
+            List<FlushLogFile> both,
+            FlushLogReplay replay,
+            FlushQueue queue,
+            FlushLog.Machine machine,
+            FlushLog.Listener listener) {
         this.both = both;
         this.replay = replay;
+        this.queue = queue;
         this.machine = machine;
         this.listener = listener;
         this.retired = new ArrayDeque<>(both);
@@ -106,7 +112,7 @@ final class FlushLogFiles {
     boolean emptyRetired() {
         try {
             for (FlushLogFile file = oldestRetired(); file != null; file = oldestRetired()) {
-                file.flushLogs(machine.sideBySide(), this::writableFill);
+                queue.flushLate(file.lateFlushes(), this::writableFill);
                 if (isNeeded(file)) {
                     return false;
                 }

@@ -3,6 +3,7 @@ package barnabas.log.flush;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -22,6 +23,8 @@ final class FlushLogThreads {
     private final ScheduledThreadPoolExecutor late = new ScheduledThreadPoolExecutor(
             1, FlushThreads.named("barnabas-flush-log-files"), new ThreadPoolExecutor.DiscardPolicy());
 
+    private final CountDownLatch stopped = new CountDownLatch(1);
+
     FlushLogThreads() {
         late.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
@@ -34,6 +37,15 @@ final class FlushLogThreads {
         var unused = late.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Ends at once when the threads are stopped. */
+    void pause(Duration pause) {
+        try {
+            var unused = stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Throws if a task does, or if the threads were stopped. */
     void runInParallel(List<Runnable> tasks) {
         CompletableFuture.allOf(tasks.stream()
@@ -43,6 +55,7 @@ final class FlushLogThreads {
     }
 
     void stop() {
+        stopped.countDown();
         FlushThreads.stop(frames);
         FlushThreads.stop(late);
         FlushThreads.stop(flushes);

@@ -3,7 +3,9 @@ package barnabas.log.flush;
 import barnabas.log.flush.FlushCounters.OwnFlush;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -169,8 +171,8 @@ final class FlushLogWriter {
      * Rule B9: a failed write or flush is not repeated. The pages of the segments are still dirty, so no log need fail.
      */
     private boolean append(FlushLogFile file) {
-        List<CopiedLog> logs = new ArrayList<>(copies.size());
-        copies.forEach(copy -> logs.add(copy.request().log()));
+        Map<CopiedLog, Long> logs = new LinkedHashMap<>();
+        copies.forEach(copy -> logs.put(copy.request().log(), copy.end().endOffset()));
         try {
             counters.recordFrame(file.append(frame.buffer(), logs));
             files.written(file, file.freeBytes() < FlushLogFrame.bytesFor(copyBytesMax));

@@ -38,7 +38,7 @@ public final class FlushLogs {
     /** One below its feature level, which touches no file. */
     public static FlushLog unused(Path root) {
         FlushLog.Machine machine =
-                new FlushLog.Machine(Runnable::run, (pause, task) -> {}, tasks -> {}, () -> 0, () -> {});
+                new FlushLog.Machine(Runnable::run, (pause, task) -> {}, pause -> {}, tasks -> {}, () -> 0, () -> {});
         return new FlushLog(root, () -> false, FlushLog.Limits.DEFAULT, machine, logs -> {}, NOBODY);
     }
 }
