@@ -1,5 +1,6 @@
 package barnabas.log;
 
+import barnabas.log.file.ReadableFile;
 import barnabas.records.BatchHeader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,7 +21,7 @@ final class BatchCursor {
     private static final BatchHeader NONE =
             new BatchHeader(0, 0, 0, (byte) 0, 0, (short) 0, 0, 0, 0, 0, (short) 0, 0, 0);
 
-    private final CachedFile file;
+    private final ReadableFile file;
     private final int limit;
     private final ByteBuffer chunk;
     private long chunkAt;
@@ -28,7 +29,7 @@ final class BatchCursor {
     private BatchHeader header = NONE;
 
     /** Starts before the batch at {@code from}, and sees nothing at or beyond {@code limit}. */
-    BatchCursor(CachedFile file, int from, int limit, int chunkBytes) {
+    BatchCursor(ReadableFile file, int from, int limit, int chunkBytes) {
         this.file = file;
         this.limit = limit;
         this.chunk = ByteBuffer.allocate(Math.max(BatchHeader.SIZE, Math.min(chunkBytes, limit - from)));

@@ -1,21 +1,19 @@
 package barnabas.log;
 
+import barnabas.log.file.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A file of a log that is opened when somebody needs it. {@link SegmentFiles} may close it whenever it is not in use.
  * Thread-safe.
  */
-final class CachedFile {
-    private static final Path NOWHERE = Path.of("/dev/null");
+final class CachedFile implements ReadableFile {
 
     private final SegmentFiles files;
     private final Path directory;
@@ -34,7 +32,8 @@ final class CachedFile {
     }
 
     /** The path, for example {@code 00000000000000000042.log} in the log's folder. */
-    Path path() {
+    @Override
+    public Path path() {
         return directory.resolve(Segment.fileName(baseOffset, suffix));
     }
 
@@ -73,8 +72,8 @@ final class CachedFile {
         open = file;
     }
 
-    /** Reads from a position until the buffer is full or the file ends, then flips the buffer. */
-    void read(ByteBuffer into, long position) throws IOException {
+    @Override
+    public void read(ByteBuffer into, long position) throws IOException {
         try (OpenFile lease = lease()) {
             lease.file().read(into, position);
         } catch (ClosedChannelException interrupted) {
@@ -88,21 +87,14 @@ final class CachedFile {
         into.flip();
     }
 
-    /** See {@link LogFile#transferTo}. */
-    long transferTo(WritableByteChannel to, long position, long count) throws IOException {
+    @Override
+    public long transferTo(WritableByteChannel to, long position, long count) throws IOException {
         try (OpenFile lease = lease()) {
             return lease.file().transferTo(to, position, count);
         } catch (ClosedChannelException interrupted) {
             // Either this file or the target was closed. The next user opens the file again.
             close();
             throw interrupted;
-        }
-    }
-
-    /** Loads bytes into the page cache, so that whoever sends them does not wait for the disk. */
-    void load(long position, long count) throws IOException {
-        try (FileChannel nowhere = FileChannel.open(NOWHERE, StandardOpenOption.WRITE)) {
-            transferTo(nowhere, position, count);
         }
     }
 

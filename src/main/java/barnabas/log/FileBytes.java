@@ -1,24 +1,32 @@
 package barnabas.log;
 
+import barnabas.log.file.ReadableFile;
 import barnabas.records.WireBytes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /**
  * A range of batches in a segment file, to be sent to a client without being read into memory. They lie below the high
  * watermark, so they are never truncated (rule A1).
  */
-record FileBytes(CachedFile file, int position, int size) implements WireBytes.InFile {
+record FileBytes(ReadableFile file, int position, int size) implements WireBytes.InFile {
+    private static final Path NOWHERE = Path.of("/dev/null");
+
     @Override
     public long transferTo(WritableByteChannel to, int from, int count) throws IOException {
         return file.transferTo(to, (long) position + from, count);
     }
 
-    /** See {@link CachedFile#load}. */
+    /** Loads the bytes into the page cache, so that whoever sends them does not wait for the disk. */
     void load() throws IOException {
-        file.load(position, size);
+        try (FileChannel nowhere = FileChannel.open(NOWHERE, StandardOpenOption.WRITE)) {
+            file.transferTo(nowhere, position, size);
+        }
     }
 
     @Override

@@ -31,6 +31,7 @@ final class LogFlushes implements CopiedLog {
     private final @Nullable FlushLog flushLog;
 
     private final LogToken token;
+    private final CachedAppends cached;
     private volatile long flushedOffset;
     /** Whether the folder has entries that a power failure can take (rule L10). */
     private volatile boolean folderUnflushed;
@@ -54,6 +55,7 @@ final class LogFlushes implements CopiedLog {
         this.changes = changes;
         this.flushLog = flushLog;
         this.token = new LogToken(directory);
+        this.cached = new CachedAppends(flushLog, token, cause -> markFailed("cannot be written", cause));
         this.flushedOffset = Math.max(
                 recovered.startOffset(),
                 Math.min(recovered.flushedOffset(), recovered.end().endOffset()));
@@ -118,6 +120,7 @@ final class LogFlushes implements CopiedLog {
         if (now.endOffset() <= flushedOffset && !folderUnflushed) {
             return;
         }
+        cached.writeOut();
         flushing = true;
         try {
             force(now);
@@ -151,6 +154,10 @@ final class LogFlushes implements CopiedLog {
 
     @Nullable FlushLog flushLog() {
         return flushLog;
+    }
+
+    CachedAppends cached() {
+        return cached;
     }
 
     @Override
@@ -212,7 +219,9 @@ final class LogFlushes implements CopiedLog {
     synchronized void leaveToClose() {
         try {
             leaveFlushLog();
+            cached.close();
         } catch (IOException e) {
+            cached.close(); // BEFORE a replay can write to the segment
             LOG.info("log={} is replayed from the flush log when it is opened again: {}", directory, e.toString());
             Objects.requireNonNull(flushLog).closedWithToken(directory);
         } finally {

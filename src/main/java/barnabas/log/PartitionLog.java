@@ -187,8 +187,9 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Appends batches that have their offsets and epochs already, with one gathering write. Begins a new segment first
-     * if that is due. Views that are taken afterwards contain the batches, but these are not flushed yet.
+     * Appends batches that have their offsets and epochs already, with one gathering write or into the write cache.
+     * Begins a new segment first if that is due. Views that are taken afterwards contain the batches, but these are not
+     * flushed yet.
      *
      * @param batches each buffer has one or more whole batches from its position to its limit. Afterwards its position
      *     is at the limit. After an exception the position is undefined
@@ -209,6 +210,19 @@ public final class PartitionLog implements AutoCloseable {
      */
     public boolean beginsFile(long appended) {
         return appender.beginsFile(appended);
+    }
+
+    /**
+     * Whether later appends may stay in the write cache, as they do at first. A crash of the process takes those that
+     * are not safe yet (rule V7). Thread-safe.
+     */
+    public void allowWriteCache(boolean allowed) {
+        flushes.cached().allow(allowed);
+    }
+
+    /** Whether the write cache has bytes of this log. Thread-safe. */
+    public boolean hasCachedBytes() {
+        return !flushes.cached().isEmpty();
     }
 
     /** Whether the segments are being flushed. The file system may let an append wait for that. Thread-safe. */

@@ -1,7 +1,10 @@
 package barnabas.log;
 
 import barnabas.log.SparseIndex.Hint;
+import barnabas.log.cache.BufferedSegment;
+import barnabas.log.cache.WriteCache;
 import barnabas.log.file.LogFile;
+import barnabas.log.file.ReadableFile;
 import barnabas.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,6 +34,9 @@ final class Segment {
     private final CachedFile writing;
     private final VerifiedParts verified = new VerifiedParts();
     private String indexEnding;
+    /** What readers see: the file, or the file with its end in the write cache (rule V2). */
+    private volatile ReadableFile content;
+
     private volatile @Nullable SegmentIndex index;
     /** Null as long as no transaction was aborted here. */
     private volatile @Nullable AbortedIndex aborted;
@@ -54,6 +60,7 @@ final class Segment {
         this.indexEnding = ending;
         this.reading = new CachedFile(files, directory, baseOffset, LOG + ending, false);
         this.writing = new CachedFile(files, directory, baseOffset, LOG + ending, true);
+        this.content = reading;
     }
 
     static String fileName(long baseOffset, String suffix) {
@@ -80,6 +87,19 @@ final class Segment {
 
     CachedFile writing() {
         return writing;
+    }
+
+    /** From now on, readers also see what is appended to the result. */
+    BufferedSegment bufferIn(WriteCache cache, BufferedSegment.Writer writer) {
+        BufferedSegment buffered = new BufferedSegment(cache, reading, writer);
+        content = buffered;
+        return buffered;
+    }
+
+    void write(ByteBuffer[] bytes, long position) throws IOException {
+        try (OpenFile lease = writing.lease()) {
+            lease.file().writeFully(bytes, position);
+        }
     }
 
     /** Opens the file apart from the cache of open files. The caller closes it. */
@@ -244,7 +264,7 @@ final class Segment {
         if (hint.value() < 0 || hint.value() >= limit) {
             return null;
         }
-        BatchCursor batch = new BatchCursor(reading, hint.value(), limit, BatchHeader.SIZE);
+        BatchCursor batch = new BatchCursor(content, hint.value(), limit, BatchHeader.SIZE);
         return batch.next() && batch.header().lastOffset() == hint.key() ? batch.header() : null;
     }
 
@@ -387,12 +407,12 @@ final class Segment {
 
     /** Walks the headers from a batch's position on. */
     BatchCursor cursor(int from, int limit) {
-        return new BatchCursor(reading, from, limit, BatchCursor.HEADER_CHUNK);
+        return new BatchCursor(content, from, limit, BatchCursor.HEADER_CHUNK);
     }
 
     /** Walks from a batch's position on, for callers that read the payloads too. */
     BatchCursor wholeCursor(int from, int limit) {
-        return new BatchCursor(reading, from, limit, BatchCursor.WHOLE_CHUNK);
+        return new BatchCursor(content, from, limit, BatchCursor.WHOLE_CHUNK);
     }
 
     int requireEnd(BatchCursor ended, int limit) throws DamagedLogException {
@@ -405,7 +425,7 @@ final class Segment {
 
     /** The batches between two positions, left in their file. */
     FileBytes inFile(int from, int to) {
-        return new FileBytes(reading, from, to - from);
+        return new FileBytes(content, from, to - from);
     }
 
     /** The highest position up to this one at which a batch begins, as far as the index knows; 0 if it knows none. */
@@ -420,7 +440,7 @@ final class Segment {
 
     /** Reads from a position until the buffer is full or the file ends, then flips the buffer. */
     void read(ByteBuffer into, int position) throws IOException {
-        reading.read(into, position);
+        content.read(into, position);
     }
 
     /** Flushes the batches, and those index rows that were written to their files. */

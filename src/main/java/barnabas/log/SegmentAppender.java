@@ -104,6 +104,7 @@ final class SegmentAppender {
     }
 
     LogView roll(LogView now) throws IOException {
+        flushes.cached().writeOut();
         Segment active = now.activeSegment();
         int bytes = now.active().bytes();
         Segment next = log.newSegment(now.endOffset());
@@ -116,19 +117,12 @@ final class SegmentAppender {
 
     private void write(LogView now, ByteBuffer[] batches) throws IOException {
         long position = now.active().bytes();
-        try (OpenFile lease = now.activeSegment().writing().lease()) {
-            int first = 0;
-            long left = appending.bytes();
-            while (left > 0) {
-                long written = lease.file().write(batches, first, batches.length - first, position);
-                position += written;
-                left -= written;
-                // If the disk has taken only a part, write the rest. If it has failed, nothing is written again (rule
-                // L7).
-                while (first < batches.length && !batches[first].hasRemaining()) {
-                    first++;
-                }
-            }
+        if (flushes.cached().append(now.activeSegment(), batches, appending.bytes(), position)) {
+            return;
+        }
+        flushes.cached().writeOut();
+        try {
+            now.activeSegment().write(batches, position);
         } catch (IOException e) {
             throw writeFailed(now, e);
         }

@@ -42,6 +42,9 @@ public final class FeatureLevel {
     /** From this level on, the balancer's disk limit can be changed while the cluster runs (rule W4). */
     public static final int DYNAMIC_DISK_LIMIT = 4;
 
+    /** From this level on, brokers use the write cache, so each crash needs the replay of the flush log (rule V7). */
+    public static final int WRITE_CACHE = 4;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 4;
 

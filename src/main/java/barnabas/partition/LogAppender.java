@@ -97,10 +97,11 @@ final class LogAppender {
         this.sequenceNr = ready.recovered().sequenceNr();
         this.flush = flush;
         this.end = open.log().position();
-        resetOffsets();
+        adoptLog();
     }
 
-    private void resetOffsets() {
+    private void adoptLog() {
+        open.log().allowWriteCache(flush != Flush.OS);
         writtenEnd = end.endOffset();
         flushedEnd = end.endOffset();
         safeEnd = end.endOffset();
@@ -237,7 +238,8 @@ final class LogAppender {
     // flushing
 
     private List<Input> flush() {
-        if (flush == Flush.OS) {
+        // Right after a change of the setting, the write cache may have batches that the page cache lacks (rule V7).
+        if (flush == Flush.OS && !open.log().hasCachedBytes()) {
             return advanceSafeEnd(writtenEnd); // rule B11
         }
         if (!flushing && !isSuspended() && flushedEnd < writtenEnd) {
@@ -262,8 +264,8 @@ final class LogAppender {
         flushing = false;
         flushedEnd = Math.max(flushedEnd, Math.min(endOffset, writtenEnd));
         List<Input> inputs = advanceSafeEnd(flushedEnd);
-        flush();
-        return inputs;
+        List<Input> further = flush();
+        return further.isEmpty() ? inputs : further;
     }
 
     private List<Input> advanceSafeEnd(long endOffset) {
@@ -277,6 +279,7 @@ final class LogAppender {
     /** Applies a changed {@code barnabas.flush} of the topic. */
     List<Input> setFlushMode(Flush changed) {
         flush = changed;
+        open.log().allowWriteCache(changed != Flush.OS);
         return flush();
     }
 
@@ -316,7 +319,7 @@ final class LogAppender {
         replayed = recovered.replayed();
         sequenceNr = recovered.sequenceNr();
         end = open.log().position();
-        resetOffsets();
+        adoptLog();
         return Objects.requireNonNull(whenRebuilt);
     }
 

@@ -84,7 +84,7 @@ class DistributionTest {
     @Test
     void theMemoryOutsideTheHeapOfABrokerIsLimited() throws Exception {
         assertThat(run(Map.of(), "start"))
-                .contains("-XX:MaxDirectMemorySize=256m", "-Djdk.nio.maxCachedBufferSize=262144");
+                .contains("-XX:MaxDirectMemorySize=384m", "-Djdk.nio.maxCachedBufferSize=262144");
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
  *   <li>Each byte below a log's safe end is on disk, in its segment or in a valid entry whose token file is on disk.
  *   <li>Each valid entry with a token file equals the bytes that were appended to its segment.
  *   <li>See {@link ExpectedLog#opened}.
+ *   <li>See {@link SimulatedLog#read}.
  * </ol>
  */
 final class FlushLogInvariants {

@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FlushLogMutationTest {
     private static final String LEAVE = "flushes.leaveFlushLog();";
 
+    private static final String WRITE_OUT = "flushes.cached().writeOut();";
+
     enum Flaw {
         B2_ANSWERS_WITHOUT_A_FLUSH("flush.FlushLogFile", "int write(", "file.force();"),
         B4_JOINS_WITHOUT_FLUSHING_THE_FOLDER("LogFlushes", "void flushAndJoin(", "folderUnflushed = true;"),
@@ -32,7 +34,16 @@ class FlushLogMutationTest {
         B7_KEEPS_ITS_SALT("flush.FlushLogFile", "void empty(", "salt = salts.nextLong();"),
         B7_HAS_NO_LATE_FLUSH("flush.FlushLogFile", "void flushLate(", "log.flush();"),
         B10_EMPTIES_THE_FILE_OF_A_FAILED_LOG("flush.FlushLogFile", "boolean isNeeded(", "return true;"),
-        B10_OPENS_A_FAILED_LOG_WITHOUT_A_REPLAY("flush.FlushLog", "void closedWithToken(", "replay.expect(folder);");
+        B10_OPENS_A_FAILED_LOG_WITHOUT_A_REPLAY("flush.FlushLog", "void closedWithToken(", "replay.expect(folder);"),
+        V1_CACHES_WITHOUT_A_TOKEN("CachedAppends", "boolean accepts(", "token.safe() != null", "true"),
+        V1_WRITES_PAST_THE_CACHE("SegmentAppender", "void write(", WRITE_OUT),
+        V2_READS_ONLY_THE_FILE("Segment", "BufferedSegment bufferIn(", "content = buffered;"),
+        V3_FLUSHES_WITHOUT_WRITING_OUT("LogFlushes", "void flush(LogView", "cached.writeOut();"),
+        V3_ROLLS_WITHOUT_WRITING_OUT("SegmentAppender", "LogView roll(", WRITE_OUT),
+        V3_KEEPS_THE_BYTES_OF_A_QUIET_LOG("cache.WriteCache", "void writeOutIfQuiet(", "segment.writeOut();"),
+        V6_IGNORES_A_FAILED_WRITE("CachedAppends", "void write(", "throw failLog.apply(e);"),
+        V6_KEEPS_THE_LOG_HEALTHY("CachedAppends", "void write(", "failLog.apply(e)", "e"),
+        V7_TRUSTS_THE_PAGE_CACHE("flush.FlushLogReplay", "void recordDoubts(", "hasWriteCache.getAsBoolean()", "false");
 
         private final String type;
         private final String method;

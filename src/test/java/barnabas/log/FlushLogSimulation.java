@@ -3,13 +3,19 @@ package barnabas.log;
 import barnabas.log.DiskFaults.Fault;
 import barnabas.log.PageCacheDisk.Call;
 import barnabas.log.PageCacheDisk.Kind;
+import barnabas.log.cache.WriteCache;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.flush.FlushLog;
+import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /**
@@ -23,8 +29,9 @@ final class FlushLogSimulation {
      *
      * @param calls those of the disk that can go wrong
      * @param lateFlushes of the files of logs, while calls could go wrong
+     * @param killedBytes what the write cache had when the process was killed
      */
-    record Result(int calls, long frames, int lateFlushes, long restoredBytes) {}
+    record Result(int calls, long frames, int lateFlushes, long restoredBytes, long killedBytes) {}
 
     @FunctionalInterface
     private interface Step {
@@ -36,6 +43,7 @@ final class FlushLogSimulation {
         FRAMES,
         OWN_FLUSH,
         LATE_FLUSH,
+        WRITE_OUT,
         OTHER
     }
 
@@ -48,19 +56,28 @@ final class FlushLogSimulation {
     private final List<String> story = new ArrayList<>();
     private final Random random;
     private final DiskFaults faults;
+    private final int featureLevel;
+    /** The logs that a damaged flush log has put in doubt, although the machine has not restarted. */
+    private final Map<Path, Boolean> doubted = new HashMap<>();
 
     private SteppedFlushLog process;
     private Playing playing = Playing.OTHER;
     private long frames;
     private int lateFlushes;
     private long restoredBytes;
+    private long killedBytes;
 
     FlushLogSimulation(long seed, int logCount, DiskFaults faults) {
         this.random = new Random(seed * 0x9e3779b97f4a7c15L);
         this.faults = faults;
+        this.featureLevel = hasWriteCache(seed) ? FeatureLevel.WRITE_CACHE : FeatureLevel.FLUSH_LOG;
         for (int i = 0; i < logCount; i++) {
             logs.add(new SimulatedLog(disk, i, random));
         }
+    }
+
+    static boolean hasWriteCache(long seed) {
+        return seed % 4 != 0;
     }
 
     /** A history with 20 logs and faults of all kinds. */
@@ -72,7 +89,7 @@ final class FlushLogSimulation {
     Result run(int steps) {
         try {
             play(steps);
-            return new Result(faults.calls(), frames, lateFlushes, restoredBytes);
+            return new Result(faults.calls(), frames, lateFlushes, restoredBytes, killedBytes);
         } catch (AssertionError | IOException | RuntimeException failure) {
             List<String> last = story.subList(Math.max(0, story.size() - STORY_LINES), story.size());
             throw new AssertionError(
@@ -102,6 +119,9 @@ final class FlushLogSimulation {
         requireThatFramesAreWrittenAgain();
         step(() -> crash(Fault.POWER_CUT));
         step(this::openAll);
+        if (!faults.isSingle()) {
+            requireDoubtAfterALoss();
+        }
     }
 
     private void step(Step step) throws IOException {
@@ -143,6 +163,9 @@ final class FlushLogSimulation {
     }
 
     private void anyStep() throws IOException {
+        if (random.nextInt(3) == 0) {
+            stepOfWriteCache();
+        }
         int choice = random.nextInt(200);
         if (choice < 140) {
             // Some logs are much busier than the others.
@@ -156,9 +179,25 @@ final class FlushLogSimulation {
         } else if (choice < 199) {
             openAll();
         } else if (random.nextInt(5) > 0) {
-            crash(random.nextInt(3) > 0 ? Fault.POWER_CUT : Fault.KILL);
+            crash(random.nextBoolean() ? Fault.POWER_CUT : Fault.KILL);
         } else {
             stopCleanly();
+        }
+    }
+
+    private void stepOfWriteCache() throws IOException {
+        run("write out", Playing.WRITE_OUT, process.writeOuts::runAll);
+        int choice = random.nextInt(100);
+        if (choice < 8) {
+            process.freeBytes = choice == 0 ? 0 : WriteCache.FREE_BYTES_MIN;
+            run("tick with free bytes=" + process.freeBytes, Playing.WRITE_OUT, process.ticks::runNext);
+        } else if (choice == 8) {
+            run("a quiet second", Playing.OTHER, process::passASecond);
+            for (SimulatedLog log : logs) {
+                if (log.isHealthy()) {
+                    log.requireWholeFiles();
+                }
+            }
         }
     }
 
@@ -181,6 +220,7 @@ final class FlushLogSimulation {
     private void append(SimulatedLog log) throws IOException {
         int bytes = random.nextInt(25) == 0 ? 7_000 + random.nextInt(3_000) : random.nextInt(1_500);
         tell(log, "append bytes=" + bytes, () -> log.append(bytes));
+        log.read();
         if (random.nextInt(6) > 0) {
             tell(log, "secure", log::secure);
         }
@@ -267,7 +307,15 @@ final class FlushLogSimulation {
     }
 
     private void meanwhile(Playing interrupted, Call call, SimulatedLog log) throws IOException {
-        if (interrupted != Playing.FRAMES) {
+        if (interrupted != Playing.FRAMES && call.kind() != Kind.FLUSH) {
+            // The cache may be writing out, and any other append would wait for that.
+            if (log.isHealthy() && log.wouldCache(1_000)) {
+                tell(log, "append to the cache", () -> log.append(random.nextInt(900)));
+                log.read();
+                log.secure();
+            }
+            process.frames.runAll();
+        } else if (interrupted != Playing.FRAMES) {
             if (log.isHealthy()) {
                 append(log);
             }
@@ -305,6 +353,8 @@ final class FlushLogSimulation {
             // Rule L8 takes a missing segment between two others for damage, so their names change in order.
             disk.powerCut(new PageCacheDisk.Luck(random, name -> name.endsWith(Segment.LOG), true));
         }
+        killedBytes +=
+                faults.crash() == Fault.KILL ? process.flushLog.writeCache().bytes() : 0;
         faults.restarted();
         frames += process.flushLog.counters().frames();
         restoredBytes += process.replays.stream()
@@ -314,7 +364,8 @@ final class FlushLogSimulation {
     }
 
     private void startProcess() throws IOException {
-        process = new SteppedFlushLog(disk.root(), SteppedFlushLog.LIMITS, random, doubted -> {});
+        process = new SteppedFlushLog(disk.root(), SteppedFlushLog.LIMITS, random, doubted::putAll);
+        process.featureLevel = featureLevel;
         for (SimulatedLog log : logs) {
             log.belongTo(process);
         }
@@ -341,10 +392,26 @@ final class FlushLogSimulation {
                 tell(busy, "append", () -> busy.append(10));
                 busy.secure();
                 process.answer();
+                process.writeOuts.runAll();
                 process.lateFlushes.runNext();
             });
         }
         busy.expected().require(process.flushLog.counters().frames() > before, "never gets a frame again");
         logs.forEach(log -> log.expected().require(log.unanswered() == 0, "waits for an answer"));
+    }
+
+    /** Rule V7: the flush log is lost after a kill. No log may lack safe batches unless it is in doubt. */
+    private void requireDoubtAfterALoss() throws IOException {
+        requireThatFramesAreWrittenAgain();
+        step(() -> crash(Fault.KILL));
+        story.add("the flush log is deleted");
+        Files.delete(disk.root().resolve("flush-0.log"));
+        Files.delete(disk.root().resolve("flush-1.log"));
+        for (SimulatedLog log : logs) {
+            ExpectedLog expected = log.expected();
+            expected.require(
+                    !log.opensShorter() || doubted.getOrDefault(expected.folder(), false),
+                    "has lost safe batches, but is not in doubt");
+        }
     }
 }

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * No fault takes a safe batch from a log, or brings back one that was cut (rules B1 to B10). A failure prints the
- * command that repeats it.
+ * No fault takes a safe batch from a log, or brings back one that was cut (rules B1 to B10, V1 to V7). A failure
+ * prints the command that repeats it.
  */
 @Tag("side-by-side")
 class FlushLogSimulationTest {
@@ -69,24 +69,27 @@ class FlushLogSimulationTest {
         }
         long frames = 0;
         long restoredBytes = 0;
+        long killedBytes = 0;
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
             try {
                 Result result = FlushLogSimulation.withRandomFaults(seed);
                 frames += result.frames();
                 restoredBytes += result.restoredBytes();
+                killedBytes += result.killedBytes();
             } catch (AssertionError failure) {
                 throw repeatable(seed, "twentyLogs*", "-Dsimulation.seed=" + seed, failure);
             }
         }
         assertThat(frames).as("frames").isGreaterThan(30 * (lastSeed - firstSeed));
         assertThat(restoredBytes).as("bytes that only the flush log had").isPositive();
+        assertThat(killedBytes).as("bytes that kills took from the write cache").isPositive();
     }
 
-    /** Takes the first history that fills a file, and has a replay that restores bytes. */
+    /** Takes the first history with a write cache that fills a file, and has a replay that restores bytes. */
     private static void playFaultAtEachCall(int logs, int steps, Fault fault) {
         for (long seed = 1; seed <= 500; seed++) {
             Result whole = play(seed, logs, steps, 0, fault);
-            if (whole.lateFlushes() > 0 && whole.restoredBytes() > 0) {
+            if (FlushLogSimulation.hasWriteCache(seed) && whole.lateFlushes() > 0 && whole.restoredBytes() > 0) {
                 for (int call = 1; call <= whole.calls(); call++) {
                     if (ONLY_CALL == null || ONLY_CALL == call) {
                         play(seed, logs, steps, call, fault);

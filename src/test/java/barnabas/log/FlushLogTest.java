@@ -8,6 +8,7 @@ import barnabas.log.file.LogFolder;
 import barnabas.log.flush.FlushCounters.OwnFlush;
 import barnabas.log.flush.FlushLog;
 import barnabas.log.flush.TokenFile;
+import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +172,7 @@ class FlushLogTest extends FlushLogFixture {
 
     @Test
     void belowItsFeatureLevelTheFlushLogCreatesNoFile() throws IOException {
-        process.allowed = false;
+        process.featureLevel = FeatureLevel.FLUSH_LOG - 1;
         PartitionLog log = open(0);
         for (int i = 0; i < 5; i++) {
             appendSafely(log, 100);
@@ -186,9 +187,9 @@ class FlushLogTest extends FlushLogFixture {
 
     @Test
     void anOpenLogJoinsWhenTheFeatureLevelRisesAndBothFilesExist() throws IOException {
-        process.allowed = false;
+        process.featureLevel = FeatureLevel.FLUSH_LOG - 1;
         PartitionLog log = open(0);
-        process.allowed = true;
+        process.featureLevel = FeatureLevel.FLUSH_LOG;
         for (int i = 0; i < 5; i++) {
             appendSafely(log, 100);
         }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.flush.FlushLog;
+import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -26,11 +27,11 @@ import org.junit.jupiter.api.Test;
 class FlushLogThreadsTest extends FlushLogFixture {
     private static final int LOGS = 24;
 
-    private final FlushLog.Machine threads = FlushLog.Machine.withThreads(new Random(1));
+    private final FlushLog.Machine threads = FlushLog.Machine.withThreads(() -> Long.MAX_VALUE, new Random(1));
     private final Flusher flusher = new Flusher(4);
     private final ExecutorService writers = Executors.newFixedThreadPool(LOGS);
     private final FlushLog flushLog =
-            new FlushLog(disk.root(), () -> true, SteppedFlushLog.LIMITS, threads, doubts, process);
+            new FlushLog(disk.root(), () -> FeatureLevel.WRITE_CACHE, SteppedFlushLog.LIMITS, threads, doubts, process);
 
     @AfterEach
     void stopThreads() {
@@ -57,6 +58,8 @@ class FlushLogThreadsTest extends FlushLogFixture {
                         .toCompletableFuture()
                         .get())
                 .isEqualTo(log.endOffset());
+        assertThat(log.view().read(log.endOffset() - 1, 1 << 20, Long.MAX_VALUE, true))
+                .isEqualTo(new ReadResult.Batches(batch));
         return batch;
     }
 

@@ -6,6 +6,7 @@ import barnabas.log.file.DurableFiles;
 import barnabas.model.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -93,6 +94,37 @@ final class SimulatedLog {
         if (isHealthy()) {
             expected.safeUpTo(log.safeOffset());
         }
+    }
+
+    /** Invariant 4: each read returns the bytes that were appended, wherever it begins and ends. */
+    void read() throws IOException {
+        LogView view = log.view();
+        for (Batch batch : expected.between(Math.max(view.startOffset(), view.endOffset() - 4), view.endOffset())) {
+            int from = random.nextBoolean() ? 0 : random.nextInt(batch.bytes().length);
+            int to = batch.bytes().length - (random.nextBoolean() ? 0 : random.nextInt(batch.bytes().length - from));
+            ByteBuffer found = ByteBuffer.allocate(to - from);
+            view.segments()[view.segmentOf(batch.offset())].read(found, batch.position() + from);
+            expected.require(
+                    found.equals(ByteBuffer.wrap(batch.bytes(), from, to - from)),
+                    "returns other bytes for offset=" + batch.offset() + " (invariant 4)");
+        }
+    }
+
+    /** Whether an append of this size would touch no file. */
+    boolean wouldCache(int bytes) {
+        return !log.beginsFile(bytes) && log.flushes().cached().accepts(bytes);
+    }
+
+    /** Rule V3: other programs see the files of a quiet log whole. */
+    void requireWholeFiles() throws IOException {
+        LogView view = log.view();
+        int bytes = view.active().bytes();
+        expected.require(bytes == 0 || Files.size(view.activeSegment().path()) == bytes, "is quiet, but not written");
+    }
+
+    /** Opens the log, and returns whether it lacks safe batches. */
+    boolean opensShorter() throws IOException {
+        return process.open(folder, recorded).endOffset() < expected.safe();
     }
 
     void append(int valueBytes) throws IOException {

@@ -1,8 +1,10 @@
 package barnabas.log;
 
+import barnabas.log.cache.WriteCache;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.PartitionFolder;
 import barnabas.log.flush.FlushLog;
+import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +24,19 @@ import org.apache.kafka.common.Uuid;
  * them.
  */
 final class SteppedFlushLog implements FlushLog.Listener {
-    static final FlushLog.Limits LIMITS = new FlushLog.Limits(64 << 10, 8 << 10);
+    static final WriteCache.Limits CACHE = new WriteCache.Limits(256, 4 << 10, 3 << 10, 8 << 10);
+    static final FlushLog.Limits LIMITS = new FlushLog.Limits(64 << 10, 8 << 10, CACHE);
     static final LogOptions OPTIONS =
             LogOptions.DEFAULT.withSegmentBytes(24 << 10).withRetention(-1, -1);
 
     final Tasks frames = new Tasks();
     final Tasks ownFlushes = new Tasks();
     final Tasks lateFlushes = new Tasks();
+    /** The tasks of the write cache that are due at once. */
+    final Tasks writeOuts = new Tasks();
+    /** The next tick of the write cache. */
+    final Tasks ticks = new Tasks();
+
     /** The pause that each of the late flushes has asked for. */
     final List<Duration> pauses = new ArrayList<>();
 
@@ -43,15 +51,22 @@ final class SteppedFlushLog implements FlushLog.Listener {
 
     final SegmentFiles files = new SegmentFiles(SegmentFiles.OPEN_MAX);
     final FlushLog flushLog;
-    /** Whether the feature level has a flush log. */
-    boolean allowed = true;
+    int featureLevel = FeatureLevel.FLUSH_LOG;
+    long freeBytes = WriteCache.FREE_BYTES_MIN;
 
     private final Flusher flusher = new Flusher(ownFlushes);
 
     SteppedFlushLog(Path root, FlushLog.Limits limits, RandomGenerator random, FlushLog.Doubts doubts) {
-        FlushLog.Machine machine =
-                new FlushLog.Machine(frames, this::later, pause -> {}, this::sideBySide, random, frames::runAll);
-        this.flushLog = new FlushLog(root, () -> allowed, limits, machine, doubts, this);
+        FlushLog.Machine machine = new FlushLog.Machine(
+                frames,
+                this::later,
+                pause -> {},
+                this::sideBySide,
+                (pause, task) -> (pause.isZero() ? writeOuts : ticks).execute(task),
+                () -> freeBytes,
+                random,
+                frames::runAll);
+        this.flushLog = new FlushLog(root, () -> featureLevel, limits, machine, doubts, this);
     }
 
     static Path folder(Path root, int partition) {
@@ -77,6 +92,14 @@ final class SteppedFlushLog implements FlushLog.Listener {
     void answer() {
         frames.runAll();
         ownFlushes.runAll();
+    }
+
+    /** Runs the ticks of the write cache. */
+    void passASecond() {
+        writeOuts.runAll();
+        for (int i = 0; i < 4; i++) {
+            ticks.runNext();
+        }
     }
 
     private void sideBySide(List<Runnable> tasks) {

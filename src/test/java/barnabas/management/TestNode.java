@@ -127,7 +127,7 @@ public final class TestNode implements AutoCloseable {
                         new RecentUsage(metadata, this::report, late -> {}, Runnable::run),
                         new ProduceGate(),
                         meters,
-                        new FlushCounters(),
+                        new FlushCounters(() -> 0),
                         filter -> new EventLog.Found(List.of(), 0),
                         topic -> 1,
                         Duration.ofMinutes(15),

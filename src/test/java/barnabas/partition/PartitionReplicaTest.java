@@ -14,6 +14,7 @@ import barnabas.config.TopicSettings.Flush;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.journal.OpenLogs;
+import barnabas.log.PartitionLog;
 import barnabas.model.FeatureLevel;
 import barnabas.records.BatchHeader;
 import java.io.ByteArrayOutputStream;
@@ -454,6 +455,25 @@ class PartitionReplicaTest {
         actor.tell(new ReplicaCommand.Delete());
         host.awaitEnd(actor);
         assertThat(host.shared.stateLog().partitions()).doesNotContain(ORDERS.topicIdPartition());
+    }
+
+    /** Rule V7. */
+    @Test
+    void afterAChangeToFlushOsNoRecordIsAcknowledgedFromTheWriteCache() {
+        host.shared.directory().raiseFormat(FeatureLevel.WRITE_CACHE);
+        ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
+        Replica replica = host.nextOpened();
+        PartitionLog log = host.log().log();
+        await("a record is cached").until(() -> {
+            produce(replica, 1, Batches.of("a"));
+            return log.hasCachedBytes();
+        });
+
+        actor.tell(new ReplicaCommand.Reconfigure(settings(Flush.OS)));
+
+        await("a record is acknowledged before it is safe")
+                .until(() -> produce(replica, 1, Batches.of("b")).baseOffset() >= log.safeOffset());
+        assertThat(log.hasCachedBytes()).isFalse();
     }
 
     @Test

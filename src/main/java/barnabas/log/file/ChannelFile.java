@@ -21,12 +21,6 @@ public final class ChannelFile implements LogFile {
      */
     static final int PIECE_BYTES = 256 * 1024;
 
-    /** A multiple of the size of a TLS record. */
-    private static final int COPY_BYTES = 128 * 1024;
-
-    private static final ThreadLocal<ByteBuffer> COPY_BUFFER =
-            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(COPY_BYTES));
-
     private final FileChannel channel;
     /** The channel's position, tracked by its only writer. This saves a system call for each write. */
     private long position;
@@ -91,26 +85,12 @@ public final class ChannelFile implements LogFile {
     @Override
     public long transferTo(WritableByteChannel to, long at, long count) throws IOException {
         boolean direct = to instanceof SelectableChannel || to instanceof FileChannel;
-        return direct ? channel.transferTo(at, count, to) : copy(to, at, count);
+        return direct ? channel.transferTo(at, count, to) : ChannelCopy.copy(this::readOnce, to, at, count);
     }
 
-    /** Java would copy only 8 KiB at a time. */
-    private long copy(WritableByteChannel to, long at, long count) throws IOException {
-        ByteBuffer buffer = COPY_BUFFER.get();
-        long copied = 0;
-        while (copied < count) {
-            buffer.clear().limit((int) Math.min(buffer.capacity(), count - copied));
-            int read = channel.read(buffer, at + copied);
-            if (read <= 0) {
-                return copied;
-            }
-            int taken = to.write(buffer.flip());
-            copied += taken;
-            if (taken < read) {
-                return copied;
-            }
-        }
-        return copied;
+    private void readOnce(ByteBuffer into, long at) throws IOException {
+        channel.read(into, at);
+        into.flip();
     }
 
     @Override

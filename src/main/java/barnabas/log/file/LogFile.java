@@ -32,9 +32,16 @@ public interface LogFile extends Closeable {
 
     /** Writes until the buffer is empty. */
     default void writeFully(ByteBuffer from, long position) throws IOException {
-        ByteBuffer[] buffers = {from};
-        for (long next = position; from.hasRemaining(); ) {
-            next += write(buffers, 0, 1, next);
+        writeFully(new ByteBuffer[] {from}, position);
+    }
+
+    /** Writes until all buffers are empty. After a failure, nothing is written again (rule L7). */
+    default void writeFully(ByteBuffer[] from, long position) throws IOException {
+        long next = position;
+        for (int first = 0; first < from.length; first++) {
+            while (from[first].hasRemaining()) {
+                next += write(from, first, from.length - first, next);
+            }
         }
     }
 

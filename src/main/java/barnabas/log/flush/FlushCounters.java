@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /** Counts how the logs of a broker were made safe: through the {@link FlushLog}, or by own flushes. Thread-safe. */
 public final class FlushCounters {
@@ -32,6 +33,17 @@ public final class FlushCounters {
     private final LongAdder bytes = new LongAdder();
     private final LongAccumulator longestAppendNanos = new LongAccumulator(Math::max, 0);
     private final Map<OwnFlush, LongAdder> ownFlushes = new ConcurrentHashMap<>();
+
+    private final LongSupplier cachedBytes;
+
+    public FlushCounters(LongSupplier cachedBytes) {
+        this.cachedBytes = cachedBytes;
+    }
+
+    /** What the write cache has not written to the segments yet. */
+    public long cachedBytes() {
+        return cachedBytes.getAsLong();
+    }
 
     void recordFrame(int written) {
         frames.increment();

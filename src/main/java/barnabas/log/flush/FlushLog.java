@@ -1,5 +1,6 @@
 package barnabas.log.flush;
 
+import barnabas.log.cache.WriteCache;
 import barnabas.log.directory.BootId;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.StateLog;
@@ -15,8 +16,9 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,7 +70,7 @@ public final class FlushLog implements AutoCloseable {
         /**
          * Returns when that is on disk.
          *
-         * @param logs for the folder of each log, whether it has failed
+         * @param logs for the folder of each log, whether the page cache may lack its end
          */
         void record(Map<Path, Boolean> logs) throws IOException;
     }
@@ -88,8 +90,11 @@ public final class FlushLog implements AutoCloseable {
      * @param fileBytes of each file (rule B7); a multiple of a block
      * @param copyBytes of the largest unsafe end that is copied (rule B3)
      */
-    public record Limits(long fileBytes, int copyBytes) {
-        public static final Limits DEFAULT = new Limits(128 << 20, 128 << 10);
+    public record Limits(long fileBytes, int copyBytes, WriteCache.Limits cache) {
+        public static final Limits DEFAULT = new Limits(
+                128 << 20,
+                128 << 10,
+                WriteCache.Limits.forHeap(Runtime.getRuntime().maxMemory()));
     }
 
     /**
@@ -99,6 +104,8 @@ public final class FlushLog implements AutoCloseable {
      * @param lateFlushes runs a task after a pause, on one other thread
      * @param pause lets that thread wait
      * @param sideBySide runs tasks that wait for the disk, many at a time, and returns when all have ended
+     * @param writeOuts runs a task of the write cache after a pause, on one further thread
+     * @param freeBytes of the disk
      * @param random draws tokens and salts, which clients must not be able to guess
      * @param stop ends all threads, and waits for them
      */
@@ -107,19 +114,29 @@ public final class FlushLog implements AutoCloseable {
             BiConsumer<Duration, Runnable> lateFlushes,
             Consumer<Duration> pause,
             Consumer<List<Runnable>> sideBySide,
+            BiConsumer<Duration, Runnable> writeOuts,
+            LongSupplier freeBytes,
             RandomGenerator random,
             Runnable stop) {
-        public static Machine withThreads(RandomGenerator random) {
+        public static Machine withThreads(LongSupplier freeBytes, RandomGenerator random) {
             FlushLogThreads threads = new FlushLogThreads();
             return new Machine(
-                    threads.frames(), threads::later, threads::pause, threads::runInParallel, random, threads::stop);
+                    threads.frames(),
+                    threads::later,
+                    threads::pause,
+                    threads::runInParallel,
+                    threads::writeOut,
+                    freeBytes,
+                    random,
+                    threads::stop);
         }
     }
 
     private final Path partitions;
-    private final BooleanSupplier allowed;
+    private final IntSupplier featureLevel;
     private final Machine machine;
-    private final FlushCounters counters = new FlushCounters();
+    private final FlushCounters counters;
+    private final WriteCache writeCache;
     private final FlushLogReplay replay;
     private final FlushQueue queue;
     private final FlushLogFiles files;
@@ -129,15 +146,17 @@ public final class FlushLog implements AutoCloseable {
     /** Whether the files may still have frames of an earlier process. */
     private boolean oldFrames;
 
-    /** @param allowed whether the feature level has a flush log. Once true, it stays true, also after a restart */
+    /** @param featureLevel never falls, also after a restart */
     public FlushLog(
-            Path root, BooleanSupplier allowed, Limits limits, Machine machine, Doubts doubts, Listener listener) {
+            Path root, IntSupplier featureLevel, Limits limits, Machine machine, Doubts doubts, Listener listener) {
         this.partitions = root.resolve(DataDirectory.PARTITIONS);
-        this.allowed = allowed;
+        this.featureLevel = featureLevel;
         this.machine = machine;
+        this.writeCache = new WriteCache(limits.cache(), machine.writeOuts(), machine.freeBytes());
+        this.counters = new FlushCounters(writeCache::bytes);
         List<FlushLogFile> both =
                 List.of(new FlushLogFile(root, 0, limits.fileBytes()), new FlushLogFile(root, 1, limits.fileBytes()));
-        this.replay = new FlushLogReplay(both, machine, doubts, listener);
+        this.replay = new FlushLogReplay(both, machine, () -> has(FeatureLevel.WRITE_CACHE), doubts, listener);
         this.queue = new FlushQueue(machine);
         this.files = new FlushLogFiles(both, replay, queue, machine, listener);
         this.writer =
@@ -149,15 +168,28 @@ public final class FlushLog implements AutoCloseable {
 
         return new FlushLog(
                 directory.root(),
-                () -> directory.meta().formatVersion() >= FeatureLevel.FLUSH_LOG,
+                () -> directory.meta().formatVersion(),
                 Limits.DEFAULT,
-                Machine.withThreads(new SecureRandom()),
+                Machine.withThreads(directory.root().toFile()::getUsableSpace, new SecureRandom()),
                 new RecordedDoubts(stateLog, BootId.current()),
                 listener);
     }
 
     public FlushCounters counters() {
         return counters;
+    }
+
+    public WriteCache writeCache() {
+        return writeCache;
+    }
+
+    /** Whether the write cache takes an append of this size from a log that has a token (rules V1, V7). */
+    public boolean caches(long bytes) {
+        return has(FeatureLevel.WRITE_CACHE) && writeCache.accepts(bytes);
+    }
+
+    private boolean has(int level) {
+        return featureLevel.getAsInt() >= level;
     }
 
     /** Rule B6: replays all closed logs if this one needs it, or if it is the first one. Blocks. */
@@ -167,7 +199,7 @@ public final class FlushLog implements AutoCloseable {
             throw new IllegalArgumentException("log=" + folder + " is not named by its path in folder=" + partitions);
         }
         Map<Path, IOException> failures = Map.of();
-        if (!started && allowed.getAsBoolean()) {
+        if (!started && has(FeatureLevel.FLUSH_LOG)) {
             replay.expectIn(partitions);
             failures = replay.run(closedLogs);
             oldFrames = !files.emptyRetired();
@@ -211,7 +243,7 @@ public final class FlushLog implements AutoCloseable {
         if (end != null) {
             return writer.whyNotCopied(end);
         }
-        if (!allowed.getAsBoolean()) {
+        if (!has(FeatureLevel.FLUSH_LOG)) {
             return OwnFlush.FEATURE_LEVEL;
         }
         if (usableFile() == null) {

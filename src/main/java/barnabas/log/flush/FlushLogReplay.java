@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ final class FlushLogReplay {
 
     private final List<FlushLogFile> files;
     private final FlushLog.Machine machine;
+    private final BooleanSupplier hasWriteCache;
     private final FlushLog.Doubts doubts;
     private final FlushLog.Listener listener;
     private final Set<Path> closedLogs = new ConcurrentSkipListSet<>();
@@ -43,9 +45,14 @@ final class FlushLogReplay {
     private @Nullable String copiesSuffix;
 
     FlushLogReplay(
-            List<FlushLogFile> files, FlushLog.Machine machine, FlushLog.Doubts doubts, FlushLog.Listener listener) {
+            List<FlushLogFile> files,
+            FlushLog.Machine machine,
+            BooleanSupplier hasWriteCache,
+            FlushLog.Doubts doubts,
+            FlushLog.Listener listener) {
         this.files = files;
         this.machine = machine;
+        this.hasWriteCache = hasWriteCache;
         this.doubts = doubts;
         this.listener = listener;
     }
@@ -227,12 +234,12 @@ final class FlushLogReplay {
     }
 
     private void recordDoubts(List<ClosedLog> logs) throws IOException {
-        Map<Path, Boolean> failed = new HashMap<>();
+        Map<Path, Boolean> mayLackEnd = new HashMap<>();
         for (ClosedLog log : logs) {
-            Path folder = log.folder();
-            failed.put(folder, failedLogs.contains(folder) || log.isMarkedAsFailed());
+            boolean failed = failedLogs.contains(log.folder()) || log.isMarkedAsFailed();
+            mayLackEnd.put(log.folder(), failed || hasWriteCache.getAsBoolean()); // rule V7
         }
-        doubts.record(failed);
+        doubts.record(mayLackEnd);
     }
 
     private void report(List<ClosedLog> logs, long beganNanos) {

@@ -6,11 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads of a {@link FlushLog}, which start on demand: one writes the frames, the others do the late flushes. */
+/**
+ * The threads of a {@link FlushLog}, which start on demand: one writes the frames, one writes out the write cache, and the
+ * others do the late flushes.
+ */
 final class FlushLogThreads {
     /**
      * Flushes of small files that are under way together share the disk's interrupts and the flushes of its cache. With
@@ -20,13 +24,16 @@ final class FlushLogThreads {
 
     private final ExecutorService flushes = FlushThreads.pool("barnabas-late-flush", SIDE_BY_SIDE);
     private final ExecutorService frames = FlushThreads.single("barnabas-flush-log");
-    private final ScheduledThreadPoolExecutor late = new ScheduledThreadPoolExecutor(
-            1, FlushThreads.named("barnabas-flush-log-files"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService late = timer("barnabas-flush-log-files");
+    private final ScheduledExecutorService writeOuts = timer("barnabas-write-cache");
 
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    FlushLogThreads() {
-        late.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    private static ScheduledExecutorService timer(String name) {
+        var timer =
+                new ScheduledThreadPoolExecutor(1, FlushThreads.named(name), new ThreadPoolExecutor.DiscardPolicy());
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return timer;
     }
 
     Executor frames() {
@@ -35,6 +42,10 @@ final class FlushLogThreads {
 
     void later(Duration pause, Runnable task) {
         var unused = late.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    void writeOut(Duration pause, Runnable task) {
+        var unused = writeOuts.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Ends at once when the threads are stopped. */
@@ -57,6 +68,7 @@ final class FlushLogThreads {
     void stop() {
         stopped.countDown();
         FlushThreads.stop(frames);
+        FlushThreads.stop(writeOuts);
         FlushThreads.stop(late);
         FlushThreads.stop(flushes);
     }

@@ -15,19 +15,19 @@ import org.apache.kafka.common.Uuid;
 
 /**
  * Records in {@code state.log} which replicas are not sound after the flush log was found damaged (rules B8, M5). A log
- * has lost nothing if it was flushed at a clean stop, or if the page cache still has its bytes: it has not failed, and
- * the machine has not restarted.
+ * has lost nothing if it was flushed at a clean stop, or if the page cache still has its bytes: it has not failed, there
+ * is no write cache (rule V7), and the machine has not restarted.
  */
 record RecordedDoubts(StateLog stateLog, Uuid bootId) implements FlushLog.Doubts {
     @Override
     public void record(Map<Path, Boolean> logs) throws IOException {
         List<CompletableFuture<?>> updates = new ArrayList<>();
-        logs.forEach((folder, failed) -> {
+        logs.forEach((folder, mayLackEnd) -> {
             TopicIdPartition partition = PartitionFolder.parse(String.valueOf(folder.getFileName()))
                     .orElseThrow()
                     .key();
             ReplicaRecord state = stateLog.state(partition);
-            if (!state.clean() && (failed || !state.bootId().equals(bootId))) {
+            if (!state.clean() && (mayLackEnd || !state.bootId().equals(bootId))) {
                 updates.add(stateLog.update(partition, ReplicaRecord::inDoubt).toCompletableFuture());
             }
         });

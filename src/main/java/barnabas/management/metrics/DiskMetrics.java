@@ -11,6 +11,10 @@ record DiskMetrics(FlushCounters flushes) {
                 "Flushes of the flush log, each for any number of partitions.",
                 flushes.frames());
         families.counter("barnabas_flush_log_bytes", "Bytes written to the flush log.", flushes.bytes());
+        families.gauge(
+                "barnabas_write_cache_bytes",
+                "Bytes that are appended, but not written to their segments yet.",
+                flushes.cachedBytes());
         for (OwnFlush reason : OwnFlush.values()) {
             families.counter(
                     "barnabas_own_flushes",

@@ -2,6 +2,7 @@ package barnabas.log.flush;
 
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.StateLog;
+import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.kafka.common.Uuid;
@@ -37,8 +38,15 @@ public final class FlushLogs {
 
     /** One below its feature level, which touches no file. */
     public static FlushLog unused(Path root) {
-        FlushLog.Machine machine =
-                new FlushLog.Machine(Runnable::run, (pause, task) -> {}, pause -> {}, tasks -> {}, () -> 0, () -> {});
-        return new FlushLog(root, () -> false, FlushLog.Limits.DEFAULT, machine, logs -> {}, NOBODY);
+        FlushLog.Machine machine = new FlushLog.Machine(
+                Runnable::run,
+                (pause, task) -> {},
+                pause -> {},
+                tasks -> {},
+                (pause, task) -> {},
+                () -> 0,
+                () -> 0,
+                () -> {});
+        return new FlushLog(root, () -> FeatureLevel.FIRST, FlushLog.Limits.DEFAULT, machine, logs -> {}, NOBODY);
     }
 }

@@ -23,6 +23,8 @@ class FlushQueueTest {
             (delay, task) -> tasks.add(task),
             pause -> steps.add("pause"),
             round -> steps.add("round of " + round.size()),
+            (delay, task) -> {},
+            () -> 0,
             () -> 0,
             () -> {}));
 
