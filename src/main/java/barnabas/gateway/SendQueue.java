@@ -12,13 +12,12 @@ import java.util.List;
  * there.
  */
 final class SendQueue {
-    /** Bytes written from the heap at a time. Java first copies everything that it is given out of the heap. */
-    private static final int MEMORY_MAX = 128 << 10;
-
-    private static final int BUFFERS_MAX = 16;
+    /** Pieces that are not sent from their file are gathered here, so that they share a system call. */
+    private static final ThreadLocal<ByteBuffer> GATHERED =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(128 << 10));
 
     private final ArrayDeque<WireBytes> pieces = new ArrayDeque<>();
-    private final ByteBuffer[] gathered = new ByteBuffer[BUFFERS_MAX];
+
     /** How much of the first piece is sent, if this piece is in a file. */
     private int sentOfFile;
 
@@ -37,16 +36,13 @@ final class SendQueue {
         while (takesMore && written < max && !pieces.isEmpty()) {
             int offered;
             int taken;
-            if (pieces.getFirst() instanceof WireBytes.InFile file) {
+            if (pieces.getFirst() instanceof WireBytes.InFile file && !file.isBetterCopied(sentOfFile)) {
                 offered = Math.min(file.size() - sentOfFile, max - written);
                 taken = (int) file.transferTo(socket.forFiles(), sentOfFile, offered);
             } else {
-                int buffers = gather();
-                offered = 0;
-                for (int i = 0; i < buffers; i++) {
-                    offered += gathered[i].remaining();
-                }
-                taken = (int) socket.write(gathered, 0, buffers);
+                ByteBuffer gathered = gather();
+                offered = gathered.remaining();
+                taken = socket.write(gathered);
             }
             skip(taken);
             written += taken;
@@ -55,20 +51,27 @@ final class SendQueue {
         return written;
     }
 
-    /** Collects the buffers at the head of the queue that are in memory. Returns their number. */
-    private int gather() {
-        int count = 0;
-        int left = MEMORY_MAX;
+    /** Copies the head of the queue, up to a piece that is sent from its file. */
+    private ByteBuffer gather() throws IOException {
+        ByteBuffer gathered = GATHERED.get().clear();
+        int length = 0;
+        int from = sentOfFile;
         for (WireBytes piece : pieces) {
-            if (count == BUFFERS_MAX || left == 0 || !(piece instanceof WireBytes.InMemory memory)) {
+            int part = Math.min(gathered.capacity() - length, piece.size() - from);
+            if (piece instanceof WireBytes.InMemory memory) {
+                gathered.put(length, memory.bytes(), memory.bytes().position(), part);
+            } else if (piece instanceof WireBytes.InFile file && file.isBetterCopied(from)) {
+                file.read(gathered.slice(length, part), from);
+            } else {
                 break;
             }
-            ByteBuffer bytes = memory.bytes();
-            int part = Math.min(left, bytes.remaining());
-            gathered[count++] = bytes.slice(bytes.position(), part);
-            left -= part;
+            length += part;
+            from = 0;
+            if (length == gathered.capacity()) {
+                break;
+            }
         }
-        return count;
+        return gathered.limit(length);
     }
 
     private void skip(int count) {

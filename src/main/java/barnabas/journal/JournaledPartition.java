@@ -125,7 +125,7 @@ final class JournaledPartition {
                     ? batch.header().sizeInBytes()
                     : 0;
         }
-        return to == null || !(to.log().beginsFile(bytes) || to.log().isFlushing());
+        return to == null || !(to.log().beginsFile(bytes) || to.log().meetsFlush(bytes));
     }
 
     /**

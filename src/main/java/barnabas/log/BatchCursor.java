@@ -14,6 +14,8 @@ final class BatchCursor {
      * little more than its header.
      */
     static final int HEADER_CHUNK = 8 * 1024;
+    /** The same in the write cache, where a read is no system call. */
+    static final int CACHED_CHUNK = 256;
     /** Bytes for each read when payloads are needed too. */
     static final int WHOLE_CHUNK = 128 * 1024;
 

@@ -98,6 +98,30 @@ final class BatchReader {
         return good ? segment.inFile(from, to) : null;
     }
 
+    /**
+     * Finds whole batches for a client in the write cache, by their headers. They are copied only once, when they are sent.
+     * Returns null if there are none.
+     */
+    @Nullable WireBytes locateInCache(long offset, int maxBytes) throws IOException {
+        BatchCursor batches = segment.cachedCursor(offset, limit);
+        if (batches == null) {
+            return null;
+        }
+        boolean more = batches.next();
+        while (more && batches.header().lastOffset() < offset) {
+            more = batches.next();
+        }
+        int from = batches.position();
+        while (more && isWanted(batches.header(), maxBytes - (batches.position() - from))) {
+            more = batches.next();
+        }
+        return batches.position() > from ? segment.inFile(from, batches.position()) : null;
+    }
+
+    private boolean isWanted(BatchHeader batch, int bytesLeft) {
+        return batch.sizeInBytes() <= bytesLeft && batch.nextOffset() <= maxOffset && !batch.isRaftControl();
+    }
+
     private boolean hasSkipped(int from, int to) throws IOException {
         BatchCursor batches = segment.cursor(from, to);
         while (forClients && batches.next()) {

@@ -30,12 +30,16 @@ record FileBytes(ReadableFile file, int position, int size) implements WireBytes
     }
 
     @Override
-    public ByteBuffer read(int from, int count) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(count);
+    public boolean isBetterCopied(int from) {
+        return size < BatchReader.IN_FILE_MIN || file.isMostlyCached((long) position + from);
+    }
+
+    @Override
+    public void read(ByteBuffer bytes, int from) throws IOException {
+        int count = bytes.limit();
         file.read(bytes, (long) position + from);
         if (bytes.remaining() < count) {
             throw new EOFException("segment=" + file.path() + " ends before position=" + (position + from + count));
         }
-        return bytes;
     }
 }

@@ -217,7 +217,8 @@ public final class LogView {
      * Like {@link #read}, but for clients. Raft's control batches are skipped, and many batches are left in their file.
      * In that case, the last batch that would fit may be left out.
      *
-     * @return {@link ReadResult.InFile} if the batches have at least {@link BatchReader#IN_FILE_MIN} bytes
+     * @return {@link ReadResult.InFile} if the batches have at least {@link BatchReader#IN_FILE_MIN} bytes, or are in the
+     *     write cache
      */
     public ReadResult readToSend(long offset, int maxBytes, long maxOffset, boolean minOneBatch) throws IOException {
         if (maxBytes < BatchHeader.SIZE && !minOneBatch) {
@@ -248,10 +249,14 @@ public final class LogView {
     /** Finds batches that were written or verified recently, so they can be sent without being read. */
     private @Nullable WireBytes locate(int index, long offset, int maxBytes, long bound, boolean hot)
             throws IOException {
+        BatchReader batches = new BatchReader(segments[index], bytes(index), bound, true);
+        WireBytes cached = hot ? batches.locateInCache(offset, maxBytes) : null;
+        if (cached != null) {
+            return cached;
+        }
         if (endOf(index) > bound) {
             return null; // the batches would have to be compared with the bound one by one
         }
-        BatchReader batches = new BatchReader(segments[index], bytes(index), bound, true);
         WireBytes found = batches.locate(offset, maxBytes, hot);
         if (found instanceof FileBytes inFile && !hot) {
             inFile.load();

@@ -225,9 +225,9 @@ public final class PartitionLog implements AutoCloseable {
         return !flushes.cached().isEmpty();
     }
 
-    /** Whether the segments are being flushed. The file system may let an append wait for that. Thread-safe. */
-    public boolean isFlushing() {
-        return flushes.isFlushing();
+    /** Whether an append of this size would be written during a flush. The file system may let it wait. Thread-safe. */
+    public boolean meetsFlush(long appended) {
+        return flushes.isFlushing() && !flushes.cached().accepts(appended);
     }
 
     /**

@@ -410,6 +410,15 @@ final class Segment {
         return new BatchCursor(content, from, limit, BatchCursor.HEADER_CHUNK);
     }
 
+    /** Walks the headers from an index row below an offset on. Null unless they are in the write cache. */
+    @Nullable BatchCursor cachedCursor(long offset, int limit) throws IOException {
+        if (!content.isMostlyCached(limit)) {
+            return null;
+        }
+        int floor = floorPosition(offset, limit);
+        return content.isMostlyCached(floor) ? new BatchCursor(content, floor, limit, BatchCursor.CACHED_CHUNK) : null;
+    }
+
     /** Walks from a batch's position on, for callers that read the payloads too. */
     BatchCursor wholeCursor(int from, int limit) {
         return new BatchCursor(content, from, limit, BatchCursor.WHOLE_CHUNK);

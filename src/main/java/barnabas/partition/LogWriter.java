@@ -84,10 +84,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
 
     @Override
     public CommandHandler<Write, PartitionEvent, Replayed> commandHandler() {
-        return newCommandHandlerBuilder()
-                .forAnyState()
-                .onCommand(Write.class, this::onWrite)
-                .build();
+        return this::onWrite;
     }
 
     @Override

@@ -19,7 +19,7 @@ public sealed interface WireBytes {
     }
 
     /**
-     * Bytes in a file. They never change. Once the file is deleted, both methods fail. Keeps nothing open. Thread-safe.
+     * Bytes in a file. They never change. Once the file is deleted, reads fail. Keeps nothing open. Thread-safe.
      */
     non-sealed interface InFile extends WireBytes {
         /**
@@ -29,10 +29,17 @@ public sealed interface WireBytes {
          */
         long transferTo(WritableByteChannel to, int from, int count) throws IOException;
 
-        /**
-         * Reads {@code count} bytes into memory. Throws a {@link java.io.EOFException} if the file has become too
-         * short.
-         */
-        ByteBuffer read(int from, int count) throws IOException;
+        /** Whether the bytes from here on are better read and sent with others than transferred. */
+        boolean isBetterCopied(int from);
+
+        /** Fills a buffer from its beginning to its limit. Throws a {@link java.io.EOFException} if the file is too short. */
+        void read(ByteBuffer into, int from) throws IOException;
+
+        /** Reads {@code count} bytes into a new buffer. */
+        default ByteBuffer read(int from, int count) throws IOException {
+            ByteBuffer bytes = ByteBuffer.allocate(count);
+            read(bytes, from);
+            return bytes;
+        }
     }
 }

@@ -44,8 +44,10 @@ class SendQueueTest {
 
     private static final class FileInMemory implements WireBytes.InFile {
         private final byte[] bytes;
+        private final int copiedFrom;
 
-        FileInMemory(byte[] bytes) {
+        FileInMemory(byte[] bytes, int copiedFrom) {
+            this.copiedFrom = copiedFrom;
             this.bytes = bytes;
         }
 
@@ -60,8 +62,13 @@ class SendQueueTest {
         }
 
         @Override
-        public ByteBuffer read(int from, int count) {
-            return ByteBuffer.wrap(bytes, from, count).slice();
+        public boolean isBetterCopied(int from) {
+            return from >= copiedFrom;
+        }
+
+        @Override
+        public void read(ByteBuffer into, int from) {
+            into.put(0, bytes, from, into.limit());
         }
     }
 
@@ -75,7 +82,10 @@ class SendQueueTest {
             byte[] bytes = new byte[random.nextInt(random.nextBoolean() ? 50 : 400_000)];
             random.nextBytes(bytes);
             all.writeBytes(bytes);
-            unsent.add(List.of(random.nextBoolean() ? new FileInMemory(bytes) : memory(bytes, random)));
+            unsent.add(List.of(
+                    random.nextBoolean()
+                            ? new FileInMemory(bytes, random.nextInt(-200_000, 400_000))
+                            : memory(bytes, random)));
         }
         Socket socket = new Socket(random);
         while (!unsent.isEmpty()) {

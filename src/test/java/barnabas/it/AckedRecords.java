@@ -29,6 +29,8 @@ final class AckedRecords implements AutoCloseable {
 
     /** Limits the records in flight, so that the producer's buffer does not fill up while the broker is offline. */
     private static final int UNANSWERED_MAX = 500;
+    /** What these records take in a log at most, each in a batch of its own. */
+    static final int UNANSWERED_BYTES_MAX = UNANSWERED_MAX * (VALUE_MAX + 100);
 
     private final Producer<byte[], byte[]> producer;
     private final String topic;

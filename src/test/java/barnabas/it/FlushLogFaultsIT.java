@@ -3,6 +3,7 @@ package barnabas.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.bench.load.DefaultConsumer;
 import barnabas.it.disk.FlushLogView;
 import barnabas.it.disk.Machine;
 import barnabas.it.disk.Machine.Call;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -125,22 +127,56 @@ class FlushLogFaultsIT {
         assertThat(flushLog.events("replica-offline")).isEmpty();
     }
 
-    /** Rule L7, for a log whose last acknowledged records are flushed only in the flush log. */
+    /** Rule V7. */
+    @Test
+    void aKillLosesNothingOfTheWriteCache() throws Exception {
+        withAFilledCache(load -> {
+            broker.kill();
+            broker.start();
+            flushLog.assertHasRestoredBytes();
+        });
+    }
+
+    /** Rules L7 and V6, for a log whose last acknowledged records are on disk only in the flush log. */
     @ParameterizedTest
     @EnumSource
-    void aLogWhoseAppendFailsKeepsWhatWasAcknowledged(Errno errno) throws Exception {
-        try (AckedRecords load = load(PATIENT)) {
-            awaitBusy(load);
+    void aLogThatCannotBeWrittenKeepsWhatWasAcknowledged(Errno errno) throws Exception {
+        withAFilledCache(load -> {
             machine.fail(Call.WRITE, errno, firstSegment().toString());
-            flushLog.awaitEvent("replica-offline");
-            machine.repair();
+            awaitFailedReplayAndRepair();
             awaitBusy(load);
-
             machine.cutPower();
             broker.start();
-
             flushLog.assertHasRestoredBytes();
+        });
+    }
+
+    /** Rule V6: it happens too fast for rule V5. */
+    @Test
+    void aDiskThatFillsAtOnceLosesNothingOfTheWriteCache() throws Exception {
+        withAFilledCache(load -> {
+            machine.fillDisk();
+            awaitFailedReplayAndRepair();
+        });
+    }
+
+    private void awaitFailedReplayAndRepair() throws Exception {
+        // In the broker's log, because events cannot be written to a full disk.
+        broker.awaitLog("stays offline, because its replay from the flush log has failed");
+        machine.repair();
+    }
+
+    /** Causes a fault while the write cache has acknowledged records, and a consumer reads them. */
+    private void withAFilledCache(ThrowingConsumer<AckedRecords> fault) throws Exception {
+        try (DefaultConsumer consumer = new DefaultConsumer(broker.bootstrap(), TOPIC);
+                AckedRecords load = load(PATIENT)) {
+            awaitBusy(load);
+            flushLog.awaitAcknowledgedInCache(AckedRecords.UNANSWERED_BYTES_MAX);
+            fault.accept(load);
+            awaitBusy(load);
             assertAllAreThere(load);
+            consumer.awaitRecords(load.acks());
+            assertThat(flushLog.events("log-damaged,flush-log-damaged")).isEmpty();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.gateway.RawClient;
+import barnabas.it.disk.FlushLogView;
 import barnabas.records.RecordBatches;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -75,6 +76,7 @@ class StorageIT {
         int besideTheValue = 61 + 3 + 1 + 2 + 1 + 3 + 1;
         int valueBytes = 100_000;
         send(clients, "rolled", 30, valueBytes);
+        new FlushLogView(broker, 1).awaitEmptyCache();
         Map<String, Long> segments = broker.segments("rolled", 0);
         assertThat(segments).hasSizeGreaterThan(2);
         assertThat(bytes(segments)).isEqualTo(30L * (besideTheValue + valueBytes));
@@ -229,11 +231,13 @@ class StorageIT {
             to.createTopic("frozen", 1, Map.of());
             to.createTopic("other", 1, Map.of());
             send(to, "frozen", 5, 10);
+            new FlushLogView(damaged, 1).awaitEmptyCache();
             String segment =
                     damaged.partitionFolder("frozen", 0).resolve(segment(0)).toString();
             Assumptions.assumeTrue(ran("chattr", "+i", segment), "files cannot be made immutable here");
             try (Producer<byte[], byte[]> producer = to.producer(ONE_TRY)) {
-                assertThatThrownBy(() -> producer.send(new ProducerRecord<>("frozen", 0, null, new byte[10]))
+                // Too large for the write cache, so the append itself fails (rule V1).
+                assertThatThrownBy(() -> producer.send(new ProducerRecord<>("frozen", 0, null, new byte[200_000]))
                                 .get(20, TimeUnit.SECONDS))
                         .cause()
                         .isInstanceOf(KafkaStorageException.class);

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.cache.WriteCache;
 import barnabas.model.FeatureLevel;
+import barnabas.records.WireBytes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,25 @@ class WriteCacheTest extends FlushLogFixture {
         List<ByteBuffer> batches = Compaction.batches(log.view());
         kill();
         assertThat(Compaction.batches(open(0).view())).hasSize(6).isEqualTo(batches);
+    }
+
+    @Test
+    void aClientGetsTheSameBatchesWhereverTheFileEnds() throws IOException {
+        PartitionLog log = caching(0);
+        for (int i = 0; i < 12; i++) {
+            appendSafely(log, 700);
+            process.writeOuts.runAll();
+            LogView view = log.view();
+            for (long offset = 0; offset < view.endOffset() - 1; offset++) {
+                var expected = (ReadResult.Batches) view.read(offset, 2_500, view.endOffset() - 1, true);
+                WireBytes.InFile found =
+                        ((ReadResult.InFile) view.readToSend(offset, 2_500, view.endOffset() - 1, true)).batches();
+                ByteArrayOutputStream sent = new ByteArrayOutputStream();
+                found.transferTo(Channels.newChannel(sent), 0, found.size());
+                assertThat(List.of(found.read(0, found.size()), ByteBuffer.wrap(sent.toByteArray())))
+                        .containsOnly(expected.bytes());
+            }
+        }
     }
 
     @Test

@@ -23,6 +23,9 @@ public final class BufferedSegment implements ReadableFile {
         void write(ByteBuffer[] bytes, long position) throws IOException;
     }
 
+    /** A consumer that keeps up often lacks a batch or two that were just written out. */
+    private static final int NEAR_BYTES = 32 << 10;
+
     private final WriteCache cache;
     private final ReadableFile file;
     private final Writer writer;
@@ -160,6 +163,11 @@ public final class BufferedSegment implements ReadableFile {
             length = before.limit() < inFile ? before.limit() : length;
         }
         into.limit(length);
+    }
+
+    @Override
+    public synchronized boolean isMostlyCached(long position) {
+        return cached.size() > 0 && position >= cached.start() - NEAR_BYTES;
     }
 
     @Override

@@ -61,6 +61,9 @@ class ReplayTimeIT {
             assertThat(event.findValue("bytes").asLong())
                     .as("both files were replayed")
                     .isGreaterThan(filesBytes * 3 / 4);
+            assertThat(event.findValue("restoredBytes").asLong())
+                    .as("bytes that the write cache had")
+                    .isPositive();
             assertThat(event.findValue("tookMs").asLong()).isLessThanOrEqualTo(3000);
         }
     }

@@ -72,17 +72,16 @@ class FlushLogDamageIT {
         machines.assertNothingIsLost(workload);
     }
 
-    /** The page cache has survived, so the segments are complete. */
+    /** Rule V7: the page cache has survived, but the write cache has not. */
     @Test
-    void afterAKillAFlippedBitIsReportedButPutsNoReplicaInDoubt() throws Exception {
+    void afterAKillAFlippedBitPutsTheReplicasInDoubtUntilTheyHaveCaughtUp() throws Exception {
         try (Workload workload = machines.keepBusy(TOPIC)) {
             node.kill();
             flushLog.flipABit();
             node.start();
 
-            flushLog.awaitEvent("flush-log-damaged");
-            machines.assertNothingIsLost(workload);
-            assertThat(node.log()).doesNotContain(SOUND_AGAIN);
+            flushLog.assertHasRestoredBytes();
+            assertRecoversFromDoubt(workload);
         }
     }
 }

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 final class MachineCluster implements AutoCloseable {
     static final int PARTITIONS = 100;
     private static final int RECORDS_PER_SECOND = 300;
+    /** Several times what the light load has waiting for an acknowledgement. */
+    private static final int CACHED_BYTES_MIN = 20_000;
+
     private static final int LOG_SHOWN = 12_000;
 
     private final Cluster cluster = Cluster.proxied();
@@ -28,7 +31,7 @@ final class MachineCluster implements AutoCloseable {
         return cluster.start();
     }
 
-    /** Creates a topic and keeps its partitions busy. Returns when all brokers use their flush logs. */
+    /** Creates a topic and keeps its partitions busy. Returns when all brokers use flush log and write cache. */
     Workload keepBusy(String topic) throws Exception {
         cluster.createTopic(topic, PARTITIONS, Map.of());
         Workload workload = new Workload(cluster, topic, PARTITIONS)
@@ -36,6 +39,7 @@ final class MachineCluster implements AutoCloseable {
                 .read("live");
         try {
             awaitBusy(workload);
+            cluster.nodes().forEach(node -> cluster.flushLog(node).awaitAcknowledgedInCache(CACHED_BYTES_MIN));
             return workload;
         } catch (Exception | AssertionError failed) {
             workload.close();
@@ -53,8 +57,15 @@ final class MachineCluster implements AutoCloseable {
     }
 
     /** The brokers end together, so that none of them can react to the end of another. */
-    void cutPower(List<? extends Node> nodes) throws IOException, InterruptedException {
+    void kill(List<? extends Node> nodes) throws InterruptedException {
         nodes.forEach(node -> ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly));
+        for (Node node : nodes) {
+            cluster.broker(node.id()).kill();
+        }
+    }
+
+    void cutPower(List<? extends Node> nodes) throws IOException, InterruptedException {
+        kill(nodes);
         for (Node node : nodes) {
             machines.get(node).cutPower();
         }

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules B1 to B6: acknowledged records survive a power cut through the flush log, and truncated ones stay away. */
 @Tag("cluster")
@@ -46,18 +49,27 @@ class PowerCutIT {
 
     @Test
     void nothingAcknowledgedIsLostWhenThePowerOfAllBrokersIsCutUnderLoad() throws Exception {
-        cutUnderLoad("all", cluster.nodes());
+        crashUnderLoad("all", cluster.nodes(), machines::cutPower);
     }
 
     @Test
     @Tag("system")
     void aBrokerWhosePowerIsCutUnderLoadContinuesWithItsOwnLogs() throws Exception {
-        cutUnderLoad("one", List.of(cluster.controller()));
+        crashUnderLoad("one", List.of(cluster.controller()), machines::cutPower);
     }
 
-    private void cutUnderLoad(String topic, List<? extends Node> nodes) throws Exception {
+    /** Rule V7: the page cache survives, so what the replay restores was in the write cache. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    @Tag("system")
+    void brokersThatAreKilledUnderLoadRestoreTheirWriteCaches(int brokers) throws Exception {
+        crashUnderLoad("killed" + brokers, cluster.nodes().subList(0, brokers), machines::kill);
+    }
+
+    private void crashUnderLoad(String topic, List<? extends Node> nodes, ThrowingConsumer<List<? extends Node>> crash)
+            throws Exception {
         try (Workload workload = machines.keepBusy(topic)) {
-            machines.cutPower(nodes);
+            crash.accept(nodes);
             machines.restart(nodes);
 
             machines.assertNothingIsLost(workload);

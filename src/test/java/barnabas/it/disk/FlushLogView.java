@@ -37,6 +37,22 @@ public record FlushLogView(BrokerProcess broker, int brokerId) {
         return counter("barnabas_own_flushes_total{reason=\"" + reason + "\"");
     }
 
+    /** Rule V1: what is appended, but not written to the segments yet. */
+    public long cachedBytes() throws IOException, InterruptedException {
+        return counter("barnabas_write_cache_bytes");
+    }
+
+    /** Waits until the write cache has more than can be waiting for an acknowledgement. */
+    public void awaitAcknowledgedInCache(long unacknowledgedBytesMax) {
+        await("the write cache has acknowledged records")
+                .until(this::cachedBytes, bytes -> bytes > unacknowledgedBytesMax);
+    }
+
+    /** Rule V3: waits until the segments have all records of a quiet broker. */
+    public void awaitEmptyCache() {
+        await("the write cache is empty").until(this::cachedBytes, bytes -> bytes == 0);
+    }
+
     private long counter(String start) throws IOException, InterruptedException {
         String line = broker.get("/metrics")
                 .lines()

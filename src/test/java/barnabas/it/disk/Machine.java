@@ -75,7 +75,22 @@ public final class Machine implements AutoCloseable {
         Files.move(next, broker.folder().resolve("fault"), StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** Until {@link #repair}, another program has all free space of the disk. */
+    public void fillDisk() throws IOException {
+        // It takes all that it can get before it fails.
+        Programs.run(
+                "sh",
+                "-c",
+                "! fallocate -l " + DISK_MEBIBYTES + "M \"$0\"",
+                ballast().toString());
+    }
+
+    private Path ballast() {
+        return disk.folder().resolve("ballast");
+    }
+
     public void repair() throws IOException {
+        Files.deleteIfExists(ballast());
         Files.deleteIfExists(broker.folder().resolve("fault"));
     }
 
