@@ -114,8 +114,8 @@ final class JournaledPartition {
     }
 
     /**
-     * Whether this append only writes into the page cache. Call this only while no other work is under way for the
-     * partition.
+     * Whether this append only writes into the write cache or the page cache. Call this only while no other work is
+     * under way for the partition.
      */
     boolean appendsAtOnce(List<PersistentRepr> events) {
         OpenLog to = open;
@@ -125,7 +125,7 @@ final class JournaledPartition {
                     ? batch.header().sizeInBytes()
                     : 0;
         }
-        return to == null || !(to.log().beginsFile(bytes) || to.log().meetsFlush(bytes));
+        return to == null || !(to.log().beginsFile(bytes) || to.log().appendMayWait(bytes));
     }
 
     /**

@@ -49,8 +49,8 @@ final class AbortedIndex {
     private static final int LAST_OFFSET_AT = 18;
     private static final int ROWS_PER_READ = 100;
 
-    private final CachedFile reading;
-    private final CachedFile writing;
+    private final LazyFile reading;
+    private final LazyFile writing;
     /** By last offset. */
     private final ConcurrentNavigableMap<Long, AbortedTransaction> unwritten = new ConcurrentSkipListMap<>();
 
@@ -61,7 +61,7 @@ final class AbortedIndex {
     /** Whether the file has other rows than were written. */
     private volatile boolean damaged;
 
-    AbortedIndex(CachedFile reading, CachedFile writing) {
+    AbortedIndex(LazyFile reading, LazyFile writing) {
         this.reading = reading;
         this.writing = writing;
     }

@@ -1,11 +1,13 @@
 package barnabas.log;
 
-import barnabas.log.cache.BufferedSegment;
+import barnabas.log.cache.CachedSegment;
 import barnabas.log.cache.WriteCache;
 import barnabas.log.flush.FlushLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +16,12 @@ import org.jspecify.annotations.Nullable;
  * V1). One thread appends, and any thread may call the other methods.
  */
 final class CachedAppends {
-    private record Active(Segment segment, BufferedSegment buffered) {}
+    private record Active(Segment segment, CachedSegment cached) {}
 
     private final @Nullable FlushLog flushLog;
     private final LogToken token;
     private final UnaryOperator<IOException> failLog;
+    private final CompletableFuture<IOException> failure = new CompletableFuture<>();
     private volatile boolean allowed = true;
     /** Null until the first append is cached. */
     private volatile @Nullable Active active;
@@ -41,17 +44,17 @@ final class CachedAppends {
 
     /** Returns false if the caller has to write the batches, AFTER {@link #writeOut}. */
     boolean append(Segment segment, ByteBuffer[] batches, int bytes, long position) {
-        return accepts(bytes) && buffered(segment).append(batches, bytes, position);
+        return accepts(bytes) && cached(segment).append(batches, bytes, position);
     }
 
-    private BufferedSegment buffered(Segment segment) {
+    private CachedSegment cached(Segment segment) {
         Active now = active;
         if (now == null || now.segment() != segment) {
             WriteCache cache = Objects.requireNonNull(flushLog).writeCache();
-            now = new Active(segment, segment.bufferIn(cache, (bytes, position) -> write(segment, bytes, position)));
+            now = new Active(segment, segment.cacheIn(cache, (bytes, position) -> write(segment, bytes, position)));
             active = now;
         }
-        return now.buffered();
+        return now.cached();
     }
 
     /** Rule V6: also a full disk lets the log fail, because these bytes may be acknowledged. */
@@ -59,20 +62,26 @@ final class CachedAppends {
         try {
             segment.write(bytes, position);
         } catch (IOException e) {
-            throw failLog.apply(e);
+            IOException failed = failLog.apply(e);
+            failure.complete(failed);
+            throw failed;
         }
+    }
+
+    CompletionStage<IOException> failure() {
+        return failure;
     }
 
     boolean isEmpty() {
         Active now = active;
-        return now == null || now.buffered().cachedBytes() == 0;
+        return now == null || now.cached().cachedBytes() == 0;
     }
 
     /** Returns when the segments have all that was appended before the call (rule V3). */
     void writeOut() throws IOException {
         Active now = active;
         if (now != null) {
-            now.buffered().writeOut();
+            now.cached().writeOut();
         }
     }
 
@@ -80,7 +89,7 @@ final class CachedAppends {
     void close() {
         Active now = active;
         if (now != null) {
-            now.buffered().close();
+            now.cached().close();
         }
     }
 }

@@ -43,6 +43,9 @@ final class LogToken {
     private final AtomicReference<@Nullable End> safe = new AtomicReference<>();
     /** Set from before the file is created until its deletion is on disk. */
     private volatile @Nullable TokenFile file;
+    /** Whether entries may depend on that file, also after a failure on another thread. Needs the flush lock. */
+    private boolean hasJoined;
+
     /** The segment that may have entries. Needs the flush lock. */
     private @Nullable OpenSegment keptOpen;
 
@@ -66,7 +69,7 @@ final class LogToken {
      * @return whether it has. Then the caller flushes the log and its folder, and calls {@link #joined}
      */
     boolean createFile(LongSupplier tokens) {
-        if (requests.get() < JOINING_FLUSH || safe.get() != null) {
+        if (requests.get() < JOINING_FLUSH || hasJoined) {
             return false;
         }
         try {
@@ -110,6 +113,7 @@ final class LogToken {
     void joined(LogView flushed) {
         TokenFile created = file;
         if (created != null) {
+            hasJoined = true;
             safe.set(End.of(created.token(), flushed));
         }
     }
@@ -146,6 +150,7 @@ final class LogToken {
         TokenFile existing = file;
         if (existing != null) {
             existing.delete();
+            hasJoined = false;
             file = null;
         }
     }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -213,7 +214,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Whether later appends may stay in the write cache, as they do at first. A crash of the process takes those that
+     * Whether later appends may stay in the write cache, which is the default. A crash of the process takes those that
      * are not safe yet (rule V7). Thread-safe.
      */
     public void allowWriteCache(boolean allowed) {
@@ -225,9 +226,14 @@ public final class PartitionLog implements AutoCloseable {
         return !flushes.cached().isEmpty();
     }
 
-    /** Whether an append of this size would be written during a flush. The file system may let it wait. Thread-safe. */
-    public boolean meetsFlush(long appended) {
-        return flushes.isFlushing() && !flushes.cached().accepts(appended);
+    /** Whether an append of this size may have to wait for a flush, or for cached bytes to be written. Thread-safe. */
+    public boolean appendMayWait(long appended) {
+        return !flushes.cached().accepts(appended) && (flushes.isFlushing() || hasCachedBytes());
+    }
+
+    /** Completes if the write cache cannot be written out, which can happen while nobody calls this log (rule V6). */
+    public CompletionStage<IOException> writeOutFailure() {
+        return flushes.cached().failure();
     }
 
     /**

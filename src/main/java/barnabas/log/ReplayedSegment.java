@@ -11,15 +11,15 @@ import java.util.OptionalLong;
 final class ReplayedSegment {
     private static final int NO_DIFFERENCE = Integer.MAX_VALUE;
 
-    private final CachedFile reading;
-    private final CachedFile writing;
+    private final LazyFile reading;
+    private final LazyFile writing;
     private final int sizeBefore;
     private int firstDifference = NO_DIFFERENCE;
 
     /** @throws java.nio.file.NoSuchFileException if the segment is missing */
     ReplayedSegment(SegmentFiles files, Path folder, long baseOffset) throws IOException {
-        this.reading = new CachedFile(files, folder, baseOffset, Segment.LOG, false);
-        this.writing = new CachedFile(files, folder, baseOffset, Segment.LOG, true);
+        this.reading = new LazyFile(files, folder, baseOffset, Segment.LOG, false);
+        this.writing = new LazyFile(files, folder, baseOffset, Segment.LOG, true);
         this.sizeBefore = (int) Math.min(Files.size(reading.path()), Integer.MAX_VALUE);
     }
 

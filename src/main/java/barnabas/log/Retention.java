@@ -25,6 +25,8 @@ final class Retention {
     long prepare(long nowMs, long highWatermark) throws IOException {
         log.files().runWithReserve(() -> appender.rollIfOld(nowMs));
         cleaner.deleteReplaced(nowMs);
+        flushes.cached().writeOut(); // records without a timestamp are as old as the last write to their file
+
         return prepare(segmentsToDrop(log.view(), log.options(), nowMs, highWatermark));
     }
 

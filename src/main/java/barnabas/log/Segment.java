@@ -1,7 +1,7 @@
 package barnabas.log;
 
 import barnabas.log.SparseIndex.Hint;
-import barnabas.log.cache.BufferedSegment;
+import barnabas.log.cache.CachedSegment;
 import barnabas.log.cache.WriteCache;
 import barnabas.log.file.LogFile;
 import barnabas.log.file.ReadableFile;
@@ -30,8 +30,8 @@ final class Segment {
     private final SegmentFiles files;
     private final long baseOffset;
     private final int indexIntervalBytes;
-    private final CachedFile reading;
-    private final CachedFile writing;
+    private final LazyFile reading;
+    private final LazyFile writing;
     private final VerifiedParts verified = new VerifiedParts();
     private String indexEnding;
     /** What readers see: the file, or the file with its end in the write cache (rule V2). */
@@ -58,8 +58,8 @@ final class Segment {
         this.size = size;
         this.indexIntervalBytes = indexIntervalBytes;
         this.indexEnding = ending;
-        this.reading = new CachedFile(files, directory, baseOffset, LOG + ending, false);
-        this.writing = new CachedFile(files, directory, baseOffset, LOG + ending, true);
+        this.reading = new LazyFile(files, directory, baseOffset, LOG + ending, false);
+        this.writing = new LazyFile(files, directory, baseOffset, LOG + ending, true);
         this.content = reading;
     }
 
@@ -85,15 +85,15 @@ final class Segment {
         return verified;
     }
 
-    CachedFile writing() {
+    LazyFile writing() {
         return writing;
     }
 
     /** From now on, readers also see what is appended to the result. */
-    BufferedSegment bufferIn(WriteCache cache, BufferedSegment.Writer writer) {
-        BufferedSegment buffered = new BufferedSegment(cache, reading, writer);
-        content = buffered;
-        return buffered;
+    CachedSegment cacheIn(WriteCache cache, CachedSegment.Writer writer) {
+        CachedSegment cached = new CachedSegment(cache, reading, writer);
+        content = cached;
+        return cached;
     }
 
     void write(ByteBuffer[] bytes, long position) throws IOException {
@@ -167,8 +167,8 @@ final class Segment {
                 new SparseIndex(indexFile(TIME_INDEX, false), indexFile(TIME_INDEX, true), SparseIndex.TIME_KEY_BYTES));
     }
 
-    private CachedFile indexFile(String suffix, boolean writable) {
-        return new CachedFile(files, directory, baseOffset, suffix + indexEnding, writable);
+    private LazyFile indexFile(String suffix, boolean writable) {
+        return new LazyFile(files, directory, baseOffset, suffix + indexEnding, writable);
     }
 
     /** The index of the active segment, which must have been created or recovered before. */

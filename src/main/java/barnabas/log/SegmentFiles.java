@@ -82,13 +82,13 @@ public final class SegmentFiles {
     }
 
     /** Opens a file, with one lease for the caller. */
-    synchronized OpenFile open(CachedFile cached) throws IOException {
-        OpenFile existing = cached.current();
+    synchronized OpenFile open(LazyFile lazy) throws IOException {
+        OpenFile existing = lazy.current();
         if (existing != null && existing.tryLease()) {
             return existing;
         }
-        OpenFile opened = new OpenFile(disk.open(cached.path(), cached.writable()));
-        cached.opened(opened);
+        OpenFile opened = new OpenFile(disk.open(lazy.path(), lazy.writable()));
+        lazy.opened(opened);
         open.add(opened);
         closeUnused();
         return opened;
@@ -103,7 +103,7 @@ public final class SegmentFiles {
      * Renames a file while others read and write it. They find it under its new name. If the file is missing, they find
      * that out under its new name too.
      */
-    synchronized void rename(CachedFile reading, CachedFile writing, String newSuffix) throws IOException {
+    synchronized void rename(LazyFile reading, LazyFile writing, String newSuffix) throws IOException {
         Path from = reading.path();
         reading.renamed(newSuffix);
         writing.renamed(newSuffix);

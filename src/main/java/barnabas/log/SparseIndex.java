@@ -91,15 +91,15 @@ final class SparseIndex {
         }
     }
 
-    private final CachedFile reading;
-    private final CachedFile writing;
+    private final LazyFile reading;
+    private final LazyFile writing;
     private final int keyBytes;
     private final int rowBytes;
     private volatile Rows rows = Rows.empty(0);
     /** The key of the last row, so that the appender need not read to add a row. */
     private long lastKey = Long.MIN_VALUE;
 
-    SparseIndex(CachedFile reading, CachedFile writing, int keyBytes) {
+    SparseIndex(LazyFile reading, LazyFile writing, int keyBytes) {
         this.reading = reading;
         this.writing = writing;
         this.keyBytes = keyBytes;

@@ -102,6 +102,7 @@ final class LogAppender {
 
     private void adoptLog() {
         open.log().allowWriteCache(flush != Flush.OS);
+        work.pipe(open.log().writeOutFailure(), ReplicaEvent.Failed::new);
         writtenEnd = end.endOffset();
         flushedEnd = end.endOffset();
         safeEnd = end.endOffset();

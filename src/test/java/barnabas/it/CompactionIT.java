@@ -51,11 +51,26 @@ class CompactionIT {
                 .sum();
     }
 
+    /** Also counts what is in the write cache. */
+    private static long appendedBytes(Admin admin, String topic) throws Exception {
+        return admin.describeLogDirs(List.of(1))
+                .descriptions()
+                .get(1)
+                .get()
+                .values()
+                .iterator()
+                .next()
+                .replicaInfos()
+                .get(new TopicPartition(topic, 0))
+                .size();
+    }
+
     @Test
     void aCompactedTopicShrinksAndAConsumerSeesTheLastValueOfEachKey() throws Exception {
         clients.createTopic("compacted", 1, COMPACTED);
         Map<String, String> last = new HashMap<>();
-        try (Producer<byte[], byte[]> producer = clients.producer(Map.of("compression.type", "lz4"))) {
+        try (Admin admin = clients.admin();
+                Producer<byte[], byte[]> producer = clients.producer(Map.of("compression.type", "lz4"))) {
             for (int i = 0; i < 20_000; i++) {
                 String key = "k" + i % 50;
                 last.put(key, "value " + i);
@@ -63,13 +78,15 @@ class CompactionIT {
                         "compacted", 0, key.getBytes(UTF_8), last.get(key).getBytes(UTF_8)));
             }
             producer.flush();
-            long written = bytes("compacted");
+            long written = appendedBytes(admin, "compacted");
             assertThatThrownBy(() -> producer.send(new ProducerRecord<>("compacted", 0, null, new byte[1]))
                             .get(20, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOf(InvalidRecordException.class)
                     .hasMessageContaining("key");
-            await("the log shrinks").atMost(SOON).until(() -> bytes("compacted") < written / 10);
+            await("the log shrinks")
+                    .atMost(SOON)
+                    .until(() -> appendedBytes(admin, "compacted") < written / 10 && bytes("compacted") < written / 10);
         }
         assertThat(values(clients.readAll("compacted").get(0))).isEqualTo(last);
         assertThat(clients.readAll("compacted").get(0))
@@ -103,7 +120,7 @@ class CompactionIT {
             for (int i = 2; i <= 1_000; i++) {
                 commit(consumer, partition, i);
             }
-            long written = bytes(Topic.GROUP_METADATA_TOPIC_NAME);
+            long written = appendedBytes(admin, Topic.GROUP_METADATA_TOPIC_NAME);
             await("the log shrinks").atMost(SOON).until(() -> bytes(Topic.GROUP_METADATA_TOPIC_NAME) < written / 5);
             assertThat(admin.describeConfigs(List.of(offsets))
                             .all()

@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,6 +160,23 @@ class FlushLogFaultsIT {
             machine.fillDisk();
             awaitFailedReplayAndRepair();
         });
+    }
+
+    /** Rule V6: no later append would find the failure. */
+    @Test
+    void aQuietLogThatCannotBeWrittenOutGoesOffline() throws Exception {
+        try (Producer<byte[], byte[]> producer = clients.producer(PATIENT)) {
+            var record = new ProducerRecord<byte[], byte[]>(TOPIC, 0, null, new byte[10_000]);
+            await("records are cached").until(() -> {
+                producer.send(record).get();
+                return flushLog.cachedBytes() > 3L * record.value().length;
+            });
+            machine.fail(Call.WRITE, Errno.EIO, firstSegment().toString());
+            Future<RecordMetadata> last = producer.send(record);
+            awaitFailedReplayAndRepair();
+            int records = (int) last.get().offset() + 1;
+            assertThat(clients.readAll(TOPIC).get(0)).hasSize(records);
+        }
     }
 
     private void awaitFailedReplayAndRepair() throws Exception {

@@ -37,11 +37,11 @@ class FlushLogMutationTest {
         B10_OPENS_A_FAILED_LOG_WITHOUT_A_REPLAY("flush.FlushLog", "void closedWithToken(", "replay.expect(folder);"),
         V1_CACHES_WITHOUT_A_TOKEN("CachedAppends", "boolean accepts(", "token.safe() != null", "true"),
         V1_WRITES_PAST_THE_CACHE("SegmentAppender", "void write(", WRITE_OUT),
-        V2_READS_ONLY_THE_FILE("Segment", "BufferedSegment bufferIn(", "content = buffered;"),
+        V2_READS_ONLY_THE_FILE("Segment", "CachedSegment cacheIn(", "content = cached;"),
         V3_FLUSHES_WITHOUT_WRITING_OUT("LogFlushes", "void flush(LogView", "cached.writeOut();"),
         V3_ROLLS_WITHOUT_WRITING_OUT("SegmentAppender", "LogView roll(", WRITE_OUT),
         V3_KEEPS_THE_BYTES_OF_A_QUIET_LOG("cache.WriteCache", "void writeOutIfQuiet(", "segment.writeOut();"),
-        V6_IGNORES_A_FAILED_WRITE("CachedAppends", "void write(", "throw failLog.apply(e);"),
+        V6_IGNORES_A_FAILED_WRITE("CachedAppends", "void write(", "throw failed;"),
         V6_KEEPS_THE_LOG_HEALTHY("CachedAppends", "void write(", "failLog.apply(e)", "e"),
         V7_TRUSTS_THE_PAGE_CACHE("flush.FlushLogReplay", "void recordDoubts(", "hasWriteCache.getAsBoolean()", "false");
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.cache.WriteCache;
+import barnabas.log.flush.TokenFile;
 import barnabas.model.FeatureLevel;
 import barnabas.records.WireBytes;
 import java.io.ByteArrayOutputStream;
@@ -122,6 +123,32 @@ class WriteCacheTest extends FlushLogFixture {
         assertThat(cachedBytes()).isZero();
         writeFrames(log, 1);
         assertThat(segment(0)).hasSize(log.sizeBytes());
+    }
+
+    @Test
+    void retentionSeesTheFileWithAllRecords() throws IOException {
+        PartitionLog log = caching(0);
+        writeFrames(log, 1);
+        log.prepareRetention(0, log.endOffset());
+        assertThat(segment(0)).hasSize(log.sizeBytes());
+    }
+
+    /** An own flush has decided to join just before writing out fails on another thread. */
+    @Test
+    void aTokenFileWithEntriesIsNeverReplaced() throws IOException {
+        PartitionLog log = joined(0);
+        LogToken token = new LogToken(folder(0));
+        token.request();
+        token.request();
+        assertThat(token.createFile(() -> 1)).isTrue();
+        token.joined(log.view());
+
+        token.forget();
+        token.request();
+        token.request();
+
+        assertThat(token.createFile(() -> 2)).isFalse();
+        assertThat(new TokenFile(folder(0), 1).exists()).isTrue();
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory that all {@link BufferedSegment}s of a broker share, and the thread that writes them out (rules V3 to V5).
+ * The memory that all {@link CachedSegment}s of a broker share, and the thread that writes them out (rules V3 to V5).
  * A segment has one task at most, which bounds the thread's queue. Thread-safe, and no method waits for the disk.
  */
 public final class WriteCache {
@@ -42,7 +42,7 @@ public final class WriteCache {
     private final BiConsumer<Duration, Runnable> thread;
     private final LongSupplier freeBytes;
     /** Those that have cached bytes. Call none of them under this object's monitor. */
-    private final Set<BufferedSegment> segments = new LinkedHashSet<>();
+    private final Set<CachedSegment> segments = new LinkedHashSet<>();
 
     /** Whether the last tick has found enough free space. False while there are no ticks. */
     private volatile boolean diskHasRoom;
@@ -78,23 +78,23 @@ public final class WriteCache {
 
     /** The bytes that are not written to their segments yet. */
     public long bytes() {
-        return segments().stream().mapToLong(BufferedSegment::cachedBytes).sum();
+        return segments().stream().mapToLong(CachedSegment::cachedBytes).sum();
     }
 
     ChunkPool pool() {
         return pool;
     }
 
-    synchronized void add(BufferedSegment segment) {
+    synchronized void add(CachedSegment segment) {
         segments.add(segment);
         keepTicking();
     }
 
-    synchronized void remove(BufferedSegment segment) {
+    synchronized void remove(CachedSegment segment) {
         segments.remove(segment);
     }
 
-    private synchronized List<BufferedSegment> segments() {
+    private synchronized List<CachedSegment> segments() {
         return List.copyOf(segments);
     }
 
@@ -102,7 +102,7 @@ public final class WriteCache {
         return cachedBytes >= limits.writeBytes() || pool.isThreeQuartersFull();
     }
 
-    void queue(BufferedSegment segment) {
+    void queue(CachedSegment segment) {
         thread.accept(Duration.ZERO, () -> {
             try {
                 segment.writeOutFullChunks();
@@ -129,7 +129,7 @@ public final class WriteCache {
         }
     }
 
-    private void writeOutIfQuiet(BufferedSegment segment) {
+    private void writeOutIfQuiet(CachedSegment segment) {
         try {
             if (segment.tick() >= QUIET_TICKS || !diskHasRoom) {
                 segment.writeOut();
@@ -150,7 +150,7 @@ public final class WriteCache {
     }
 
     /** The log has failed, and its replica reports that. */
-    private static void notWritten(BufferedSegment segment, IOException cause) {
+    private static void notWritten(CachedSegment segment, IOException cause) {
         LOG.debug("segment={} cannot be written out", segment.path(), cause);
     }
 }

@@ -146,6 +146,7 @@ class RecoverIT {
 
     /** An acknowledged record may be missing on one of the three brokers for a moment. */
     private void awaitSameSizes() {
+        cluster.nodes().forEach(node -> cluster.flushLog(node).awaitEmptyCache());
         await("all brokers have all records").atMost(TIMEOUT).until(() -> {
             Set<List<Map<String, Long>>> segments = new HashSet<>();
             for (Node node : cluster.nodes()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A file of a log that is opened when somebody needs it. {@link SegmentFiles} may close it whenever it is not in use.
  * Thread-safe.
  */
-final class CachedFile implements ReadableFile {
+final class LazyFile implements ReadableFile {
 
     private final SegmentFiles files;
     private final Path directory;
@@ -23,7 +23,7 @@ final class CachedFile implements ReadableFile {
     private volatile @Nullable OpenFile open;
     private volatile boolean abandoned;
 
-    CachedFile(SegmentFiles files, Path directory, long baseOffset, String suffix, boolean writable) {
+    LazyFile(SegmentFiles files, Path directory, long baseOffset, String suffix, boolean writable) {
         this.files = files;
         this.directory = directory;
         this.baseOffset = baseOffset;

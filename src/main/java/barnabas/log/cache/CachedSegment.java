@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * A segment whose end may be in the {@link WriteCache}. Readers see the file and the cache as one, and get copies (rule
  * V2). One thread appends, and any thread may read and write out.
  *
- * <p>Its monitor is held only while memory is copied, so neither appends nor reads wait for a write.
+ * <p>Its monitor is held only while memory is copied, so neither cached appends nor reads wait for a write.
  */
-public final class BufferedSegment implements ReadableFile {
+public final class CachedSegment implements ReadableFile {
     /** Writes to the segment's file. */
     @FunctionalInterface
     public interface Writer {
@@ -40,7 +40,7 @@ public final class BufferedSegment implements ReadableFile {
     private boolean queued;
     private int quietTicks;
 
-    public BufferedSegment(WriteCache cache, ReadableFile file, Writer writer) {
+    public CachedSegment(WriteCache cache, ReadableFile file, Writer writer) {
         this.cache = cache;
         this.file = file;
         this.writer = writer;
