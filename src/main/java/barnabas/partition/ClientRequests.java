@@ -146,6 +146,11 @@ final class ClientRequests {
         written.removeReached(offset).forEach(Answer::give);
     }
 
+    /** False if no answer that needs the lease is due. That saves its check in most steps. */
+    boolean mayHaveAnswers(long safeEnd, long ackThrough) {
+        return safe.hasReached(safeEnd) || committed.hasReached(ackThrough) || !markers.isEmpty() || hasDeletions();
+    }
+
     void answerSafe(long offset) {
         safe.removeReached(offset).forEach(Answer::give);
     }

@@ -11,6 +11,7 @@ import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
+import akka.persistence.typed.javadsl.EventHandlerBuilder;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import barnabas.journal.PartitionEvent;
@@ -45,6 +46,16 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
                     Duration.ofSeconds(1), Duration.ofSeconds(1), 0)
             .withMaxRestarts(0)
             .withLoggingEnabled(false);
+
+    /** Built once, because Akka asks for it with each event. */
+    private static final EventHandler<Replayed, PartitionEvent> EVENT_HANDLER =
+            EventHandlerBuilder.<Replayed, PartitionEvent>builder()
+                    .forAnyState()
+                    .onEvent(Restored.class, LogWriter::restored)
+                    .onEvent(BatchesReplayed.class, LogWriter::replayed)
+                    // The replica has added the batch to its state before the write.
+                    .onEvent(BatchAppended.class, (replayed, appended) -> replayed)
+                    .build();
 
     private final ActorContext<Write> context;
     private final String journalPluginId;
@@ -89,13 +100,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
 
     @Override
     public EventHandler<Replayed, PartitionEvent> eventHandler() {
-        return newEventHandlerBuilder()
-                .forAnyState()
-                .onEvent(Restored.class, LogWriter::restored)
-                .onEvent(BatchesReplayed.class, LogWriter::replayed)
-                // The replica has added the batch to its state before the write.
-                .onEvent(BatchAppended.class, (replayed, appended) -> replayed)
-                .build();
+        return EVENT_HANDLER;
     }
 
     @Override

@@ -269,7 +269,9 @@ final class RaftDriver {
                     .forEach(feed -> inputIfAny(outputs.sendBatches(feed)));
             case EXPIRY -> {
                 // What requests wait for may have changed without any input, for example a link.
-                input(new Input.Tick());
+                if (!requests.isEmpty() || requests.hasDeletions()) {
+                    input(new Input.Tick());
+                }
                 outputs.expire();
             }
         }

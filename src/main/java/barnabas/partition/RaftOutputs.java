@@ -299,7 +299,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
             return;
         }
         requests.answerWritten(appender.writtenEnd());
-        if (serves()) {
+        if (requests.mayHaveAnswers(appender.safeEnd(), status().ackThrough()) && serves()) {
             requests.answerSafe(appender.safeEnd());
             requests.answerCommitted(status().ackThrough());
             // Rule X15: a marker needs a majority, but not min.insync.replicas.

@@ -40,13 +40,18 @@ final class WaitingAcks<R> {
         waiting.addAll(later);
     }
 
+    /** Whether an answer waits for {@code offset} or less. */
+    boolean hasReached(long offset) {
+        return !waiting.isEmpty() && waiting.getFirst().endOffset() <= offset;
+    }
+
     /** Removes and returns the answers that wait for {@code offset} or less. */
     List<R> removeReached(long offset) {
-        if (waiting.isEmpty() || waiting.getFirst().endOffset() > offset) {
+        if (!hasReached(offset)) {
             return List.of();
         }
         List<R> replies = new ArrayList<>();
-        while (!waiting.isEmpty() && waiting.getFirst().endOffset() <= offset) {
+        while (hasReached(offset)) {
             replies.add(waiting.removeFirst().reply());
         }
         return replies;

@@ -54,10 +54,12 @@ final class SuspendAwareClock implements LongSupplier {
 
     @Override
     public long getAsLong() {
-        if (Math.abs(wallMs.getAsLong() - monotonicMs.getAsLong() - wallAheadMs) > TOLERANCE_MS) {
+        long nowMs = monotonicMs.getAsLong();
+        if (Math.abs(wallMs.getAsLong() - nowMs - wallAheadMs) > TOLERANCE_MS) {
             detectSuspend();
+            nowMs = monotonicMs.getAsLong();
         }
-        return monotonicMs.getAsLong() + suspendedMs;
+        return nowMs + suspendedMs;
     }
 
     /** Checks whether the machine was suspended since the last call. */

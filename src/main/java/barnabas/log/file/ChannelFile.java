@@ -15,7 +15,7 @@ public final class ChannelFile implements LogFile {
     private static final Set<StandardOpenOption> WRITE = Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE);
 
     /**
-     * The largest number of bytes for one system call. Java copies heap buffers into direct buffers of the same size,
+     * The most bytes of the heap for one system call. Java copies heap buffers into direct buffers of the same size,
      * and each thread caches direct buffers of up to {@code jdk.nio.maxCachedBufferSize} bytes. {@code bin/barnabas}
      * sets that property to this value.
      */
@@ -47,10 +47,10 @@ public final class ChannelFile implements LogFile {
     /** Writes as many whole buffers as fit into one piece, or a part of the first buffer if it is larger. */
     private long writePiece(ByteBuffer[] from, int first, int count) throws IOException {
         int whole = 0;
-        long bytes = from[first].remaining();
+        long bytes = heapBytes(from[first]);
         while (whole < count && bytes <= PIECE_BYTES) {
             whole++;
-            bytes += whole < count ? from[first + whole].remaining() : 0;
+            bytes += whole < count ? heapBytes(from[first + whole]) : 0;
         }
         if (whole > 0) {
             return channel.write(from, first, whole);
@@ -62,6 +62,10 @@ public final class ChannelFile implements LogFile {
         } finally {
             large.limit(limit);
         }
+    }
+
+    private static int heapBytes(ByteBuffer buffer) {
+        return buffer.isDirect() ? 0 : buffer.remaining();
     }
 
     @Override
