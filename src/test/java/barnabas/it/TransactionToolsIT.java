@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.it.disk.FlushLogView;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,6 +109,7 @@ class TransactionToolsIT {
     }
 
     private static String dump(String partition, String suffix, String... options) throws Exception {
+        new FlushLogView(broker, 1).awaitEmptyCache();
         Path file;
         try (Stream<Path> files = Files.walk(broker.dataDir())) {
             file = files.filter(path -> path.toString().contains(partition)
