@@ -121,10 +121,10 @@ final class ReplayedLog implements ClosedLog {
     }
 
     private void apply(Step step, List<Entry> adjacent) {
-        Entry first = adjacent.get(0);
-        Entry last = adjacent.get(adjacent.size() - 1);
-        ByteBuffer all = ByteBuffer.allocate(last.position() + last.bytes().remaining() - first.position());
+        ByteBuffer all = ByteBuffer.allocate(
+                adjacent.stream().mapToInt(entry -> entry.bytes().remaining()).sum());
         adjacent.forEach(entry -> all.put(entry.bytes().duplicate()));
+        Entry first = adjacent.get(0);
         try {
             ReplayedSegment segment = segment(first.baseOffset());
             if (segment != null) {

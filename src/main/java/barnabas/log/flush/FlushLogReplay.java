@@ -9,19 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +29,6 @@ import org.slf4j.LoggerFactory;
  * segments (rules B6, B8, B10). Such a log was open at a crash, or has failed. Thread-safe.
  */
 final class FlushLogReplay {
-    /** They compare and write the entries, which takes most of the processor time. */
-    private static final int THREADS = 4;
-
     private static final Logger LOG = LoggerFactory.getLogger(FlushLogReplay.class);
 
     private final List<FlushLogFile> files;
@@ -171,7 +166,8 @@ final class FlushLogReplay {
         logs.forEach(log -> log.tokens().forEach(file -> byToken.put(file.token(), log)));
         boolean damaged = false;
         for (FlushLogFile file : files) {
-            Optional<String> damage = file.read(entries -> sideBySide(byLog(entries, byToken), consumer));
+            Optional<String> damage =
+                    file.read(entries -> byLog(entries, byToken).forEach(consumer));
             damage.ifPresent(how -> reportDamage(file.path(), how));
             damaged |= damage.isPresent();
         }
@@ -179,23 +175,10 @@ final class FlushLogReplay {
     }
 
     private static Map<ClosedLog, List<Entry>> byLog(List<Entry> entries, Map<Long, ClosedLog> byToken) {
-        Map<ClosedLog, List<Entry>> byLog = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            ClosedLog log = byToken.get(entry.token());
-            if (log != null) {
-                byLog.computeIfAbsent(log, first -> new ArrayList<>()).add(entry);
-            }
-        }
-        return byLog;
-    }
-
-    private void sideBySide(Map<ClosedLog, List<Entry>> byLog, BiConsumer<ClosedLog, List<Entry>> consumer) {
-        Queue<Map.Entry<ClosedLog, List<Entry>>> left = new ConcurrentLinkedQueue<>(byLog.entrySet());
-        machine.sideBySide().accept(Collections.nCopies(THREADS, () -> {
-            for (var next = left.poll(); next != null; next = left.poll()) {
-                consumer.accept(next.getKey(), next.getValue());
-            }
-        }));
+        return entries.stream()
+                .filter(entry -> byToken.containsKey(entry.token()))
+                .collect(Collectors.groupingBy(
+                        entry -> byToken.get(entry.token()), LinkedHashMap::new, Collectors.toList()));
     }
 
     /** The files may have the only copy of the skipped records, so they are kept BEFORE the token files are deleted. */
