@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class ReplayedLog implements ClosedLog {
     /** What is done with the bytes of adjacent entries. */
     @FunctionalInterface
     private interface Step {
-        void apply(ReplayedSegment segment, int position, ByteBuffer copy) throws IOException;
+        void apply(ReplayedSegment segment, int position, ByteBuffer[] copies) throws IOException;
     }
 
     private final Path folder;
@@ -97,9 +98,11 @@ final class ReplayedLog implements ClosedLog {
             return;
         }
         entries += inOrder.size();
-        forEachRun(inOrder, (segment, position, copy) -> {
-            bytes += copy.remaining();
-            segment.write(position, copy);
+        forEachRun(inOrder, (segment, position, copies) -> {
+            for (ByteBuffer copy : copies) {
+                bytes += copy.remaining();
+            }
+            segment.write(position, copies);
         });
     }
 
@@ -121,14 +124,13 @@ final class ReplayedLog implements ClosedLog {
     }
 
     private void apply(Step step, List<Entry> adjacent) {
-        ByteBuffer all = ByteBuffer.allocate(
-                adjacent.stream().mapToInt(entry -> entry.bytes().remaining()).sum());
-        adjacent.forEach(entry -> all.put(entry.bytes().duplicate()));
+        ByteBuffer[] copies = new ByteBuffer[adjacent.size()];
+        Arrays.setAll(copies, i -> adjacent.get(i).bytes().duplicate());
         Entry first = adjacent.get(0);
         try {
             ReplayedSegment segment = segment(first.baseOffset());
             if (segment != null) {
-                step.apply(segment, first.position(), all.flip());
+                step.apply(segment, first.position(), copies);
             }
         } catch (IOException e) {
             fail(e);

@@ -23,16 +23,26 @@ final class ReplayedSegment {
         this.sizeBefore = (int) Math.min(Files.size(reading.path()), Integer.MAX_VALUE);
     }
 
-    /** Notes where the file differs from a copy. What is missing at the file's end is no difference. */
-    void compare(int position, ByteBuffer copy) throws IOException {
+    /** Notes where the file differs from adjacent copies. What is missing at the file's end is no difference. */
+    void compare(int position, ByteBuffer[] copies) throws IOException {
         if (position >= Math.min(sizeBefore, firstDifference)) {
             return;
         }
-        ByteBuffer found = ByteBuffer.allocate(Math.min(copy.remaining(), sizeBefore - position));
+        int length = 0;
+        for (ByteBuffer copy : copies) {
+            length += copy.remaining();
+        }
+        ByteBuffer found = ByteBuffer.allocate(Math.min(length, sizeBefore - position));
         reading.read(found, position);
-        int mismatch = found.mismatch(copy.slice(0, found.remaining()));
-        if (mismatch >= 0) {
-            firstDifference = Math.min(firstDifference, position + mismatch);
+        int at = 0;
+        for (ByteBuffer copy : copies) {
+            int compared = Math.min(copy.remaining(), found.limit() - at);
+            int mismatch = found.slice(at, compared).mismatch(copy.limit(compared));
+            if (mismatch >= 0) {
+                firstDifference = Math.min(firstDifference, position + at + mismatch);
+                return;
+            }
+            at += compared;
         }
     }
 
@@ -58,9 +68,9 @@ final class ReplayedSegment {
         return OptionalLong.empty();
     }
 
-    void write(int position, ByteBuffer copy) throws IOException {
+    void write(int position, ByteBuffer[] copies) throws IOException {
         try (OpenFile lease = writing.lease()) {
-            lease.file().writeFully(copy, position);
+            lease.file().writeFully(copies, position);
         }
     }
 

@@ -200,8 +200,7 @@ public final class FlushLog implements AutoCloseable {
         }
         Map<Path, IOException> failures = Map.of();
         if (!started && has(FeatureLevel.FLUSH_LOG)) {
-            replay.expectIn(partitions);
-            failures = replay.run(closedLogs);
+            failures = replay.runAtStart(partitions, closedLogs);
             oldFrames = !files.emptyRetired();
         } else if (replay.isDue(folder)) {
             failures = replay.run(closedLogs);

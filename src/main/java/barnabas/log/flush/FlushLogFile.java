@@ -131,9 +131,9 @@ final class FlushLogFile {
     }
 
     /** See {@link FlushLogReader}. */
-    synchronized Optional<String> read(Consumer<List<Entry>> entries) throws IOException {
+    synchronized Optional<String> read(FlushLogReader reader, Consumer<List<Entry>> entries) throws IOException {
         try (LogFile file = ChannelFile.open(path, false)) {
-            return new FlushLogReader(file, entries).read();
+            return reader.read(file, entries);
         } catch (NoSuchFileException missing) {
             return Optional.of("it is missing");
         }

@@ -11,41 +11,47 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads the valid frames of a file of the {@link FlushLog}, and tells a torn end from damage (rule B8). */
+/**
+ * Reads the valid frames of files of the {@link FlushLog}, and tells a torn end from damage (rule B8). For one thread.
+ */
 final class FlushLogReader {
-    private final LogFile file;
-    private final long size;
-    private final ByteBuffer window;
-    private final Consumer<List<Entry>> consumer;
+    /** A replay needs system calls for each log in each window. */
+    private static final int WINDOW_BYTES_MAX = 8 * FRAME_BYTES_MAX;
+
     /** Their bytes are in the window. */
     private final List<Entry> entries = new ArrayList<>();
 
-    private long windowAt;
+    /** Outside the heap, so that entries get into their segments without another copy. */
+    private ByteBuffer window = ByteBuffer.allocateDirect(0);
 
-    /** @param consumer gets some MiB of entries at a time, whose bytes change when it returns */
-    FlushLogReader(LogFile file, Consumer<List<Entry>> consumer) throws IOException {
-        this.file = file;
-        this.consumer = consumer;
-        this.size = file.size();
-        this.window =
-                ByteBuffer.allocate((int) Math.min(size, 2L * FRAME_BYTES_MAX)).limit(0);
-    }
+    private long windowAt;
 
     /**
      * Passes on all valid entries, also those behind damage.
      *
+     * @param consumer gets some MiB of entries at a time, whose bytes change when it returns
      * @return how the file is damaged, if it is
      */
-    Optional<String> read() throws IOException {
+    Optional<String> read(LogFile file, Consumer<List<Entry>> consumer) throws IOException {
+        long size = file.size();
         if (size < BLOCK_BYTES) {
             return Optional.of("it has no header");
         }
+        int windowBytes = (int) Math.min(size, WINDOW_BYTES_MAX);
+        if (window.capacity() < windowBytes) {
+            window = ByteBuffer.allocateDirect(windowBytes);
+        }
+        moveWindow(file, 0);
         ByteBuffer header = at(0, BLOCK_BYTES);
         long salt = FlushLogFormat.salt(header);
         Optional<String> damage =
                 FlushLogFormat.isValidHeader(header) ? Optional.empty() : Optional.of("its header is not valid");
         long expectedAt = BLOCK_BYTES;
         for (long position = BLOCK_BYTES; size - position >= FlushLogFormat.FRAME_HEAD_BYTES; ) {
+            if (Math.min(position + FRAME_BYTES_MAX, size) > windowAt + window.limit()) {
+                consumer.accept(entries);
+                moveWindow(file, position);
+            }
             int bytes = FlushLogFormat.frameBytes(at(position, FlushLogFormat.FRAME_HEAD_BYTES));
             List<Entry> found = bytes < 0 || bytes > size - position
                     ? List.of()
@@ -61,22 +67,18 @@ final class FlushLogReader {
             position += FlushLogFormat.padded(bytes);
             expectedAt = position;
         }
-        passOn();
+        consumer.accept(entries);
         return damage;
     }
 
-    private void passOn() {
-        consumer.accept(entries);
+    private void moveWindow(LogFile file, long position) throws IOException {
         entries.clear();
+        windowAt = position;
+        file.read(window.clear(), position);
+        window.flip();
     }
 
-    private ByteBuffer at(long position, int bytes) throws IOException {
-        if (position + bytes > windowAt + window.limit()) {
-            passOn();
-            windowAt = position;
-            file.read(window.clear(), position);
-            window.flip();
-        }
+    private ByteBuffer at(long position, int bytes) {
         return window.slice((int) (position - windowAt), bytes);
     }
 }

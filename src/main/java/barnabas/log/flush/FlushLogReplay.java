@@ -11,15 +11,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,13 +55,14 @@ final class FlushLogReplay {
         this.listener = listener;
     }
 
-    /** The folders in this one may have token files of an earlier process. No log may be open. */
-    void expectIn(Path partitions) throws IOException {
+    /** Like {@link #run}, for the logs in this folder that an earlier process has not closed. No log may be open. */
+    Map<Path, IOException> runAtStart(Path partitions, ClosedLog.Factory factory) throws IOException {
         for (String name : LogFolder.names(partitions)) {
             if (PartitionFolder.parse(name).isPresent()) {
                 closedLogs.add(partitions.resolve(name));
             }
         }
+        return replayAll(factory, machine.sideBySide());
     }
 
     /** A log has failed, and was closed with its token file. Never blocks. */
@@ -107,11 +106,17 @@ final class FlushLogReplay {
      *
      * @return the failures, by the folder of their log. These logs keep their token files
      */
-    synchronized Map<Path, IOException> run(ClosedLog.Factory factory) {
+    Map<Path, IOException> run(ClosedLog.Factory factory) {
+        // Late flushes can occupy all other threads, and wait for the file that the replay reads.
+        return replayAll(factory, tasks -> tasks.forEach(Runnable::run));
+    }
+
+    private synchronized Map<Path, IOException> replayAll(
+            ClosedLog.Factory factory, Consumer<List<Runnable>> executor) {
         Map<Path, IOException> failures = new HashMap<>();
         List<ClosedLog> logs = list(factory, failures);
         if (!logs.isEmpty()) {
-            replay(logs, failures);
+            replay(logs, executor, failures);
         }
         failures.forEach((folder, failure) -> {
             if (reported.add(folder + failure.toString())) {
@@ -121,12 +126,14 @@ final class FlushLogReplay {
         return failures;
     }
 
-    private void replay(List<ClosedLog> logs, Map<Path, IOException> failures) {
+    private void replay(List<ClosedLog> logs, Consumer<List<Runnable>> executor, Map<Path, IOException> failures) {
         long began = System.nanoTime();
         try {
-            boolean damaged = readEntries(logs, ClosedLog::compare);
+            FlushLogReader reader = new FlushLogReader();
+            EntryRouter router = new EntryRouter(logs, executor);
+            boolean damaged = readEntries(reader, entries -> router.route(entries, ClosedLog::compare));
             logs.forEach(ClosedLog::findConflict);
-            damaged |= readEntries(logs, ClosedLog::write);
+            damaged |= readEntries(reader, entries -> router.route(entries, ClosedLog::write));
             if (damaged) {
                 recordDoubts(logs);
             }
@@ -160,25 +167,15 @@ final class FlushLogReplay {
         return logs;
     }
 
-    /** Gives each log its entries. Returns whether a file is damaged. */
-    private boolean readEntries(List<ClosedLog> logs, BiConsumer<ClosedLog, List<Entry>> consumer) throws IOException {
-        Map<Long, ClosedLog> byToken = new HashMap<>();
-        logs.forEach(log -> log.tokens().forEach(file -> byToken.put(file.token(), log)));
+    /** Returns whether a file is damaged. */
+    private boolean readEntries(FlushLogReader reader, Consumer<List<Entry>> consumer) throws IOException {
         boolean damaged = false;
         for (FlushLogFile file : files) {
-            Optional<String> damage =
-                    file.read(entries -> byLog(entries, byToken).forEach(consumer));
+            Optional<String> damage = file.read(reader, consumer);
             damage.ifPresent(how -> reportDamage(file.path(), how));
             damaged |= damage.isPresent();
         }
         return damaged;
-    }
-
-    private static Map<ClosedLog, List<Entry>> byLog(List<Entry> entries, Map<Long, ClosedLog> byToken) {
-        return entries.stream()
-                .filter(entry -> byToken.containsKey(entry.token()))
-                .collect(Collectors.groupingBy(
-                        entry -> byToken.get(entry.token()), LinkedHashMap::new, Collectors.toList()));
     }
 
     /** The files may have the only copy of the skipped records, so they are kept BEFORE the token files are deleted. */
