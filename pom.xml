@@ -1156,8 +1156,8 @@
       <properties>
         <groups>!(ecosystem | bench)</groups>
         <kills>10</kills>
-        <!-- The name of a release that is not built. -->
-        <releases.left-out>none</releases.left-out>
+        <!-- The name of the only release that is built. -->
+        <releases.only>all</releases.only>
         <it.heap>2g</it.heap>
         <it.jit/>
         <!-- Some of these tests assert on times, so only one test class uses the machine at a time. -->
@@ -1180,7 +1180,7 @@
                     <exec executable="${project.basedir}/src/test/releases/build" failonerror="true">
                       <arg value="${project.version}"/>
                       <arg value="${maven.home}/bin/mvn"/>
-                      <arg value="${releases.left-out}"/>
+                      <arg value="${releases.only}"/>
                     </exec>
                   </target>
                 </configuration>

@@ -77,6 +77,7 @@ class BadCasesIT {
     }
 
     @Test
+    @Tag("system")
     void twoOfThreeBrokersStartWithoutTheFirstSeed() throws Exception {
         serve(Cluster.barnabas());
         for (Node node : cluster.nodes()) {
@@ -275,6 +276,7 @@ class BadCasesIT {
     }
 
     @Test
+    @Tag("system")
     void brokersWithWrongSettingsDoNotDisturbTheCluster() throws Exception {
         serve(Cluster.barnabas());
         aSecondBrokerWithTheSameIdIsRefused();
@@ -359,6 +361,7 @@ class BadCasesIT {
     }
 
     @Test
+    @Tag("system")
     void clocksCanDifferByAnHour() throws Exception {
         cluster = Cluster.barnabas();
         broker(cluster.node(2)).through(FakeClock.off("+1h"));

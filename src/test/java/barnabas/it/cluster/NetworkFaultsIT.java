@@ -96,6 +96,7 @@ class NetworkFaultsIT {
 
     /** Rules F2, F7 and F10. */
     @Test
+    @Tag("system")
     void whileTheControllerLacksOneLinkEachBrokerServesAndOneRestarts() throws Exception {
         List<Long> before = restarts();
         Node controller = cluster.controller();
@@ -117,6 +118,7 @@ class NetworkFaultsIT {
     /** Rule F2. After a kill, its former member keeps it from joining. After a stop, it joins one of the sides. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("system")
     void theOnlyBrokerBetweenTwoOthersRestartsAndAllServeAgain(boolean isKilled) throws Exception {
         cut(cluster.node(1), cluster.node(3), Duration.ofSeconds(2));
         Node between = cluster.node(2);

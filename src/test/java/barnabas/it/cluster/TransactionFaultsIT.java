@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,9 +49,18 @@ class TransactionFaultsIT {
 
     private static final Duration IN_SYNC_MAX = Duration.ofSeconds(90);
 
-    @ParameterizedTest
-    @EnumSource
-    void transactionsSurviveHalfAMinuteOfFaults(Protocol protocol) throws Exception {
+    @Test
+    void transactionsSurviveHalfAMinuteOfFaults() throws Exception {
+        underShortFaults(Protocol.NEWER);
+    }
+
+    @Test
+    @Tag("system")
+    void transactionsOfTheOlderProtocolSurviveHalfAMinuteOfFaults() throws Exception {
+        underShortFaults(Protocol.OLDER);
+    }
+
+    private static void underShortFaults(Protocol protocol) throws Exception {
         underFaults(protocol, Duration.ofSeconds(30), Duration.ofSeconds(8));
     }
 

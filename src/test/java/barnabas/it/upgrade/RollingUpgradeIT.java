@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(900)
 class RollingUpgradeIT {
     private static final String OLDEST = "6219a62";
+    private static final String NEWEST = "d53f39e9";
     private static final int LOG_SHOWN = 12_000;
 
     /** What happens to the brokers while clients work. */
@@ -43,20 +44,22 @@ class RollingUpgradeIT {
         void run(MixedCluster brokers, ClientsAtWork clients) throws Exception;
     }
 
-    static List<Version> releases() throws Exception {
+    static List<Version> olderReleases() throws Exception {
         return Version.releases().stream()
-                .filter(release -> !release.name().equals(OLDEST))
+                .filter(release -> !release.name().equals(NEWEST))
                 .toList();
     }
 
     @Test
+    void clientsNoticeNothingOfUpgradesFromTheNewestRelease() throws Exception {
+        upgradeDowngradeAndKill(Version.release(NEWEST));
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleases")
     @Tag("system")
-    void clientsNoticeNothingOfUpgradesFromTheOldestRelease() throws Exception {
-        Version oldest = Version.releases().stream()
-                .filter(release -> release.name().equals(OLDEST))
-                .findAny()
-                .orElseThrow();
-        clientsNoticeNothingWhileBrokersAreUpgradedDowngradedAndKilled(oldest);
+    void clientsNoticeNothingOfUpgradesFromOlderReleases(Version old) throws Exception {
+        upgradeDowngradeAndKill(old);
     }
 
     private static void whileClientsWork(Version old, Story story) throws Exception {
@@ -74,9 +77,7 @@ class RollingUpgradeIT {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void clientsNoticeNothingWhileBrokersAreUpgradedDowngradedAndKilled(Version old) throws Exception {
+    private static void upgradeDowngradeAndKill(Version old) throws Exception {
         whileClientsWork(old, (brokers, clients) -> {
             int oldLevel = level(brokers.cluster().node(1));
             boolean levelRises = oldLevel < FeatureLevel.NEWEST;
