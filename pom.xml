@@ -388,7 +388,7 @@
       <version>${jqwik.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- The database of the example in docs/client.md. -->
+    <!-- The database of the example in docs/guides/client.md. -->
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
@@ -1222,7 +1222,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Compares Barnabas with Apache Kafka: mvn -Pbench verify -Drow=NAME, see docs/benchmarks.md. To measure again
+      <!-- Compares Barnabas with Apache Kafka: mvn -Pbench verify -Drow=NAME, see docs/internals/benchmarks.md. To measure again
            without a new build: mvn -o -Pbench antrun:run@compare. With -Dit.test=NAME, it runs that test with the tag
            'bench' instead. -->
       <id>bench</id>
@@ -1285,7 +1285,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Measures single operations: mvn -Pjmh process-test-classes -Djmh=LeaderBenchmark, see docs/benchmarks.md. -->
+      <!-- Measures single operations: mvn -Pjmh process-test-classes -Djmh=LeaderBenchmark, see docs/internals/benchmarks.md. -->
       <id>jmh</id>
       <properties>
         <jmh>.*</jmh>

@@ -18,17 +18,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Code and documents cite rules by number. {@code docs/replication.md} defines those of replication,
- * {@code docs/log-format.md} two for files, {@code docs/transactions.md} those of transactions, {@code docs/queues.md}
- * those of share groups, and {@code docs/balancing.md} those of the balancer.
+ * Code and documents cite rules by number. {@code docs/internals/replication.md} defines those of replication,
+ * {@code docs/internals/log-format.md} two for files, {@code docs/internals/transactions.md} those of transactions, {@code docs/internals/queues.md}
+ * those of share groups, and {@code docs/internals/balancing.md} those of the balancer.
  */
 class RulesTest {
     private static final List<Path> PAGES = List.of(
-            Path.of("docs/replication.md"),
-            Path.of("docs/log-format.md"),
-            Path.of("docs/transactions.md"),
-            Path.of("docs/queues.md"),
-            Path.of("docs/balancing.md"));
+            Path.of("docs/internals/replication.md"),
+            Path.of("docs/internals/log-format.md"),
+            Path.of("docs/internals/transactions.md"),
+            Path.of("docs/internals/queues.md"),
+            Path.of("docs/internals/balancing.md"));
     private static final String RULE = "\\b[LBATMCFXQW][1-9][0-9]?\\b";
     private static final Pattern NUMBER = Pattern.compile(RULE);
     private static final Pattern DEFINITION = Pattern.compile("(?m)^### (" + RULE + ") ");

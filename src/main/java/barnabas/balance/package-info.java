@@ -1,6 +1,6 @@
 /**
  * Decides which replicas and leaderships move to which brokers, and why. Pure: no Akka, no files, no clock.
- * docs/balancing.md defines the rules.
+ * docs/internals/balancing.md defines the rules.
  */
 @NullMarked
 package barnabas.balance;

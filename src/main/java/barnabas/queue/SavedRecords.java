@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.apache.kafka.common.utils.ByteUtils;
 
 /**
- * What the two buffers of a {@link ShareState} say, and their encoding. docs/log-format.md describes it.
+ * What the two buffers of a {@link ShareState} say, and their encoding. docs/internals/log-format.md describes it.
  *
  * @param open all open records, ascending
  * @param base the ranges of the base alone

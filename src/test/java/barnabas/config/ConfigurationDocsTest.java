@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each row of {@link Settings}, each setting of {@code application.conf} and each row of {@code docs/configuration.md}
+ * Each row of {@link Settings}, each setting of {@code application.conf} and each row of {@code docs/reference/broker-settings.md}
  * has its counterparts. A failure lists what is missing or differs.
  */
 class ConfigurationDocsTest {
@@ -45,7 +45,7 @@ class ConfigurationDocsTest {
     @BeforeAll
     static void read() throws IOException {
         // The tables of the settings in the metadata have no counterpart in the configuration file.
-        ROW.matcher(Files.readString(Path.of("docs/configuration.md"))
+        ROW.matcher(Files.readString(Path.of("docs/reference/broker-settings.md"))
                         .replaceAll("(?m)^\\| setting of (a group|a topic|the cluster) (.+\n)+", ""))
                 .results()
                 .forEach(row -> assertThat(MANUAL.put(row.group(1), row))

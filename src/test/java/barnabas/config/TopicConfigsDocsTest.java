@@ -14,7 +14,7 @@ class TopicConfigsDocsTest {
 
     @Test
     void theDocumentationListsTheSettingsThatHaveNoEffect() throws IOException {
-        String page = Files.readString(Path.of("docs/compatibility.md")).replaceAll("\\s+", " ");
+        String page = Files.readString(Path.of("docs/reference/compatibility.md")).replaceAll("\\s+", " ");
         int list = page.indexOf("These settings are stored");
         assertThat(NAME.matcher(page.substring(list, page.indexOf("Of `flush.messages`")))
                         .results()

@@ -7,7 +7,7 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 
-/** The example of docs/journal.md. {@link JournalDocsTest} runs it, and compares it with the page. */
+/** The example of docs/guides/journal.md. {@link JournalDocsTest} runs it, and compares it with the page. */
 // begin
 final class Basket extends EventSourcedBehavior<Basket.Add, String, String> {
     record Add(String article, ActorRef<String> replyTo) {}

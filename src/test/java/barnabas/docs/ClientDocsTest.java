@@ -22,14 +22,14 @@ class ClientDocsTest {
 
     @Test
     void everyExampleIsCompiled() throws Exception {
-        List<String> shown = blocks(SHOWN, Path.of("docs/client.md"));
+        List<String> shown = blocks(SHOWN, Path.of("docs/guides/client.md"));
         List<String> compiled = blocks(COMPILED, Path.of("src/test/java/barnabas/docs/ClientExamples.java"));
         assertThat(shown).containsExactlyInAnyOrderElementsOf(compiled).hasSizeGreaterThan(10);
     }
 
     @Test
     void everySourceAndSinkIsDocumented() throws Exception {
-        String docs = Files.readString(Path.of("docs/client.md"));
+        String docs = Files.readString(Path.of("docs/guides/client.md"));
         for (String type : List.of("Consumer", "Producer", "Transactional")) {
             String source = Files.readString(Path.of("src/main/java/barnabas/client/" + type + ".java"));
             Matcher methods = Pattern.compile("\\b(\\w+(?:Source|Sink|Flow|Context))\\(\\s")

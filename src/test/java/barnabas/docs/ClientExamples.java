@@ -36,7 +36,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Compiles the examples of docs/client.md. {@link ClientDocsTest} compares them with the document. */
+/** Compiles the examples of docs/guides/client.md. {@link ClientDocsTest} compares them with the document. */
 @SuppressWarnings("unused")
 final class ClientExamples {
     private final ActorSystem system;

@@ -21,9 +21,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Compares the tables of docs/reference.md with the commands and with openapi.json, or writes them anew. */
+/** Compares the tables of docs/reference/commands-and-routes.md with the commands and with openapi.json, or writes them anew. */
 class CommandsAndRoutesTest {
-    private static final Path PAGE = Path.of("docs/reference.md");
+    private static final Path PAGE = Path.of("docs/reference/commands-and-routes.md");
     private static final Path OPEN_API = Path.of("src/main/resources/barnabas/management/openapi.json");
     private static final String WRITE = "docs.write";
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the consumer of docs/client.md that writes to a database, with SQLite. */
+/** Runs the consumer of docs/guides/client.md that writes to a database, with SQLite. */
 @Tag("cluster")
 @Tag("side-by-side")
 class DatabaseExampleIT {

@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the example of docs/journal.md with the configuration that the page shows. */
+/** Runs the example of docs/guides/journal.md with the configuration that the page shows. */
 class JournalDocsTest {
-    private static final Path PAGE = Path.of("docs/journal.md");
+    private static final Path PAGE = Path.of("docs/guides/journal.md");
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
     @TempDir

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LinksTest {
-    private static final Path DECISIONS = Path.of("docs/decisions");
+    private static final Path DECISIONS = Path.of("docs/internals/decisions");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern INDEX_ROW = Pattern.compile("(?m)^\\| \\d+ \\| .*$");

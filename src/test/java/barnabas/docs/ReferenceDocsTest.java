@@ -31,7 +31,7 @@ class ReferenceDocsTest {
 
     @Test
     void theSupportedVersionsOfAllRequestsAreListed() throws IOException {
-        String page = Files.readString(Path.of("docs/compatibility.md"));
+        String page = Files.readString(Path.of("docs/reference/compatibility.md"));
         String requests = page.substring(page.indexOf("## Requests"), page.indexOf("## Limits"));
         assertThat(API.matcher(requests).results().map(ReferenceDocsTest::listed))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(ApiKeys.values())

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of {@code docs/use-cases.md} against a broker, and some commands of operators. */
+/** Runs the examples of {@code docs/guides/use-cases.md} against a broker, and some commands of operators. */
 @Tag("system")
 class UseCasesIT {
     private static final Pattern SHOWN =
@@ -60,7 +60,7 @@ class UseCasesIT {
 
     @TestFactory
     Stream<DynamicTest> everyUseCaseRunsAsDocumented() throws IOException {
-        String page = Files.readString(Path.of("docs/use-cases.md"));
+        String page = Files.readString(Path.of("docs/guides/use-cases.md"));
         var shown = SHOWN.matcher(page).results().toList();
         assertThat(shown).hasSize(7);
         for (MatchResult program : PROGRAM.matcher(page).results().toList()) {

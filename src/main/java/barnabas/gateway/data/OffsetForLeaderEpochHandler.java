@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Answers OffsetForLeaderEpoch (KIP-320) with the offset at which a leader epoch ends. Consumers compare it with their
- * position, to find out whether the log was truncated (rule C3 in docs/replication.md).
+ * position, to find out whether the log was truncated (rule C3 in docs/internals/replication.md).
  */
 public final class OffsetForLeaderEpochHandler
         implements ApiHandler<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> {

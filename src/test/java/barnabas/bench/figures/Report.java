@@ -25,7 +25,7 @@ public record Report(Map<Entry, List<Trial>> trials) {
             """
             # Barnabas beside Apache Kafka
 
-            `mvn -Pbench verify` writes this page. See [how it measures](../benchmarks.md#compare-with-apache-kafka).
+            `mvn -Pbench verify` writes this page. See [how it measures](../internals/benchmarks.md#compare-with-apache-kafka).
 
             A ratio is Barnabas's figure divided by Apache Kafka's in the same pair. The brackets contain its 95 % interval
             (bootstrap of the median). A goal is reached if the worse end of the interval reaches it. In the rows

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the client with Alpakka Kafka. docs/benchmarks.md has the method and the properties. */
+/** Compares the client with Alpakka Kafka. docs/internals/benchmarks.md has the method and the properties. */
 @Tag("bench")
 class ClientBenchmarkIT {
     /**

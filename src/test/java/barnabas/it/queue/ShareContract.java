@@ -9,7 +9,7 @@ abstract class ShareContract {
 
     protected abstract String bootstrap();
 
-    /** Each use is a row of "Share groups" in {@code docs/compatibility.md}. */
+    /** Each use is a row of "Share groups" in {@code docs/reference/compatibility.md}. */
     protected abstract boolean isKafka();
 
     @BeforeEach

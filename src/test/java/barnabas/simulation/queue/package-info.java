@@ -3,7 +3,7 @@
  * and the coordinator use the real rules. The modelled parts are logs, the network and clients.
  *
  * <p>A model with one entry for each offset judges all that the real classes do, and sees only their public methods.
- * docs/queues.md defines its invariants QI1 to QI8.
+ * docs/internals/queues.md defines its invariants QI1 to QI8.
  */
 @NullMarked
 package barnabas.simulation.queue;
