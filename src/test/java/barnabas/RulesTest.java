@@ -17,19 +17,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * Code and documents cite rules by number. {@code docs/internals/replication.md} defines those of replication,
- * {@code docs/internals/log-format.md} two for files, {@code docs/internals/transactions.md} those of transactions, {@code docs/internals/queues.md}
- * those of share groups, and {@code docs/internals/balancing.md} those of the balancer.
- */
+/** Code and documents cite rules by number. Pages in {@code docs/internals} define them. */
 class RulesTest {
     private static final List<Path> PAGES = List.of(
             Path.of("docs/internals/replication.md"),
-            Path.of("docs/internals/log-format.md"),
             Path.of("docs/internals/transactions.md"),
             Path.of("docs/internals/queues.md"),
             Path.of("docs/internals/balancing.md"));
-    private static final String RULE = "\\b[LBATMCFXQW][1-9][0-9]?\\b";
+    private static final String RULE = "\\b[LBVATMCFXQW][1-9][0-9]?\\b";
     private static final Pattern NUMBER = Pattern.compile(RULE);
     private static final Pattern DEFINITION = Pattern.compile("(?m)^### (" + RULE + ") ");
     private static final Pattern CLASS_NAME = Pattern.compile("`((?:[a-z]+\\.)+[A-Z]\\w+)`");

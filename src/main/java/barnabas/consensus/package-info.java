@@ -23,8 +23,8 @@
  *   <li>The driver keeps {@link barnabas.consensus.LogIntegrity} on disk until {@code SOUND_AGAIN}.
  * </ul>
  *
- * <p>Rule numbers such as L5 are those of {@code docs/internals/replication.md}. Sections without another source are those of the
- * Raft paper (Ongaro and Ousterhout, 2014). The dissertation is Ongaro's (2014).
+ * <p>Rule numbers such as L5 are those of {@code docs/internals/replication.md}. Sections without another source are
+ * those of the Raft paper (Ongaro and Ousterhout, 2014). The dissertation is Ongaro's (2014).
  */
 @NullMarked
 package barnabas.consensus;

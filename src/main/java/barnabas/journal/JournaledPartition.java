@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A write that arrives while the partition is shut comes from an earlier incarnation of that actor, and is refused
  * (rule L6).
  *
- * <p>The journal's actor calls {@link #fenceWriter} and {@link #accepts} at any time. The other methods may wait for the disk.
- * Except for {@link #storeCheckpoint}, only one of them runs at a time.
+ * <p>The journal's actor calls {@link #fenceWriter} and {@link #accepts} at any time. The other methods may wait for
+ * the disk. Except for {@link #storeCheckpoint}, only one of them runs at a time.
  */
 final class JournaledPartition {
     private final PartitionPersistenceId id;

@@ -99,8 +99,8 @@ final class BatchReader {
     }
 
     /**
-     * Finds whole batches for a client in the write cache, by their headers. They are copied only once, when they are sent.
-     * Returns null if there are none.
+     * Finds whole batches for a client in the write cache, by their headers. They are copied only once, when they are
+     * sent. Returns null if there are none.
      */
     @Nullable WireBytes locateInCache(long offset, int maxBytes) throws IOException {
         BatchCursor batches = segment.cachedCursor(offset, limit);

@@ -100,8 +100,8 @@ final class LogFlushes implements CopiedLog {
     }
 
     /**
-     * A write that a full disk had refused was cut off, without a flush. So the disk may still have its batches. A replay
-     * would not overwrite them (rule B6), so the batches in their place need an own flush.
+     * A write that a full disk had refused was cut off, without a flush. So the disk may still have its batches. A
+     * replay would not overwrite them (rule B6), so the batches in their place need an own flush.
      */
     void writeWasCut() {
         cuts.incrementAndGet();

@@ -86,8 +86,8 @@ final class LogToken {
     }
 
     /**
-     * Rule B10: while the log has a token file, the segment that gets entries stays open. Otherwise Linux could forget a
-     * failed write-back before the late flush. Call this AFTER the former segment was flushed. Needs the flush lock.
+     * Rule B10: while the log has a token file, the segment that gets entries stays open. Otherwise Linux could forget
+     * a failed write-back before the late flush. Call this AFTER the former segment was flushed. Needs the flush lock.
      */
     void keepOpen(Segment active) throws IOException {
         if (file != null && (keptOpen == null || keptOpen.segment() != active)) {

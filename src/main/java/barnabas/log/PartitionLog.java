@@ -390,7 +390,8 @@ public final class PartitionLog implements AutoCloseable {
 
     /**
      * Replaces segments by the cleaned segment that was made from them. Returns when this is on disk. Readers that have
-     * begun continue in the old files, which {@link #prepareRetention} deletes later. Nothing may be appended meanwhile.
+     * begun continue in the old files, which {@link #prepareRetention} deletes later. Nothing may be appended
+     * meanwhile.
      *
      * @return false if the log has changed since, and nothing was done
      */

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * A feature level decides which formats brokers may use for the messages between them and for their files, like Kafka's
  * {@code metadata.version}. Every broker announces {@link #NEWEST}, the newest level that it supports. The cluster's
- * metadata contain the level in use, which only an operator can raise. {@code docs/internals/feature-levels.md} lists what each
- * level brings, and how to add to it.
+ * metadata contain the level in use, which only an operator can raise. {@code docs/internals/feature-levels.md} lists
+ * what each level brings, and how to add to it.
  */
 public final class FeatureLevel {
     /** The name of the feature in Kafka's protocol: {@code kafka-features upgrade --feature barnabas.level=4}. */

@@ -268,8 +268,8 @@ final class ClientRequests {
     }
 
     /**
-     * This replica no longer leads. The results of all requests are unknown, or a matter of the new leader. The refusals
-     * wait until clients can learn who that is, so that they do not come back here (rule C6).
+     * This replica no longer leads. The results of all requests are unknown, or a matter of the new leader. The
+     * refusals wait until clients can learn who that is, so that they do not come back here (rule C6).
      */
     void leadershipLost() {
         leaderKnown = false;

@@ -38,8 +38,8 @@ final class LogAppender {
     static final long CHECKPOINT_BATCHES = 50_000;
 
     /**
-     * The segments are flushed in the background after this much was written, at the latest. That is with {@code flush =
-     * os}, or if the paced flushes are behind (rule V8). An append may have to wait for a flush, which is long if it
+     * The segments are flushed in the background after this much was written, at the latest. That is with {@code flush
+     * = os}, or if the paced flushes are behind (rule V8). An append may have to wait for a flush, which is long if it
      * writes all that lies between two checkpoints.
      */
     static final long BACKGROUND_FLUSH_BYTES = 8L * 1024 * 1024;

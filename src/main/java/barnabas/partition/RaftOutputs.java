@@ -26,8 +26,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what consensus decides for one replica: on its log, {@code state.log} and the links, and for clients. Used
- * by the replica's actor only.
+ * Carries out what consensus decides for one replica: on its log, {@code state.log} and the links, and for clients.
+ * Used by the replica's actor only.
  */
 final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();

@@ -32,7 +32,10 @@ public sealed interface WireBytes {
         /** Whether the bytes from here on are better read and sent with others than transferred. */
         boolean isBetterCopied(int from);
 
-        /** Fills a buffer from its beginning to its limit. Throws a {@link java.io.EOFException} if the file is too short. */
+        /**
+         * Fills a buffer from its beginning to its limit. Throws a {@link java.io.EOFException} if the file is too
+         * short.
+         */
         void read(ByteBuffer into, int from) throws IOException;
 
         /** Reads {@code count} bytes into a new buffer. */

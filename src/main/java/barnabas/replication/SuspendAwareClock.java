@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 /**
  * A monotonic clock in milliseconds that also counts the time in which the machine was suspended, so that a lease ends
  * in that time (rule T2). Linux leaves it out of the monotonic clock, but not out of {@code /proc/uptime}, which is too
- * slow to be read each time. It is read by {@link #detectSuspend}, and when the wall clock has moved against the monotonic
- * one, as it does when a machine wakes up. Thread-safe.
+ * slow to be read each time. It is read by {@link #detectSuspend}, and when the wall clock has moved against the
+ * monotonic one, as it does when a machine wakes up. Thread-safe.
  */
 final class SuspendAwareClock implements LongSupplier {
     /** The uptime if it is not available. */

@@ -41,8 +41,8 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the subjects of the management port, and gives each the parts of the broker that it uses. The constructors of the
- * subjects describe these parts. The tests of the port serve the same list, so they cover a new subject too.
+ * Lists the subjects of the management port, and gives each the parts of the broker that it uses. The constructors of
+ * the subjects describe these parts. The tests of the port serve the same list, so they cover a new subject too.
  */
 public record ManagementSubjects(
         ActorSystem<?> system,

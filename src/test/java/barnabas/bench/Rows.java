@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * All rows of the comparison, in the order of the report. Rows with the same brokers follow each other, so that they share
- * them.
+ * All rows of the comparison, in the order of the report. Rows with the same brokers follow each other, so that they
+ * share them.
  */
 public final class Rows {
     private static final int KIB = 1024;

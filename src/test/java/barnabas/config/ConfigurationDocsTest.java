@@ -23,8 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each row of {@link Settings}, each setting of {@code application.conf} and each row of {@code docs/reference/broker-settings.md}
- * has its counterparts. A failure lists what is missing or differs.
+ * Each row of {@link Settings}, each setting of {@code application.conf} and each row of {@code
+ * docs/reference/broker-settings.md} has its counterparts. A failure lists what is missing or differs.
  */
 class ConfigurationDocsTest {
     /** A row of the manual: the setting, Kafka's names in brackets, the default, the rest. */
@@ -44,9 +44,9 @@ class ConfigurationDocsTest {
 
     @BeforeAll
     static void read() throws IOException {
-        // The tables of the settings in the metadata have no counterpart in the configuration file.
+        // The settings of the cluster have no counterpart in the configuration file.
         ROW.matcher(Files.readString(Path.of("docs/reference/broker-settings.md"))
-                        .replaceAll("(?m)^\\| setting of (a group|a topic|the cluster) (.+\n)+", ""))
+                        .replaceAll("(?m)^\\| setting of the cluster (.+\n)+", ""))
                 .results()
                 .forEach(row -> assertThat(MANUAL.put(row.group(1), row))
                         .as(row.group(1))

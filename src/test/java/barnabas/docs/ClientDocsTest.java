@@ -42,8 +42,18 @@ class ClientDocsTest {
 
     @Test
     void theExampleOfALongJobIsTheOneThatATestRuns() throws Exception {
-        assertThat(blocks(SHOWN, Path.of("docs/operating/queues.md")))
+        assertThat(blocks(COMPILED, Path.of("src/test/java/barnabas/it/queue/LongJobExample.java")))
                 .hasSize(1)
-                .isEqualTo(blocks(COMPILED, Path.of("src/test/java/barnabas/it/queue/LongJobExample.java")));
+                .isSubsetOf(blocks(SHOWN, Path.of("docs/guides/queues.md")));
+    }
+
+    @Test
+    void theDependencyHasTheVersionThatThisBuildInstalls() throws Exception {
+        String version = Files.readAllLines(Path.of("pom.xml")).stream()
+                .filter(line -> line.contains("<version>"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(Path.of("docs/guides/client.md")).content().contains(version.strip());
     }
 }

@@ -1,12 +1,9 @@
 package barnabas.docs;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import barnabas.cli.WholeCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,18 +18,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Compares the tables of docs/reference/commands-and-routes.md with the commands and with openapi.json, or writes them anew. */
+/** Compares the tables of the manual with the commands and with openapi.json, or writes them anew. */
 class CommandsAndRoutesTest {
-    private static final Path PAGE = Path.of("docs/reference/commands-and-routes.md");
+    private static final Page PAGE = Page.at("docs/reference/commands-and-routes.md");
     private static final Path OPEN_API = Path.of("src/main/resources/barnabas/management/openapi.json");
-    private static final String WRITE = "docs.write";
 
     /** The page explains these once, under the name "client". */
     private static final List<String> CLIENT_OPTIONS = List.of("--bootstrap", "--client-config", "-X");
 
     @Test
     void everyCommandIsListedWithItsOptions() throws IOException {
-        assertTable(
+        PAGE.assertTable(
                 "| command | what it does | options |",
                 commands(WholeCommand.create()).map(CommandsAndRoutesTest::row).toList());
     }
@@ -49,32 +45,7 @@ class CommandsAndRoutesTest {
         paths.forEach((path, operations) -> operations.properties().stream()
                 .filter(operation -> !operation.getKey().equals("parameters"))
                 .forEach(operation -> rows.add(row(operation.getKey(), path, operation.getValue()))));
-        assertTable("| request | what it returns or does | query parameters |", rows);
-    }
-
-    private static void assertTable(String head, List<String> rows) throws IOException {
-        if (Boolean.getBoolean(WRITE)) {
-            List<String> lines = Files.readAllLines(PAGE);
-            List<String> table = rowsBelow(head, lines);
-            table.clear();
-            table.addAll(rows);
-            Files.write(PAGE, lines);
-        }
-        assertThat(rowsBelow(head, Files.readAllLines(PAGE)))
-                .as("%s; to write it anew: mvn test -Dtest=CommandsAndRoutesTest -D%s=true", PAGE, WRITE)
-                .isNotEmpty()
-                .containsExactlyElementsOf(rows);
-    }
-
-    /** A view: changing it changes {@code lines}. */
-    private static List<String> rowsBelow(String head, List<String> lines) {
-        assertThat(lines).contains(head);
-        int first = lines.indexOf(head) + 2;
-        int end = first;
-        while (end < lines.size() && lines.get(end).startsWith("|")) {
-            end++;
-        }
-        return lines.subList(first, end);
+        PAGE.assertTable("| request | what it returns or does | query parameters |", rows);
     }
 
     /** Leaves out commands that only group others. They have no options of their own. */
@@ -96,7 +67,7 @@ class CommandsAndRoutesTest {
         if (client) {
             options.removeAll(CLIENT_OPTIONS);
         }
-        return cells(
+        return Page.row(
                 "`" + name + arguments + "`",
                 command.usageMessage().description()[0].formatted(),
                 Stream.concat(
@@ -120,7 +91,7 @@ class CommandsAndRoutesTest {
     }
 
     private static String row(String method, String path, JsonNode operation) {
-        return cells(
+        return Page.row(
                 "`" + method.toUpperCase(Locale.ROOT) + " " + path + "`",
                 operation.get("summary").asText(),
                 operation
@@ -129,9 +100,5 @@ class CommandsAndRoutesTest {
                         .filter(parameter -> parameter.get("in").asText().equals("query"))
                         .map(parameter -> "`" + parameter.get("name").asText() + "`")
                         .collect(Collectors.joining(", ")));
-    }
-
-    private static String cells(String... cells) {
-        return Stream.of(cells).map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |"));
     }
 }

@@ -3,6 +3,7 @@ package barnabas.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,12 +16,14 @@ import org.junit.jupiter.api.Test;
 class LinksTest {
     private static final Path DECISIONS = Path.of("docs/internals/decisions");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)");
+    private static final Pattern PAGE_PATH = Pattern.compile("\\b(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern INDEX_ROW = Pattern.compile("(?m)^\\| \\d+ \\| .*$");
 
     @Test
     void everyLinkLeadsToAFileAndItsHeading() throws IOException {
-        List<Path> pages = new ArrayList<>(List.of(Path.of("README.md"), Path.of("CHANGELOG.md")));
+        List<Path> pages =
+                new ArrayList<>(List.of(Path.of("README.md"), Path.of("CHANGELOG.md"), Path.of("SECURITY.md")));
         pages.addAll(pages(Path.of("docs")));
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {
@@ -31,6 +34,28 @@ class LinksTest {
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyPageThatCodeOrAShippedFileNamesExists() throws IOException {
+        List<String> named = new ArrayList<>();
+        for (String folder : List.of("src/main", "deploy")) {
+            for (Path file : files(Path.of(folder))) {
+                named.addAll(found(PAGE_PATH, file));
+            }
+        }
+        assertThat(named).isNotEmpty().allSatisfy(link -> assertThat(exists(Path.of("README.md"), link))
+                .as(link)
+                .isTrue());
+    }
+
+    @Test
+    void theManualsIndexLeadsToEveryPage() throws IOException {
+        Path index = Path.of("docs/README.md");
+        assertThat(pages(Path.of("docs")))
+                .filteredOn(page -> !page.equals(index) && !page.startsWith(DECISIONS))
+                .isSubsetOf(
+                        found(LINK, index).stream().map(index::resolveSibling).toList());
     }
 
     @Test
@@ -65,15 +90,21 @@ class LinksTest {
     }
 
     private static List<String> found(Pattern pattern, Path page) throws IOException {
-        return pattern.matcher(Files.readString(page))
+        return pattern.matcher(new String(Files.readAllBytes(page), StandardCharsets.UTF_8))
                 .results()
                 .map(match -> match.group(1))
                 .toList();
     }
 
     private static List<Path> pages(Path folder) throws IOException {
+        return files(folder).stream()
+                .filter(file -> file.toString().endsWith(".md"))
+                .toList();
+    }
+
+    private static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(".md")).toList();
+            return files.filter(Files::isRegularFile).toList();
         }
     }
 }

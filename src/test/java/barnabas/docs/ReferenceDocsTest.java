@@ -3,6 +3,7 @@ package barnabas.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.architecture.PackageTable;
+import barnabas.events.EventKind;
 import barnabas.gateway.ServedApis;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,14 @@ class ReferenceDocsTest {
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(ApiKeys.values())
                         .flatMap(ReferenceDocsTest::served)
                         .collect(Collectors.toList()));
+    }
+
+    @Test
+    void everyKindOfEventIsListed() throws IOException {
+        assertThat(Page.at("docs/reference/events.md").rows(1))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(EventKind.values())
+                        .map(kind -> List.of(kind.label()))
+                        .toList());
     }
 
     private static String listed(MatchResult row) {

@@ -15,6 +15,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * No fault takes a safe batch from a log, or brings back one that was cut (rules B1 to B10, V1 to V7). A failure
  * prints the command that repeats it.
+ *
+ * <p>It runs 20 logs on {@code PageCacheDisk}, a file system in memory. Its power cut keeps any subset of the unflushed
+ * blocks and names, with two exceptions that rule L8 needs: a log keeps a prefix of what is not safe yet, and the names
+ * of its segments change in order. The simulation cuts the power, kills the process or fails a call of the disk, at
+ * random and at each call of one history. After each step it checks that every safe byte is on disk, and that every
+ * entry that counts equals its segment. Three of four seeds have a write cache with chunks of 256 bytes. Reads begin
+ * and end at any byte, also during a write, and must return what was appended. A history ends with a kill and the loss
+ * of the flush log, after which each shorter log must be in doubt.
+ *
+ * <p>{@code FlushLogMutationTest} compiles a copy of one class with a rule broken, and expects the simulation to
+ * notice. If you rename a method or statement that a {@code Flaw} names, change the {@code Flaw} too.
  */
 @Tag("side-by-side")
 class FlushLogSimulationTest {

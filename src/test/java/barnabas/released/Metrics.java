@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
  * Reads the metrics from a text for Prometheus, each with its type and the names of its labels: {@code gauge
  * kafka_topic_partitions{topic}}.
  */
-final class Metrics {
+public final class Metrics {
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern SAMPLE = Pattern.compile("([^{ ]+)(?:\\{(.*)})? \\S+");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
     private Metrics() {}
 
-    static Set<String> of(String text) {
+    public static Set<String> of(String text) {
         Set<String> metrics = new TreeSet<>();
         Map<String, String> types = new HashMap<>();
         for (String line : text.split("\n", -1)) {

@@ -10,21 +10,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * Reads the valid frames of files of the {@link FlushLog}, and tells a torn end from damage (rule B8). For one thread.
  */
 final class FlushLogReader {
-    /** A replay needs system calls for each log in each window. */
-    private static final int WINDOW_BYTES_MAX = 8 * FRAME_BYTES_MAX;
+    private final IntFunction<ByteBuffer> allocator;
+    private final int windowBytesMax;
 
     /** Their bytes are in the window. */
     private final List<Entry> entries = new ArrayList<>();
 
-    /** Outside the heap, so that entries get into their segments without another copy. */
-    private ByteBuffer window = ByteBuffer.allocateDirect(0);
-
+    private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowAt;
+
+    private FlushLogReader(IntFunction<ByteBuffer> allocator, int windowBytesMax) {
+        this.allocator = allocator;
+        this.windowBytesMax = windowBytesMax;
+    }
+
+    /** A large window saves system calls for each log, and memory outside the heap saves two copies of each byte. */
+    static FlushLogReader forStart() {
+        return new FlushLogReader(ByteBuffer::allocateDirect, 8 * FRAME_BYTES_MAX);
+    }
+
+    /** Such a replay can be repeated often, while links and the write cache need the memory outside the heap. */
+    static FlushLogReader forRunningBroker() {
+        return new FlushLogReader(ByteBuffer::allocate, 2 * FRAME_BYTES_MAX);
+    }
 
     /**
      * Passes on all valid entries, also those behind damage.
@@ -37,9 +51,9 @@ final class FlushLogReader {
         if (size < BLOCK_BYTES) {
             return Optional.of("it has no header");
         }
-        int windowBytes = (int) Math.min(size, WINDOW_BYTES_MAX);
+        int windowBytes = (int) Math.min(size, windowBytesMax);
         if (window.capacity() < windowBytes) {
-            window = ByteBuffer.allocateDirect(windowBytes);
+            window = allocator.apply(windowBytes);
         }
         moveWindow(file, 0);
         ByteBuffer header = at(0, BLOCK_BYTES);

@@ -62,7 +62,7 @@ final class FlushLogReplay {
                 closedLogs.add(partitions.resolve(name));
             }
         }
-        return replayAll(factory, machine.sideBySide());
+        return replayAll(factory, FlushLogReader.forStart(), machine.sideBySide());
     }
 
     /** A log has failed, and was closed with its token file. Never blocks. */
@@ -108,15 +108,15 @@ final class FlushLogReplay {
      */
     Map<Path, IOException> run(ClosedLog.Factory factory) {
         // Late flushes can occupy all other threads, and wait for the file that the replay reads.
-        return replayAll(factory, tasks -> tasks.forEach(Runnable::run));
+        return replayAll(factory, FlushLogReader.forRunningBroker(), tasks -> tasks.forEach(Runnable::run));
     }
 
     private synchronized Map<Path, IOException> replayAll(
-            ClosedLog.Factory factory, Consumer<List<Runnable>> executor) {
+            ClosedLog.Factory factory, FlushLogReader reader, Consumer<List<Runnable>> executor) {
         Map<Path, IOException> failures = new HashMap<>();
         List<ClosedLog> logs = list(factory, failures);
         if (!logs.isEmpty()) {
-            replay(logs, executor, failures);
+            replay(logs, reader, new EntryRouter(logs, executor), failures);
         }
         failures.forEach((folder, failure) -> {
             if (reported.add(folder + failure.toString())) {
@@ -126,11 +126,10 @@ final class FlushLogReplay {
         return failures;
     }
 
-    private void replay(List<ClosedLog> logs, Consumer<List<Runnable>> executor, Map<Path, IOException> failures) {
+    private void replay(
+            List<ClosedLog> logs, FlushLogReader reader, EntryRouter router, Map<Path, IOException> failures) {
         long began = System.nanoTime();
         try {
-            FlushLogReader reader = new FlushLogReader();
-            EntryRouter router = new EntryRouter(logs, executor);
             boolean damaged = readEntries(reader, entries -> router.route(entries, ClosedLog::compare));
             logs.forEach(ClosedLog::findConflict);
             damaged |= readEntries(reader, entries -> router.route(entries, ClosedLog::write));

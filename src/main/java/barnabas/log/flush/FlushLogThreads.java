@@ -12,8 +12,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a {@link FlushLog}, which start on demand: one writes the frames, one writes out the write cache, and the
- * others do the late flushes.
+ * The threads of a {@link FlushLog}, which start on demand: one writes the frames, one writes out the write cache, and
+ * the others do the late flushes.
  */
 final class FlushLogThreads {
     /**

@@ -15,8 +15,8 @@ import org.apache.kafka.common.Uuid;
 
 /**
  * Records in {@code state.log} which replicas are not sound after the flush log was found damaged (rules B8, M5). A log
- * has lost nothing if it was flushed at a clean stop, or if the page cache still has its bytes: it has not failed, there
- * is no write cache (rule V7), and the machine has not restarted.
+ * has lost nothing if it was flushed at a clean stop, or if the page cache still has its bytes: it has not failed,
+ * there is no write cache (rule V7), and the machine has not restarted.
  */
 record RecordedDoubts(StateLog stateLog, Uuid bootId) implements FlushLog.Doubts {
     @Override

@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /api/cluster/voters} lists all brokers, and whether each is to vote on the cluster's metadata.
- * {@code POST} with {@code {"add":4}} or {@code {"remove":2}} adds or removes a voter (rule M2 in docs/internals/replication.md).
+ * {@code GET /api/cluster/voters} lists all brokers, and whether each is to vote on the cluster's metadata. {@code
+ * POST} with {@code {"add":4}} or {@code {"remove":2}} adds or removes a voter (rule M2 in
+ * docs/internals/replication.md).
  */
 record VotersRoute(
         ClusterView cluster, Supplier<@Nullable ControllerApi> controllerApi, Supplier<List<BrokerId>> intendedVoters) {

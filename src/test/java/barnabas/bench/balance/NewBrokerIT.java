@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Three brokers become four while a producer writes. docs/internals/benchmarks.md describes the turns and the properties. */
+/**
+ * Three brokers become four while a producer writes. docs/internals/benchmarks.md describes the turns and the
+ * properties.
+ */
 @Tag("bench")
 @Timeout(1800)
 class NewBrokerIT {

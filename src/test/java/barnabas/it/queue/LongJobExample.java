@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 
-/** The example of docs/operating/queues.md. The value of a job is its duration in milliseconds. */
+/** The example of docs/guides/queues.md. The value of a job is its duration in milliseconds. */
 final class LongJobExample implements AutoCloseable {
     private final Map<String, Future<?>> running = new HashMap<>();
     private final ExecutorService pool = Executors.newSingleThreadExecutor();

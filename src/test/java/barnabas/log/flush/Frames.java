@@ -16,7 +16,7 @@ public final class Frames {
 
     /** Passes on all valid entries, and returns how the file is damaged, if it is. */
     public static Optional<String> read(LogFile file, Consumer<Entry> entries) throws IOException {
-        return new FlushLogReader().read(file, some -> some.forEach(entries));
+        return FlushLogReader.forRunningBroker().read(file, some -> some.forEach(entries));
     }
 
     /** A frame in which all is right but the salt, which no client knows. */

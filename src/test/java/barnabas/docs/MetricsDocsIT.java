@@ -1,0 +1,103 @@
+package barnabas.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import barnabas.it.BrokerProcess;
+import barnabas.it.Clients;
+import barnabas.released.Metrics;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Compares the manual's table of metrics with what a broker reports that has work of every kind. */
+class MetricsDocsIT {
+    private static final Page PAGE = Page.at("docs/reference/metrics.md");
+    private static final String TOPIC = "orders";
+    private static final Pattern METRIC = Pattern.compile("(\\w+) ((?:barnabas|kafka)_\\w+)(?:\\{(.*)})?");
+    private static final Pattern NAME_IN_CODE = Pattern.compile("\"((?:barnabas|kafka)_\\w+)\"");
+
+    @RegisterExtension
+    static final BrokerProcess BROKER = BrokerProcess.create();
+
+    @Test
+    void everyMetricIsListedWithItsTypeLabelsAndMeaning() throws Exception {
+        Clients clients = Clients.of(BROKER);
+        clients.createTopic(TOPIC, 1, 1, Map.of());
+        try (Admin admin = clients.admin();
+                Producer<byte[], byte[]> producer = clients.producer(Map.of("transactional.id", "copier"));
+                var worker = new KafkaShareConsumer<>(
+                        Map.of("bootstrap.servers", BROKER.bootstrap(), "group.id", "workers"),
+                        new ByteArrayDeserializer(),
+                        new ByteArrayDeserializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            worker.subscribe(List.of(TOPIC));
+            await("the worker has a record").until(() -> {
+                producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get();
+                return !worker.poll(Duration.ofMillis(100)).isEmpty();
+            });
+            worker.commitSync();
+            admin.alterConsumerGroupOffsets("readers", Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+
+            List<String> names = namesInCode();
+            await().untilAsserted(() -> {
+                String scraped = BROKER.get("/metrics");
+                assertThat(names)
+                        .as("metrics that this test does not cause")
+                        .isNotEmpty()
+                        .allMatch(scraped::contains);
+                PAGE.assertTable("| metric | type | labels | meaning |", rows(scraped));
+            });
+        }
+    }
+
+    /** Whole names, and the beginnings that several share. */
+    private static List<String> namesInCode() throws IOException {
+        List<String> names = new ArrayList<>();
+        try (Stream<Path> files = Files.list(Path.of("src/main/java/barnabas/management/metrics"))) {
+            for (Path file : files.toList()) {
+                NAME_IN_CODE.matcher(Files.readString(file)).results().forEach(name -> names.add(name.group(1)));
+            }
+        }
+        return names;
+    }
+
+    private static List<String> rows(String scraped) {
+        return Metrics.of(scraped).stream()
+                .filter(metric -> !metric.matches("histogram \\w+_(bucket|count)\\b.*"))
+                .map(METRIC::matcher)
+                .filter(Matcher::matches)
+                .map(metric -> row(metric, scraped))
+                .sorted()
+                .toList();
+    }
+
+    private static String row(MatchResult metric, String scraped) {
+        String name = metric.group(2).replaceFirst("_sum$", "");
+        String labels = Objects.toString(metric.group(3), "").replace(",", ", ");
+        String help =
+                scraped.split("# HELP " + name + " ", 2)[1].lines().findFirst().orElseThrow();
+        return Page.row("`" + name + "`", metric.group(1), labels, help);
+    }
+}
