@@ -1,6 +1,5 @@
 package barnabas.config;
 
-import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.docs.Page;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.junit.jupiter.api.Test;
 
 class TopicAndGroupSettingsDocsTest {

@@ -44,7 +44,7 @@ record Shell(Path folder, Map<String, String> variables) {
                 .put(
                         "PATH",
                         DISTRIBUTION + "/bin:" + System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
-        bash.environment().put("CLASSPATH", DISTRIBUTION + "/lib/*");
+        bash.environment().put("CLASSPATH", DISTRIBUTION + "/conf:" + DISTRIBUTION + "/lib/*");
         bash.environment().put("BARNABAS_ARCHIVE_CLASSES", "no");
         bash.environment().put("LC_ALL", "C.UTF-8");
         Process process = bash.start();

@@ -3,11 +3,14 @@ package barnabas.cli.common;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -112,6 +115,16 @@ public final class ConnectionOptions {
         all.remove(ConsumerConfig.GROUP_ID_CONFIG);
         all.putAll(ofCommand);
         return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /** The brokers with their advertised addresses, also if none of these can be reached. Empty without an answer. */
+    public List<Node> advertisedBrokers() {
+        var config = new AdminClientConfig(ClientConfigs.admin(bootstrap(), checkedSettings()));
+        return BootstrapAddress.parse(bootstrap()).stream()
+                .map(address -> AdvertisedBrokers.at(address, config))
+                .filter(brokers -> !brokers.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     Map<String, String> settings() {

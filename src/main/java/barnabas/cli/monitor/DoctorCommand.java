@@ -69,7 +69,6 @@ public final class DoctorCommand extends KafkaCommand {
         if (reached) {
             try (Admin admin = connection.admin()) {
                 checkCluster(admin, findings);
-                new QueueChecks(management, findings).run(admin);
             } catch (CommandFailure explained) {
                 findings.addProblem(
                         "metadata", ErrorMessages.sentence(explained), "correct the settings of the client");
@@ -140,11 +139,19 @@ public final class DoctorCommand extends KafkaCommand {
         return Clocks.of(answer.body(), askedMs, answeredMs);
     }
 
-    private static void checkCluster(Admin admin, DoctorReport findings)
-            throws ExecutionException, InterruptedException {
+    private void checkCluster(Admin admin, DoctorReport findings) throws ExecutionException, InterruptedException {
         DescribeClusterResult cluster =
                 admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) ANSWER_MAX.toMillis()));
-        Collection<Node> brokers = cluster.nodes().get();
+        Collection<Node> brokers;
+        try {
+            brokers = cluster.nodes().get();
+        } catch (ExecutionException failed) {
+            List<Node> advertised = connection.advertisedBrokers();
+            if (checkAddresses(advertised, findings).size() == advertised.size()) {
+                throw failed;
+            }
+            return; // the wrong addresses explain the failure
+        }
         Node controller = cluster.controller().get();
         findings.addOk("metadata", "cluster " + cluster.clusterId().get() + ", " + brokers.size() + " brokers");
         if (controller == null || controller.isEmpty()) {
@@ -155,6 +162,16 @@ public final class DoctorCommand extends KafkaCommand {
         } else {
             findings.addOk("controller", "broker " + controller.id());
         }
+        List<Integer> reachable = checkAddresses(brokers, findings);
+        Map<Integer, Set<TopicPartition>> open = checkDisks(admin, reachable, findings);
+        Collection<TopicDescription> topics = ExpectedReplicas.describeAll(admin);
+        findings.checkPartitions(topics);
+        open.forEach((broker, replicas) -> findings.checkOfflineReplicas(broker, topics, replicas));
+        new QueueChecks(management, findings).run(admin);
+    }
+
+    /** Returns the ids of the brokers that this machine can reach. */
+    private static List<Integer> checkAddresses(Collection<Node> brokers, DoctorReport findings) {
         List<Integer> reachable = new ArrayList<>();
         for (Node broker : brokers) {
             boolean answers = findings.checkConnection(
@@ -166,10 +183,7 @@ public final class DoctorCommand extends KafkaCommand {
                 reachable.add(broker.id());
             }
         }
-        Map<Integer, Set<TopicPartition>> open = checkDisks(admin, reachable, findings);
-        Collection<TopicDescription> topics = ExpectedReplicas.describeAll(admin);
-        findings.checkPartitions(topics);
-        open.forEach((broker, replicas) -> findings.checkOfflineReplicas(broker, topics, replicas));
+        return reachable;
     }
 
     /** Returns the replicas that each broker has open. */
