@@ -42,6 +42,13 @@ class GuidesIT {
         follow(Page.at("docs/operating/" + name + ".md"), new Shell(folder, Map.of()));
     }
 
+    @Test
+    void allUseCasesAreFound() throws IOException {
+        assertThat(Page.at("docs/guides/use-cases.md").blocks())
+                .filteredOn(block -> block.language().equals("out"))
+                .hasSize(7);
+    }
+
     private void follow(Page page, Shell shell) throws Exception {
         StringBuilder script = new StringBuilder();
         List<String> shown = new ArrayList<>();
