@@ -31,8 +31,11 @@ public final class LeaderWaits {
      */
     static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
-    /** Short, because later responses on the connection have to wait too. Most elections take a tenth of this. */
-    static final Duration ELECTION_MAX = Duration.ofMillis(250);
+    /**
+     * Short, because later responses on the connection have to wait too. It covers the turn of the second candidate on
+     * a busy machine (rule T5).
+     */
+    static final Duration ELECTION_MAX = Duration.ofMillis(500);
 
     /** The longest wait for the echo of a leader's broker. It usually takes one round trip. */
     static final Duration ECHO_MAX = Duration.ofMillis(100);

@@ -1,8 +1,9 @@
 package barnabas.replication;
 
 /**
- * Decides when to connect again: at once after a session that has lasted for a while, and after growing pauses when
- * attempts fail. Soon after a session, the pauses stay so short that a leader does not lose its lease.
+ * Decides when to connect again: twice without a pause after a session that has lasted for a while, and after growing
+ * pauses when further attempts fail. Soon after a session, the pauses stay so short that a leader does not lose its
+ * lease.
  */
 final class ReconnectBackoff {
     static final long DELAY_MIN_MS = 50;
@@ -18,6 +19,12 @@ final class ReconnectBackoff {
     private long openedMs = Long.MIN_VALUE / 2;
     private long lostMs = Long.MIN_VALUE / 2;
 
+    /**
+     * A killed process loses its sockets one after the other. So its port may still accept the first attempt, and only
+     * the refusal of the second one shows that it is dead (rule T4).
+     */
+    private boolean repeatsAtOnce;
+
     void onOpened(long nowMs) {
         openedMs = nowMs;
     }
@@ -25,14 +32,19 @@ final class ReconnectBackoff {
     /** A session has ended. A short one counts as a failed attempt. */
     void onLost(long nowMs) {
         lostMs = nowMs;
-        if (nowMs - openedMs < SHORT_SESSION_MS) {
-            onFailed(nowMs);
-        } else {
+        repeatsAtOnce = nowMs - openedMs >= SHORT_SESSION_MS;
+        if (repeatsAtOnce) {
             reset();
+        } else {
+            onFailed(nowMs);
         }
     }
 
     void onFailed(long nowMs) {
+        if (repeatsAtOnce) {
+            repeatsAtOnce = false;
+            return;
+        }
         long maxMs = nowMs - lostMs < DELAY_MAX_MS ? DELAY_AFTER_SESSION_MAX_MS : DELAY_MAX_MS;
         delayMs = delayMs == 0 ? DELAY_MIN_MS : Math.min(maxMs, 2 * delayMs);
         notBeforeMs = nowMs + delayMs;

@@ -259,14 +259,14 @@ class MetadataHandlerTest {
     }
 
     @Test
-    void metadataWaitsForAnElectionForAQuarterOfASecondAtMost() {
+    void metadataWaitsForAnElectionForHalfASecondAtMost() {
         leaders.lost(3);
         askForPartitionOn(3, 2, 1);
         while (!steps.isEmpty()) {
             steps.remove().run();
         }
         assertThat(answered).containsExactly(-1);
-        assertThat(Duration.ofNanos(waitedNanos)).hasMillis(250);
+        assertThat(Duration.ofNanos(waitedNanos)).hasMillis(500);
     }
 
     /** The link has ended, but the broker has not refused a new connection yet. Clients ask at just this moment. */
