@@ -62,14 +62,16 @@ final class Availability {
     }
 
     /**
-     * Waits for a second in which the clients that have the limit of this fault need a third of it at most. Brokers and
-     * clients that have just started use up the processors, and that alone can exceed the limit after a kill.
+     * Waits until restarted brokers have their leaderships back, and then for a second in which the clients that have
+     * the limit of this fault need a third of it at most. Brokers and clients that have just started use up the
+     * processors while Java loads and compiles their code, and that alone can exceed the limit after a kill.
      */
     void awaitCalm(Fault fault) {
         List<Client> limited = clients.stream()
                 .filter(client -> client.stallMax(fault.stall()).equals(fault.stall().max))
                 .toList();
         if (!limited.isEmpty()) {
+            cluster.electPreferredLeaders();
             await("clients work without delay before " + fault).until(() -> areCalm(limited, fault));
         }
     }

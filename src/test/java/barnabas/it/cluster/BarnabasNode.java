@@ -111,7 +111,11 @@ final class BarnabasNode implements Node {
 
     @Override
     public void kill() throws InterruptedException {
-        broker.kill();
+        if (network == null) {
+            broker.kill();
+        } else {
+            network.kill(broker);
+        }
     }
 
     @Override

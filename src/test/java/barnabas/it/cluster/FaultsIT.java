@@ -23,7 +23,7 @@ class FaultsIT {
 
     private enum Load {
         /** Leaves some of two processors idle. Otherwise the clients' stalls would measure the test. */
-        LIGHT(50, 60, 1),
+        LIGHT(30, 30, 0.5),
         /** More appends are under way in each fault, and kills hit brokers that still recover. Stalls have no limit. */
         HEAVY(150, 150, 2);
 
@@ -32,9 +32,9 @@ class FaultsIT {
         /** They get records in turn. So some get their first one after each fault of the first minute. */
         final int idlePartitions;
 
-        final int idleRecordsPerSecond;
+        final double idleRecordsPerSecond;
 
-        Load(int busyRecordsPerSecond, int idlePartitions, int idleRecordsPerSecond) {
+        Load(int busyRecordsPerSecond, int idlePartitions, double idleRecordsPerSecond) {
             this.busyRecordsPerSecond = busyRecordsPerSecond;
             this.idlePartitions = idlePartitions;
             this.idleRecordsPerSecond = idleRecordsPerSecond;

@@ -136,8 +136,24 @@ final class Network implements AutoCloseable {
         }
     }
 
-    /** The same, but only reports a port that is in use. */
-    void tryUpdateRefusals() {
+    /**
+     * Kills a broker, and passes on the ends of its connections only AFTER its proxies refuse new ones. Otherwise a
+     * proxy would accept the next attempt for the dead broker, and take longer to reset it than an election takes.
+     */
+    synchronized void kill(BrokerProcess broker) throws InterruptedException {
+        broker.kill();
+        tryUpdateRefusals();
+    }
+
+    /** The broker behind this proxy has ended a connection, and may have ended itself. */
+    synchronized void onBrokerDisconnected(Proxy proxy) {
+        if (!proxy.isRefusing()) {
+            tryUpdateRefusals();
+        }
+    }
+
+    /** Updates the refusals, and only reports a port that is in use. */
+    private void tryUpdateRefusals() {
         try {
             updateRefusals();
         } catch (IOException taken) {

@@ -54,6 +54,10 @@ final class Proxy implements AutoCloseable {
         }
     }
 
+    synchronized boolean isRefusing() {
+        return listener == null;
+    }
+
     /** Begins or stops to refuse connections. */
     synchronized void refuse(boolean refused) throws IOException {
         if (refused && listener != null) {
@@ -139,7 +143,7 @@ final class Proxy implements AutoCloseable {
                 dialed.setTcpNoDelay(true);
                 dialed.connect(target);
             } catch (IOException | InterruptedException refused) {
-                network.tryUpdateRefusals();
+                network.onBrokerDisconnected(Proxy.this);
                 reset();
                 return;
             }
@@ -180,7 +184,7 @@ final class Proxy implements AutoCloseable {
         /** A client that has noticed the end of a broker must be refused when it connects again. */
         private void ended(Socket from) {
             if (from == dialed) {
-                network.tryUpdateRefusals();
+                network.onBrokerDisconnected(Proxy.this);
             }
         }
 

@@ -49,7 +49,7 @@ public final class Workload implements AutoCloseable {
         this.ends = new RepeatedRequest("asks for ends", cluster.clients(), ASK_EVERY, this::askForEnd);
     }
 
-    public Workload write(String name, Map<String, Object> settings, int perSecond) {
+    public Workload write(String name, Map<String, Object> settings, double perSecond) {
         int[] all = IntStream.range(0, partitions).toArray();
         writers.add(new Writer(name, cluster.clients(), settings, history, topic, all, perSecond));
         return this;

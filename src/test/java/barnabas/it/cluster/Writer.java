@@ -49,14 +49,14 @@ final class Writer implements AutoCloseable {
             History history,
             String topic,
             int[] partitions,
-            int perSecond) {
+            double perSecond) {
         this.name = name;
         this.history = history;
         this.topic = topic;
         this.partitions = partitions.clone();
         this.sequences = new int[partitions.length];
         this.requestTimeout = Availability.requestTimeout(settings);
-        this.everyNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        this.everyNanos = Math.round(TimeUnit.SECONDS.toNanos(1) / perSecond);
         this.producer = clients.producer(settings);
         this.gaps = new AckGaps(partitions.length);
         this.thread = new Thread(this::write, "writer " + name);

@@ -23,8 +23,8 @@
  * more faults. {@code NetworkFaultsIT} has the cuts that must last longer than CI's random faults.
  *
  * <p>Brokers that start use up a small machine's processors. So {@code FaultsIT} has a light load, and a kill waits
- * until the clients work without delay. Its second soak has three times the load, and neither this wait nor limits on
- * stalls. {@code QueueFaultsIT} waits in this way after each kill.
+ * until the preferred replicas lead and the clients work without delay. Its second soak has five times the load, and
+ * neither this wait nor limits on stalls. {@code QueueFaultsIT} waits for its clients after each kill.
  *
  * <p>{@code QueueFaultsIT} has the faults of {@code GroupFaultsIT}, for leaders and for the coordinator in turn. The
  * members of three share groups accept, release, reject, stall and crash, with and without order per key, back-off,
