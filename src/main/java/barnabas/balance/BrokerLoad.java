@@ -58,7 +58,7 @@ final class BrokerLoad {
     /** The size of the replicas that leave this broker. They take their room until their moves have ended. */
     private long leavingBytes;
 
-    /** The size of the replicas that are under way to this broker, or planned for it. */
+    /** What is still to be copied of the replicas that are under way to this broker, or planned for it. */
     private long comingBytes;
 
     BrokerLoad(BrokerId id, String rack, BrokerStatus status, Facts facts) {
@@ -104,10 +104,14 @@ final class BrokerLoad {
         return diskBytes > 0 && after.usedBytes > diskLimit * diskBytes;
     }
 
-    /** Counts a replica that the metadata give this broker. */
-    void hold(PartitionLoad partition) {
+    /**
+     * Counts a replica that the metadata give this broker.
+     *
+     * @param copiedBytes what a move of the partition has copied. The disk's report contains that already
+     */
+    void hold(PartitionLoad partition, long copiedBytes) {
         if (partition.image.adding().contains(id)) {
-            comingBytes += partition.usage.bytes();
+            comingBytes += Math.max(0, partition.usage.bytes() - copiedBytes);
         } else {
             now.addReplica(partition.usage, 1);
         }

@@ -12,6 +12,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ final class Loads {
 
     private final List<Move> moves = new ArrayList<>();
     private final List<Plan.Stuck> stuck = new ArrayList<>();
+    private final Map<PartitionId, Long> copiedBytes = new HashMap<>();
 
     Loads(Facts facts) {
         this.facts = facts;
@@ -46,6 +48,9 @@ final class Loads {
         facts.brokers()
                 .statuses()
                 .forEach((id, status) -> brokers.put(id, new BrokerLoad(id, racks.of(id), status, facts)));
+        for (Plan.Moving move : facts.underWay().moving()) {
+            copiedBytes.put(move.partition(), move.progress().copiedBytes());
+        }
         image.topics().values().stream()
                 .sorted(Comparator.comparing(TopicImage::name))
                 .forEach(this::add);
@@ -69,7 +74,8 @@ final class Loads {
     private void add(PartitionLoad partition) {
         PartitionImage image = partition.image;
         partitions.add(partition);
-        image.replicas().forEach(replica -> broker(replica).hold(partition));
+        long copied = copiedBytes.getOrDefault(partition.id, 0L);
+        image.replicas().forEach(replica -> broker(replica).hold(partition, copied));
 
         if (partition.leader != null) {
             BrokerLoad leader = broker(partition.leader);

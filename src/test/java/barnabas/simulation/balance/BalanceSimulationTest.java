@@ -32,6 +32,12 @@ class BalanceSimulationTest {
         playAll(SEEDS + 1, 3_000);
     }
 
+    /** With this seed, the only broker of a rack would seem full if its unfinished copies counted twice (rule W4). */
+    @Test
+    void aBrokerThatReceivesLargeReplicasStillGetsThoseThatFit() {
+        assertThat(play(1518)).containsKey(MoveReason.BROKER_GONE);
+    }
+
     @Test
     void theSameSeedGivesTheSameSimulation() {
         assertThat(play(7)).isEqualTo(play(7));
