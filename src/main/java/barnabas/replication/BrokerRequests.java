@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ final class BrokerRequests {
     private final Map<Byte, Function<ByteBuffer, CompletionStage<ByteBuffer>>> handlers = new ConcurrentHashMap<>();
     /** The requests to this broker itself. */
     private final PendingRequests local = new PendingRequests();
+
+    /** Saves an idle broker from looking at each of its links in each tick. */
+    private final AtomicInteger waitingOnLinks = new AtomicInteger();
 
     private final LogThrottle<String> warnings = LogThrottle.ofPeers();
 
@@ -99,11 +103,14 @@ final class BrokerRequests {
         if (session == null) {
             return PendingRequests.failed("there is no link to the broker");
         }
-        return session.requests()
+        waitingOnLinks.incrementAndGet();
+        CompletionStage<ByteBuffer> response = session.requests()
                 .ask(
                         body.remaining(),
                         deadlineMs,
                         number -> session.sendRequestOrResponse(new Frame.Request(number, kind, body.slice())));
+        response.whenComplete((answer, failure) -> waitingOnLinks.decrementAndGet());
+        return response;
     }
 
     private static ByteBuffer forwardRequestBody(BrokerId to, Duration timeout, byte kind, ByteBuffer body) {
@@ -178,6 +185,9 @@ final class BrokerRequests {
     /** Fails the requests whose time is over. */
     void expire(Collection<Peer> among, long nowMs) {
         local.expire(nowMs);
+        if (waitingOnLinks.get() == 0) {
+            return;
+        }
         for (Peer peer : among) {
             LinkSession session = peer.current();
             if (session != null) {

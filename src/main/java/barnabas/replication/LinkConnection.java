@@ -425,10 +425,7 @@ final class LinkConnection extends AbstractActorWithTimers {
             }
             router.onRaftMessage(raft, frames.takeRecords(), session);
         } else if (frame instanceof Frame.Ping ping) {
-            session.echo(ping.sentMs());
-            // A ping that is almost due shares the echo's packet.
-            session.pingUnlessSentAfter(
-                    now - router.settings().heartbeatMs() + router.settings().pingSlackMs());
+            session.echo(ping.sentMs(), router.settings().pings(), router.linkCount(), now);
         } else if (frame instanceof Frame.Echo echo) {
             if (remote.onEcho(session, echo.sentMs(), now)) {
                 router.notifyLeaders(remote.id());

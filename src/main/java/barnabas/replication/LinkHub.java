@@ -171,11 +171,13 @@ final class LinkHub extends AbstractActorWithTimers {
     }
 
     private void ping() {
-        long recentMs = router.nowAfterPauseCheckMs() - router.settings().pingSlackMs();
+        long now = router.nowAfterPauseCheckMs();
+        PingPace pace = router.settings().pings();
+        int links = router.linkCount();
         for (Peer peer : router.peers()) {
             LinkSession session = peer.current();
             if (session != null) {
-                session.pingUnlessSentAfter(recentMs);
+                session.pingInRound(pace, links, now);
             }
         }
         schedulePings();
@@ -186,8 +188,7 @@ final class LinkHub extends AbstractActorWithTimers {
      * (decision 48). Only that cost depends on the wall clock: the pause is never longer than an interval.
      */
     private void schedulePings() {
-        long intervalMs = router.settings().heartbeatMs();
-        long pauseMs = intervalMs - Math.floorMod(System.currentTimeMillis(), intervalMs);
+        long pauseMs = router.settings().pings().untilNextRoundMs(System.currentTimeMillis());
         getTimers().startSingleTimer(Command.PING, Command.PING, Duration.ofMillis(pauseMs));
     }
 

@@ -56,11 +56,15 @@ final class LinkRouter {
     private final ObservedSince observedSince;
     private final SilenceTimeout silenceTimeout;
     private volatile long tickedMs;
+    private volatile int linkCount;
 
     /**
      * The number of links at the last tick, if no broker was missing; otherwise -1. While it stays, no relay changes.
      */
     private int completeLinks = -1;
+
+    /** No broker can have been silent for too long before this time. Only the {@link SilenceTimer} uses it. */
+    private long noneSilentUntilMs = Long.MIN_VALUE;
 
     /** @param clock monotonic, in milliseconds */
     LinkRouter(LinkSettings settings, LongSupplier clock) {
@@ -160,6 +164,11 @@ final class LinkRouter {
         return now;
     }
 
+    /** The number of links at the last tick. */
+    int linkCount() {
+        return linkCount;
+    }
+
     private void updateRelays(long now) {
         int linked = 0;
         boolean complete = true;
@@ -170,6 +179,7 @@ final class LinkRouter {
                 complete &= !peer.isKnown();
             }
         }
+        linkCount = linked;
         if (!complete || linked != completeLinks) {
             // A broker without a lease may already count as dead elsewhere. Passing on its announcements would revive
             // it there.
@@ -183,12 +193,19 @@ final class LinkRouter {
     /** Closes the links of silent brokers, and notifies the replicas that depend on those brokers. */
     void checkSilence() {
         long now = nowAfterPauseCheckMs();
+        if (now < noneSilentUntilMs) {
+            return;
+        }
+        long halfTimeoutMs = settings.electionTimeoutMs() / 2;
+        boolean allHeard = true;
         for (Peer peer : peers.values()) {
             if (peer.checkSilence(now)) {
                 LOG.info("link broker-id={} counts as dead: the broker does not answer", peer.id());
                 notifyLinkChanged(peer.id());
             }
+            allHeard &= peer.wasHeardWithin(halfTimeoutMs, now);
         }
+        noneSilentUntilMs = allHeard ? now + halfTimeoutMs : now;
     }
 
     void fence(BrokerId broker, long incarnation) {

@@ -30,6 +30,7 @@ final class LinkSession {
     private volatile Optional<Frame.Hello> hello = Optional.empty();
     private volatile @Nullable ReceiveWindow window;
     private volatile long number;
+    private volatile long otherPingMs = Long.MIN_VALUE / 2;
 
     /**
      * @param connection receives the commands
@@ -101,18 +102,27 @@ final class LinkSession {
         wakeIf(outbox.ping());
     }
 
-    /** The same, unless a ping has left after this time. */
-    void pingUnlessSentAfter(long sinceMs) {
+    /** The same, if a ping is due in this round. */
+    void pingInRound(PingPace pace, int links, long nowMs) {
+        boolean takesTurns = pace.takesTurns(links, outbox.lastMessageMs(), nowMs);
+        pingUnlessSentAfter(pace.cutoffInRoundMs(takesTurns, otherPingMs, nowMs));
+    }
+
+    /** Echoes a ping of the other side, and adds one of this side if that is almost due. */
+    void echo(long sentMs, PingPace pace, int links, long nowMs) {
+        otherPingMs = nowMs;
+        wakeIf(outbox.echo(sentMs));
+        boolean takesTurns = pace.takesTurns(links, outbox.lastMessageMs(), nowMs);
+        pingUnlessSentAfter(pace.cutoffWithEchoMs(takesTurns, nowMs));
+    }
+
+    private void pingUnlessSentAfter(long sinceMs) {
         credit(ReceiveWindow::remainingCredit);
         wakeIf(outbox.pingUnlessSentAfter(sinceMs));
     }
 
     PendingEcho pendingEcho() {
         return pendingEcho;
-    }
-
-    void echo(long sentMs) {
-        wakeIf(outbox.echo(sentMs));
     }
 
     /** The other side has processed this many bytes, in total, so that more can be sent. */

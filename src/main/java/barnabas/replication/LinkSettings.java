@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  *     broker id, the one with the lower number is refused (rule F6)
  * @param port the port for other brokers; 0 for any free one
  * @param electionTimeoutMs a broker that is silent for this long counts as dead (rule T4)
- * @param heartbeatMs time between two pings of a link (rule T2)
  * @param outgoingBytes limit for what is queued for one broker. Appends with batches beyond it are dropped
  * @param incomingBytes limit for what the replicas hold of one broker's messages. It sends no more until some are
  *     processed. Both limits are lower while other links use the same {@link LinkBudget}
@@ -39,7 +38,7 @@ public record LinkSettings(
         String host,
         int port,
         long electionTimeoutMs,
-        long heartbeatMs,
+        PingPace pings,
         long outgoingBytes,
         long incomingBytes,
         int recordsBytes,
@@ -71,7 +70,7 @@ public record LinkSettings(
                 host,
                 port,
                 1000,
-                200,
+                PingPace.DEFAULT,
                 Math.min(64 * MIB, heap / 4),
                 Math.min(32 * MIB, heap / 8),
                 (int) (128 * MIB),
@@ -124,11 +123,6 @@ public record LinkSettings(
         return certificates == null || certificates.isCertificateOf(broker.value(), connection.certificate());
     }
 
-    /** How much earlier or later a ping may leave, so that it shares a packet or a thread's waking with others. */
-    long pingSlackMs() {
-        return heartbeatMs / 4;
-    }
-
     /** How long a lease lasts after a ping that was echoed (rule T2). */
     long leaseMs() {
         return electionTimeoutMs * 4 / 5;
@@ -144,7 +138,7 @@ public record LinkSettings(
                 host,
                 port,
                 electionTimeoutMs,
-                heartbeatMs,
+                pings,
                 outgoing,
                 incoming,
                 recordsBytes,

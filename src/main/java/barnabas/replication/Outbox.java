@@ -92,6 +92,8 @@ final class Outbox {
     /** When the last ping was taken. */
     private long pingedMs = Long.MIN_VALUE / 2;
 
+    private volatile long lastMessageMs = Long.MIN_VALUE / 2;
+
     private @Nullable Long echo;
     private @Nullable Long credit;
     /** Whether the taker is at work, or was woken. */
@@ -211,7 +213,7 @@ final class Outbox {
             takeUrgent(nowMs);
             takeRequests();
         }
-        while (freeBytes() >= FREE_BYTES_MIN && (takeRecords() || takeNext())) {
+        while (freeBytes() >= FREE_BYTES_MIN && (takeRecords() || takeNext(nowMs))) {
             // Repeat until there is no room, or nothing else that may be sent.
         }
         awake = writeBuffer.position() > 0;
@@ -222,6 +224,11 @@ final class Outbox {
     synchronized void onWritten() {
         queued.add(-takenBytes);
         takenBytes = 0;
+    }
+
+    /** When the last message of a replica was taken. */
+    long lastMessageMs() {
+        return lastMessageMs;
     }
 
     /** Whether everything is written. */
@@ -297,7 +304,7 @@ final class Outbox {
         return true;
     }
 
-    private boolean takeNext() {
+    private boolean takeNext(long nowMs) {
         Outgoing next = queue.peekFirst();
         if (next == null || !hasCreditFor(next) || !fits(next.frame())) {
             return false;
@@ -305,6 +312,7 @@ final class Outbox {
         queue.removeFirst();
         if (next.message()) {
             sentBytes += next.heldBytes();
+            lastMessageMs = nowMs;
         }
         shortMessageBytes -= next.isShortMessage() ? next.bytes() : 0;
         begun |= next.beginsSession();

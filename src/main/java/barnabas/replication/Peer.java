@@ -167,6 +167,10 @@ final class Peer {
         return current != null && watch.receivedWithin(leaseMs, nowMs);
     }
 
+    synchronized boolean wasHeardWithin(long ms, long nowMs) {
+        return watch.receivedWithin(ms, nowMs);
+    }
+
     /** See {@link Links#echoedMs}. */
     synchronized long echoedMs() {
         return watch.echoedMs();

@@ -181,6 +181,20 @@ class LinkTest {
     }
 
     @Test
+    void bothEndsGetEchoesWhenTheyTakeTurns() {
+        PingPace turns = new PingPace(PingPace.DEFAULT.intervalMs(), 0);
+        stop();
+        one = new LinkedBroker(ONE, settings -> LinkedBroker.patient(settings, turns));
+        two = new LinkedBroker(TWO, settings -> LinkedBroker.patient(settings, turns));
+        RaftLink ofOne = one.member(0, TWO).link;
+        RaftLink ofTwo = two.member(0, ONE).link;
+        connect();
+        long laterMs = one.links.nowMs() + 3 * turns.intervalMs();
+
+        await().until(() -> ofOne.echoedMs(TWO) > laterMs && ofTwo.echoedMs(ONE) > laterMs);
+    }
+
+    @Test
     void aReplicaThatFailsDoesNotAffectTheOthers() {
         one.links.join(partition(0), new FailingMember());
         TestMember follower = one.member(1, TWO);

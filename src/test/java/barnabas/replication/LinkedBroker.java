@@ -80,6 +80,10 @@ public final class LinkedBroker implements AutoCloseable {
      * send again, and these tests do not.
      */
     static LinkSettings patient(LinkSettings other) {
+        return patient(other, other.pings());
+    }
+
+    static LinkSettings patient(LinkSettings other, PingPace pings) {
         return new LinkSettings(
                 other.self(),
                 other.directory(),
@@ -89,7 +93,7 @@ public final class LinkedBroker implements AutoCloseable {
                 other.host(),
                 other.port(),
                 60_000,
-                other.heartbeatMs(),
+                pings,
                 other.outgoingBytes(),
                 other.incomingBytes(),
                 other.recordsBytes(),

@@ -29,6 +29,12 @@ public final class ModelledBrokers implements AutoCloseable {
     private final ActorSystem<?> system = LinkedBroker.system();
     private final Map<BrokerId, TcpReplicationLinks> brokers = new HashMap<>();
     private final Map<BrokerId, Set<TopicIdPartition>> led = new HashMap<>();
+    private final PingPace pings;
+
+    /** The brokers have no links to each other, but they ping as if each had this many. */
+    public ModelledBrokers(int links) {
+        this.pings = new PingPace(PingPace.DEFAULT.intervalMs(), PingPace.DEFAULT.linksWithoutTurns() - (links - 1));
+    }
 
     /** The id of a broker's data directory. */
     public static Uuid directory(BrokerId broker) {
@@ -37,9 +43,8 @@ public final class ModelledBrokers implements AutoCloseable {
 
     /** Starts a broker, which is not connected yet. */
     public void add(BrokerId broker) {
-        brokers.put(
-                broker,
-                LinkedBroker.started(system, LinkedBroker.patient(LinkedBroker.settings(broker, 0, Optional.empty()))));
+        LinkSettings settings = LinkedBroker.settings(broker, 0, Optional.empty());
+        brokers.put(broker, LinkedBroker.started(system, LinkedBroker.patient(settings, pings)));
         Set<TopicIdPartition> partitions = ConcurrentHashMap.newKeySet();
         led.put(broker, partitions);
         brokers.get(broker)
@@ -114,8 +119,17 @@ public final class ModelledBrokers implements AutoCloseable {
                         LinkedBroker.NOTHING);
             } else if (link != null && message instanceof Message.Append append) {
                 link.send(acknowledge(append, records), LinkedBroker.NOTHING);
+            } else if (link != null && message instanceof Message.Reset reset) {
+                link.send(acknowledge(reset), LinkedBroker.NOTHING);
             }
             done.run();
+        }
+
+        /** Without this reply, the leader would repeat the reset for ever, and would not be idle. */
+        private static Message acknowledge(Message.Reset reset) {
+            long start = reset.start().endOffset();
+            return new Message.AppendReply(
+                    reset.to(), reset.from(), reset.term(), start, false, start, reset.start(), true, start, start);
         }
 
         private static Message acknowledge(Message.Append append, ByteBuffer records) {

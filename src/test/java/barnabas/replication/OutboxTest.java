@@ -74,6 +74,19 @@ class OutboxTest {
     }
 
     @Test
+    void onlyMessagesOfReplicasMakeALinkBusy() {
+        begin();
+        outbox.offer(message(), ByteBuffer.allocate(100));
+        outbox.take(1000);
+        outbox.onWritten();
+
+        outbox.ping();
+        outbox.take(2000);
+
+        assertThat(outbox.lastMessageMs()).isEqualTo(1000);
+    }
+
+    @Test
     void smallMessagesShareAWrite() {
         begin();
         for (int i = 0; i < 100; i++) {

@@ -212,6 +212,23 @@ class PeerTest {
     }
 
     @Test
+    void theChecksThatAreLeftOutWhileAllBrokersAnswerDoNotDelayTheEndOfASilentLink() {
+        session(lower, ONE, 1);
+        LinkSession answering = session(higher, THREE, 1);
+        long silentSinceMs = nowMs;
+        nowMs += 150;
+
+        while (lower.current() != null && nowMs - silentSinceMs < 5000) {
+            nowMs += LinkRouter.TICK_MS;
+            higher.onReceived(answering, router.tick());
+            router.checkSilence();
+        }
+
+        assertThat(nowMs - silentSinceMs).isEqualTo(1000);
+        assertThat(higher.current()).isSameAs(answering);
+    }
+
+    @Test
     void aRefusalAtANewAddressDoesNotProveThatTheProcessAtTheOldOneIsDead() {
         lower.setAddress(ADDRESS);
         LinkSession session = session(lower, ONE, 1);

@@ -62,7 +62,7 @@ final class ModelledCluster implements AutoCloseable {
     /** Threads inherit their group, so this one has all threads of the broker and no others. */
     private final ThreadGroup threads = new ThreadGroup("broker");
 
-    private final ModelledBrokers others = new ModelledBrokers();
+    private final ModelledBrokers others;
     private final HttpClient http = HttpClient.newHttpClient();
     private final List<BrokerId> peers;
     private final int partitions;
@@ -72,6 +72,7 @@ final class ModelledCluster implements AutoCloseable {
 
     ModelledCluster(Path data, int peerCount, int partitions) throws Exception {
         this.peers = IntStream.range(2, 2 + peerCount).mapToObj(BrokerId::new).toList();
+        this.others = new ModelledBrokers(peerCount);
         this.partitions = partitions;
         this.links = new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), FreePorts.take(1).get(0));
