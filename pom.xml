@@ -1232,13 +1232,13 @@
         <it.heap>2g</it.heap>
         <it.jit/>
         <it.forks>1</it.forks>
-        <row>*</row>
+        <row>published</row>
         <pairs>5</pairs>
         <seconds>15</seconds>
         <warm>60</warm>
         <quiet>60</quiet>
         <contenders>BARNABAS,KAFKA,KAFKA_TUNED</contenders>
-        <bench.results>${project.basedir}/docs/comparison</bench.results>
+        <bench.results>${project.build.directory}/comparison</bench.results>
       </properties>
       <build>
         <plugins>

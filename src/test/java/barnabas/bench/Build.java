@@ -1,9 +1,13 @@
 package barnabas.bench;
 
+import barnabas.bench.load.Child;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -11,6 +15,22 @@ import java.util.zip.ZipFile;
 /** Identifies the build of Barnabas that is measured. */
 final class Build {
     private Build() {}
+
+    /** The last commit that has changed the product. Empty if it has changed since, or if git cannot tell. */
+    static String commit() throws InterruptedException {
+        try {
+            return git("status", "--porcelain").isEmpty() ? git("log", "--max-count=1", "--format=%h") : "";
+        } catch (IOException noRepository) {
+            return "";
+        }
+    }
+
+    private static String git(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git"));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--", "src/main", "pom.xml"));
+        return String.join("\n", Child.run(Duration.ofSeconds(30), command));
+    }
 
     /** Eight hexadecimal digits. They are the same for all jars with the same classes and settings. */
     static String of(Path jar) throws IOException {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * The options of the comparison, from system properties.
  *
- * @param rows {@code row}: the rows to measure, see {@link Rows#named}
+ * @param rows {@code row}: the rows to measure, see {@link Rows#named}. By default, the {@link PublishedRows}
  * @param pairs {@code pairs}: the number of turns of each contender
  * @param load {@code seconds}: the approximate duration of the load in a turn
  * @param warm {@code warm}: how long brokers get the load of a row before its first turn, for each broker of a cluster:
@@ -41,7 +41,7 @@ record Options(
 
     static Options of(Properties properties) {
         return new Options(
-                properties.getProperty("row", "*"),
+                properties.getProperty("row", PublishedRows.SELECTOR),
                 Integer.parseInt(properties.getProperty("pairs", "5")),
                 Duration.ofSeconds(
                         Long.parseLong(properties.getProperty("seconds", Long.toString(Bout.USUAL.toSeconds())))),
@@ -51,6 +51,15 @@ record Options(
                         .map(String::trim)
                         .map(Contender::valueOf)
                         .toList(),
-                Path.of(properties.getProperty("bench.results", "docs/comparison")));
+                Path.of(properties.getProperty("bench.results", "target/comparison")));
+    }
+
+    boolean publishes() {
+        return rows.equals(PublishedRows.SELECTOR);
+    }
+
+    /** The properties that affect the figures, as they stand in a command. */
+    String asArguments() {
+        return "-Dseconds=" + load.toSeconds() + " -Dwarm=" + warm.toSeconds() + " -Dquiet=" + quiet.toSeconds();
     }
 }

@@ -34,6 +34,7 @@ public final class Rows {
         rows.addAll(latency());
         rows.addAll(flushed());
         rows.addAll(newBrokers());
+        rows.addAll(failover());
         rows.addAll(restart());
         rows.addAll(growth());
         return List.copyOf(rows);
@@ -328,6 +329,25 @@ public final class Rows {
                         ratio(Figure.ALL_LED, 0.6, 0.25),
                         absolute(Figure.PARTITION_MEMORY, 20, 6),
                         absolute(Figure.IDLE_CPU, 3, 1)));
+    }
+
+    private static List<Row> failover() {
+        String title = "kill -9 of a leader while a producer sends 500 records/s, three brokers, ";
+        Systems three = Systems.onlyOursFlushed(3);
+        return List.of(
+                Row.of(
+                                "failover",
+                                title + "default settings",
+                                three,
+                                new Failover(),
+                                ratio(Figure.LONGEST_WAIT, 0.1, 0.02))
+                        .untuned(),
+                Row.of(
+                        "failover-tuned",
+                        title + "Apache Kafka's sessions end after 3 s",
+                        three,
+                        new Failover(),
+                        ratio(Figure.LONGEST_WAIT, 0.3, 0.06)));
     }
 
     private static List<Row> restart() {

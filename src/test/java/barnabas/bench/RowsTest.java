@@ -33,6 +33,14 @@ class RowsTest {
     }
 
     @Test
+    void usersSeeTwentyRowsAtMostAndThoseWithDefaultsFirst() {
+        assertThat(PublishedRows.names())
+                .hasSizeLessThanOrEqualTo(20)
+                .doesNotHaveDuplicates()
+                .startsWith(Rows.named("defaults-*").stream().map(Row::name).toArray(String[]::new));
+    }
+
+    @Test
     void rowsAreSelectedByNamesAndPatterns() {
         assertThat(Rows.named("replicated")).extracting(Row::name).containsExactly("replicated");
         assertThat(Rows.named("replicated*")).hasSize(3);
@@ -51,13 +59,13 @@ class RowsTest {
     void byDefaultThereAreFiveTurnsOfFifteenSeconds() {
         assertThat(Options.of(new Properties()))
                 .isEqualTo(new Options(
-                        "*",
+                        "published",
                         5,
                         Duration.ofSeconds(15),
                         Duration.ofSeconds(60),
                         Duration.ofSeconds(60),
                         List.of(Contender.values()),
-                        Path.of("docs/comparison")));
+                        Path.of("target/comparison")));
     }
 
     @Test

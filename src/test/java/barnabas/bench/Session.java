@@ -2,6 +2,7 @@ package barnabas.bench;
 
 import barnabas.bench.figures.Contender;
 import barnabas.bench.figures.Figure;
+import barnabas.bench.figures.Origin;
 import barnabas.bench.figures.Results;
 import barnabas.bench.figures.Trial;
 import barnabas.bench.figures.Turn;
@@ -31,6 +32,7 @@ final class Session {
     private final Row row;
     private final Options options;
     private final String build;
+    private final Origin origin;
     private final Results results;
     private final Path scratch;
     private final PrintStream out;
@@ -39,10 +41,11 @@ final class Session {
     private final Map<Contender, Bout> bouts = new EnumMap<>(Contender.class);
     private final Brokers brokers;
 
-    Session(Row row, Options options, String build, Brokers brokers, Path scratch, PrintStream out) {
+    Session(Row row, Options options, String build, Origin origin, Brokers brokers, Path scratch, PrintStream out) {
         this.row = row;
         this.options = options;
         this.build = build;
+        this.origin = origin;
         this.brokers = brokers;
         this.results = new Results(options.results());
         this.scratch = scratch;
@@ -146,6 +149,7 @@ final class Session {
                 turn.pair(),
                 turn.contender(),
                 build,
+                origin,
                 begun,
                 begins,
                 figures,

@@ -67,6 +67,14 @@ public record Systems(int brokers, String heap, Flush flush, Map<String, String>
         return new Systems(brokers, heap(brokers), Flush.ACKED, Map.of(), false);
     }
 
+    /** Who flushes a batch before it is acknowledged. */
+    String flushing() {
+        if (flush == Flush.OS) {
+            return "neither";
+        }
+        return kafka.equals(KAFKA_FLUSHES) ? "both" : "Barnabas";
+    }
+
     /** The same with TLS for all connections. */
     Systems withTls() {
         return new Systems(brokers, heap, flush, kafka, true);

@@ -15,6 +15,8 @@ public enum Figure {
     WITH_ORDER("speed with order beside that without", "", true),
     /** The longest time between two confirmations. */
     GAP("longest gap", "ms", false),
+    /** The longest time that a record waits for its acknowledgement. */
+    LONGEST_WAIT("longest wait", "ms", false),
     /** From the kill of a leader until the next one delivers delayed records. */
     REBUILT("kill to first delayed record", "ms", false),
     P50("p50", "ms", false),

@@ -43,7 +43,8 @@ public record Judged(Goal goal, Optional<Contender> peer, Optional<Spread> sprea
         return new Judged(goal, peer, Optional.of(spread), goal.judge(spread));
     }
 
-    private static Optional<Contender> better(Figure figure, List<Trial> trials) {
+    /** The better of the two Apache Kafkas; empty if none was measured. */
+    public static Optional<Contender> better(Figure figure, List<Trial> trials) {
         Comparator<Contender> byMedian = Comparator.comparing(
                 contender -> median(trials, contender, figure).orElseThrow());
         return List.of(Contender.KAFKA, Contender.KAFKA_TUNED).stream()
@@ -51,7 +52,8 @@ public record Judged(Goal goal, Optional<Contender> peer, Optional<Spread> sprea
                 .max(figure.moreIsBetter() ? byMedian : byMedian.reversed());
     }
 
-    private static List<Double> ratios(Figure figure, List<Trial> trials, Contender peer) {
+    /** Barnabas's figure divided by that of another contender, for each pair. */
+    public static List<Double> ratios(Figure figure, List<Trial> trials, Contender peer) {
         Map<Integer, Double> theirs = byPair(figure, trials, peer);
         return byPair(figure, trials, Contender.BARNABAS).entrySet().stream()
                 .filter(ours -> theirs.containsKey(ours.getKey()))

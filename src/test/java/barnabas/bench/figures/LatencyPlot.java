@@ -89,7 +89,7 @@ final class LatencyPlot {
         }
         for (double tick : millis.ticks()) {
             svg.line(LEFT, millis.at(tick), WIDTH - RIGHT, millis.at(tick), GRAY, 0.5);
-            svg.text(LEFT - 6, millis.at(tick) + 4, "end", Report.number(tick) + " ms");
+            svg.text(LEFT - 6, millis.at(tick) + 4, "end", Cells.number(tick) + " ms");
         }
     }
 

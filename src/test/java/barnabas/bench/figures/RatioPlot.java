@@ -36,7 +36,7 @@ final class RatioPlot {
         legend(svg, LEFT + 390, "aim", AIM);
         for (double tick : axis.ticks()) {
             svg.line(axis.at(tick), TOP - 8, axis.at(tick), height - 10, GRAY, tick == 1 ? 2 : 0.5);
-            svg.text(axis.at(tick), TOP - 12, "middle", Report.number(tick));
+            svg.text(axis.at(tick), TOP - 12, "middle", Cells.number(tick));
         }
         for (int i = 0; i < lines.size(); i++) {
             draw(svg, axis, TOP + LINE * i + LINE / 2.0, lines.get(i));

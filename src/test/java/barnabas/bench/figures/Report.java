@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
- * The results of all rows as a page with plots.
+ * The results of all rows beside our goals, as a page with plots for developers.
  *
  * @param trials the trials that count, for each row in the order of the report
  */
@@ -23,9 +22,7 @@ public record Report(Map<Entry, List<Trial>> trials) {
 
     private static final String HEAD =
             """
-            # Barnabas beside Apache Kafka
-
-            `mvn -Pbench verify` writes this page. See [how it measures](../internals/benchmarks.md#compare-with-apache-kafka).
+            # Barnabas beside Apache Kafka, and our goals
 
             A ratio is Barnabas's figure divided by Apache Kafka's in the same pair. The brackets contain its 95 % interval
             (bootstrap of the median). A goal is reached if the worse end of the interval reaches it. In the rows
@@ -84,24 +81,23 @@ public record Report(Map<Entry, List<Trial>> trials) {
         List<Trial> ofRow = trials.get(entry);
         Optional<Double> ours = Judged.median(ofRow, Contender.BARNABAS, goal.figure());
         Optional<Double> theirs = judged.peer().flatMap(peer -> Judged.median(ofRow, peer, goal.figure()));
-        return cells(
+        return Cells.line(
                 "`" + entry.name() + "`",
-                named(goal.figure()),
-                ours.map(Report::number).orElse(""),
-                theirs.map(Report::number).orElse("")
+                Cells.name(goal.figure()),
+                ours.map(Cells::number).orElse(""),
+                theirs.map(Cells::number).orElse("")
                         + judged.peer()
                                 .filter(Contender.KAFKA_TUNED::equals)
                                 .map(tuned -> " (tuned)")
                                 .orElse(""),
                 judged.spread().map(spread -> told(spread, goal)).orElse(""),
-                number(goal.must()),
-                number(goal.aim()),
+                Cells.number(goal.must()),
+                Cells.number(goal.aim()),
                 judged.verdict().label());
     }
 
     private static String told(Spread spread, Goal goal) {
-        return (goal.isRatio() ? "**" + number(spread.median()) + "** " : "") + "[" + number(spread.low()) + ", "
-                + number(spread.high()) + "]";
+        return (goal.isRatio() ? "**" + Cells.number(spread.median()) + "** " : "") + Cells.interval(spread);
     }
 
     private static String details(Entry entry, List<Trial> ofRow) {
@@ -120,13 +116,13 @@ public record Report(Map<Entry, List<Trial>> trials) {
                 .append(".\n\n");
         List<String> head = new ArrayList<>(List.of(""));
         contenders.forEach(contender -> head.add(contender.label()));
-        text.append(cells(head.toArray(new String[0])));
-        text.append(cells(head.stream().map(cell -> "---").toArray(String[]::new)));
+        text.append(Cells.line(head.toArray(new String[0])));
+        text.append(Cells.line(head.stream().map(cell -> "---").toArray(String[]::new)));
         for (Figure figure : figures) {
-            List<String> cells = new ArrayList<>(List.of(named(figure)));
+            List<String> cells = new ArrayList<>(List.of(Cells.name(figure)));
             contenders.forEach(contender -> cells.add(
-                    Judged.median(ofRow, contender, figure).map(Report::number).orElse("")));
-            text.append(cells(cells.toArray(new String[0])));
+                    Judged.median(ofRow, contender, figure).map(Cells::number).orElse("")));
+            text.append(Cells.line(cells.toArray(new String[0])));
         }
         if (hasLatencies(ofRow)) {
             text.append("\n![Latencies](").append(latencies(entry)).append(")\n");
@@ -154,27 +150,11 @@ public record Report(Map<Entry, List<Trial>> trials) {
         return text.toString();
     }
 
-    private static String named(Figure figure) {
-        return figure.unit().isEmpty() ? figure.label() : figure.label() + ", " + figure.unit();
-    }
-
     private static String pairs(long count) {
         return count == 1 ? "1 pair" : count + " pairs";
     }
 
     private static String capitalized(String title) {
         return title.substring(0, 1).toUpperCase(Locale.ROOT) + title.substring(1);
-    }
-
-    private static String cells(String... cells) {
-        return List.of(cells).stream().collect(Collectors.joining(" | ", "| ", " |\n"));
-    }
-
-    /** A number with three significant digits. */
-    static String number(double number) {
-        double size = Math.abs(number);
-        int decimals = size >= 100 ? 0 : size >= 10 ? 1 : 2;
-        String text = String.format(Locale.ROOT, "%." + decimals + "f", number);
-        return text.contains(".") ? text.replaceAll("\\.?0+$", "") : text;
     }
 }

@@ -84,6 +84,7 @@ class ReportTest {
                 0,
                 BARNABAS,
                 "b",
+                TrialFixture.ORIGIN,
                 "s",
                 "",
                 Map.of(Figure.THROUGHPUT, 4.0),
@@ -108,7 +109,7 @@ class ReportTest {
     @Test
     void numbersHaveThreeSignificantDigits() {
         assertThat(List.of(1234.4, 123.4, 12.34, 1.234, 0.5, 100.0, 0.0))
-                .extracting(Report::number)
+                .extracting(Cells::number)
                 .containsExactly("1234", "123", "12.3", "1.23", "0.5", "100", "0");
     }
 }

@@ -19,6 +19,7 @@ public record Trial(
         int pair,
         Contender contender,
         String build,
+        Origin origin,
         String session,
         String begun,
         Map<Figure, Double> figures,

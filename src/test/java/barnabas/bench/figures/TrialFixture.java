@@ -6,6 +6,7 @@ import java.util.Map;
 /** Creates trials for tests. */
 final class TrialFixture {
     static final List<Contender> TWO = List.of(Contender.BARNABAS, Contender.KAFKA);
+    static final Origin ORIGIN = new Origin("commit", "machine", "options");
 
     private TrialFixture() {}
 
@@ -20,6 +21,7 @@ final class TrialFixture {
                 pair,
                 contender,
                 build,
+                ORIGIN,
                 session,
                 "2026-01-01T00:00:00Z",
                 figures,

@@ -1,4 +1,4 @@
-package barnabas.bench.balance;
+package barnabas.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,8 +15,8 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Kafka's producer with its default settings. It sends records with random keys on a schedule that does not wait. */
-final class SteadyProducer implements AutoCloseable {
-    static final int RECORD_BYTES = 1024;
+public final class SteadyProducer implements AutoCloseable {
+    private static final int RECORD_BYTES = 1024;
 
     private final Producer<byte[], byte[]> producer;
     private final Thread sender;
@@ -24,7 +24,7 @@ final class SteadyProducer implements AutoCloseable {
     private volatile Histogram latencies = histogram();
     private volatile boolean stopping;
 
-    SteadyProducer(Clients clients, String topic, int perSecond) {
+    public SteadyProducer(Clients clients, String topic, int perSecond) {
         this.producer = clients.producer(Map.of());
         this.sender = new Thread(() -> send(topic, TimeUnit.SECONDS.toNanos(1) / perSecond), "steady-producer");
         sender.setUncaughtExceptionHandler((thread, thrown) -> failure.set(new IllegalStateException(thrown)));
@@ -39,7 +39,7 @@ final class SteadyProducer implements AutoCloseable {
      * The microseconds from due to acknowledged, of the records that are sent while {@code work} runs. The result is
      * complete after {@link #close}.
      */
-    Histogram during(Callable<?> work) throws Exception {
+    public Histogram during(Callable<?> work) throws Exception {
         Histogram measured = histogram();
         latencies = measured;
         work.call();

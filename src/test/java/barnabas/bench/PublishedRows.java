@@ -1,0 +1,159 @@
+package barnabas.bench;
+
+import static barnabas.bench.figures.Figure.CPU_PER_GB;
+import static barnabas.bench.figures.Figure.HANDSHAKES;
+import static barnabas.bench.figures.Figure.IDLE_CPU;
+import static barnabas.bench.figures.Figure.LONGEST_WAIT;
+import static barnabas.bench.figures.Figure.P50;
+import static barnabas.bench.figures.Figure.P99;
+import static barnabas.bench.figures.Figure.RECORDS;
+import static barnabas.bench.figures.Figure.RESIDENT;
+import static barnabas.bench.figures.Figure.RESTART;
+import static barnabas.bench.figures.Figure.THROUGHPUT;
+import static barnabas.bench.figures.Figure.TRANSACTIONS;
+
+import barnabas.bench.figures.Figure;
+import barnabas.bench.publish.Subject;
+import barnabas.bench.publish.Subject.Line;
+import java.util.List;
+
+/**
+ * The rows that users see, 20 at most: all with default settings, and each in which Barnabas is behind, unless another
+ * one shows the same.
+ */
+final class PublishedRows {
+    /** Selects them in place of names. */
+    static final String SELECTOR = "published";
+
+    private PublishedRows() {}
+
+    static List<Subject> subjects() {
+        return List.of(defaults(), sameFlushing(), encrypted(), transactionsAndQueues(), failures(), idle());
+    }
+
+    static List<String> names() {
+        return subjects().stream()
+                .flatMap(subject -> subject.lines().stream())
+                .map(Line::row)
+                .toList();
+    }
+
+    private static Subject defaults() {
+        return new Subject(
+                "Default settings",
+                """
+                Brokers and clients have their defaults. One Java producer sends records of 1 KiB with random keys, and one
+                consumer reads them. Throughput is at full load. Latency is from sending to reading, at 5,000 records/s with
+                one broker, and at 2,000 with three.""",
+                List.of(
+                        line("defaults-6", "default settings, one broker, 6 partitions", THROUGHPUT, P99)
+                                .limitedBy(
+                                        "With 6 partitions, a producer has little under way, so it waits for the disk.")
+                                .inReadme(),
+                        line("defaults-100", "default settings, one broker, 100 partitions", THROUGHPUT, P99)
+                                .limitedBy("With 100 partitions, flushing takes processor time from the clients.")
+                                .inReadme(),
+                        line("defaults-1000", "default settings, one broker, 1,000 partitions", THROUGHPUT, P99)
+                                .limitedBy(
+                                        "With 1,000 partitions, flushing a thousand files takes processor time from the"
+                                                + " clients."),
+                        line(
+                                        "defaults-100-cold",
+                                        "default settings, 100 partitions, a client that has just started",
+                                        THROUGHPUT)
+                                .limitedBy(
+                                        "A client that has just started needs the processor time that flushing takes."),
+                        line("defaults-replicated", "default settings, three brokers, 100 partitions", THROUGHPUT, P99)
+                                .limitedBy(
+                                        "The three brokers share one disk, which writes and flushes each byte six times.")
+                                .inReadme()));
+    }
+
+    private static Subject sameFlushing() {
+        return new Subject(
+                "The same guarantees",
+                """
+                Either both flush, or neither does. Topics have 6 partitions and a replica on each broker, and records have
+                1 KiB, unless the row says otherwise.""",
+                List.of(
+                        line("prepared", "one broker, a client that costs almost nothing", THROUGHPUT, CPU_PER_GB)
+                                .limitedBy(
+                                        "With the cheap client, Barnabas waits for the page cache while the system writes"
+                                                + " it back."),
+                        line(
+                                "keyed",
+                                "one broker, 100 producers, 100 partitions, records of 100 B",
+                                THROUGHPUT,
+                                CPU_PER_GB),
+                        line(
+                                "catch-up",
+                                "one broker, a consumer reads a long log from its start",
+                                THROUGHPUT,
+                                CPU_PER_GB),
+                        line("replicated", "three brokers, `acks=all`", THROUGHPUT, CPU_PER_GB)
+                                .inReadme(),
+                        line("replicated-flushed", "three brokers, `acks=all`", THROUGHPUT, CPU_PER_GB)
+                                .inReadme(),
+                        line("latency-1000", "three brokers, from sending to reading at 1,000 records/s", P99, P50)
+                                .inReadme()));
+    }
+
+    private static Subject encrypted() {
+        return new Subject(
+                "TLS",
+                "Both have the same cipher, and clients show a certificate.",
+                List.of(
+                        line("tls-produce", "one broker, a producer with TLS", THROUGHPUT, CPU_PER_GB)
+                                .limitedBy("The producer encrypts too, and limits the throughput of both."),
+                        line("tls-handshakes", "one broker, new connections with TLS", HANDSHAKES)
+                                .limitedBy(
+                                        "Barnabas starts an actor for each connection, beside the handshake that costs"
+                                                + " both the same.")));
+    }
+
+    private static Subject transactionsAndQueues() {
+        return new Subject(
+                "Transactions and queues",
+                "A queue is a share group. Its records have 100 B, and count when the broker has confirmed their acceptance.",
+                List.of(
+                        line(
+                                "txn-16",
+                                "three brokers, 16 producers commit one transaction after the other",
+                                TRANSACTIONS),
+                        line("queue-drain", "a queue on one broker, 8 workers with a backlog", RECORDS)
+                                .inReadme(),
+                        line(
+                                "queue-latency",
+                                "a queue on three brokers, from sending to the confirmation at 1,000 records/s",
+                                P99,
+                                P50)));
+    }
+
+    private static Subject failures() {
+        return new Subject(
+                "Failures",
+                """
+                A producer with its defaults sends 500 records/s while a leader is killed with `kill -9`. Apache Kafka waits
+                for the broker's session to end, so it is measured with its default of 9 s, and tuned to 3 s. A broker that
+                hangs, or whose machine is gone, holds up a client for its `request.timeout.ms` with both.""",
+                List.of(
+                        line("failover", "one of three brokers is killed", LONGEST_WAIT)
+                                .inReadme(),
+                        line("failover-tuned", "one of three brokers is killed, sessions of 3 s", LONGEST_WAIT)
+                                .inReadme(),
+                        line("restart-10GB", "one broker with a long log restarts after `kill -9`", RESTART)));
+    }
+
+    private static Subject idle() {
+        return new Subject(
+                "Without load",
+                "Each broker has a heap of 1 GB.",
+                List.of(line("idle", "one idle broker", RESIDENT, IDLE_CPU)
+                        .limitedBy("Akka's scheduler and the timers that notice a dead broker wake an idle one"
+                                + " many times a second.")));
+    }
+
+    private static Line line(String row, String title, Figure... figures) {
+        return new Line(row, title, Rows.named(row).get(0).systems().flushing(), List.of(figures), "", false);
+    }
+}

@@ -1,0 +1,183 @@
+package barnabas.bench.publish;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toCollection;
+
+import barnabas.bench.figures.Cells;
+import barnabas.bench.figures.Figure;
+import barnabas.bench.figures.Results;
+import barnabas.bench.figures.Trial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The comparison for users, from the trials of one build on one machine. */
+public final class Publication {
+    static final String README_BEGIN = "<!-- mvn -Pbench verify writes from here -->\n";
+    static final String README_END = "<!-- to here -->\n";
+
+    private static final String HEAD =
+            """
+            # Barnabas beside %s
+
+            All rows are from commit `%s`, measured on %s.
+            Brokers and clients share one machine: %s.
+            So trust the ratios more than the figures, and measure your own load before you decide.
+
+            The two systems take turns, five each, and the figures are medians. A ratio is Barnabas's figure divided by
+            Apache Kafka's in the same pair of turns, with its 95 %% interval. It is **bold** where Barnabas is behind.
+            *Flushing* says who puts a record on disk before it acknowledges it. A *tuned* Apache Kafka has fewer threads,
+            which suits a small machine, and `broker.session.timeout.ms=3000`. Otherwise it has its defaults.
+
+            `mvn -Pbench verify` measures all rows and writes this page. [Benchmarks](../internals/benchmarks.md) has the
+            method. Each turn is a line of JSON in the file that its row links to.
+            """;
+
+    private final String kafka;
+    private final List<Subject> subjects;
+    private final Map<String, List<Trial>> trials;
+
+    /**
+     * Checks the trials.
+     *
+     * @param kafka its name and version
+     * @param trials those that count, for each row of the subjects
+     * @throws IllegalArgumentException with all reasons why they may not be published
+     */
+    public Publication(String kafka, List<Subject> subjects, Map<String, List<Trial>> trials) {
+        this.kafka = kafka;
+        this.subjects = subjects;
+        this.trials = trials;
+        List<String> obstacles = Obstacles.of(lines().toList(), trials);
+        if (!obstacles.isEmpty()) {
+            throw new IllegalArgumentException("nothing is published:\n  " + String.join("\n  ", obstacles));
+        }
+    }
+
+    /** Replaces the page and the trials in the folder, and the table in the README. */
+    public void write(Path folder, Path readme) throws IOException {
+        Files.writeString(readme, withTable(Files.readString(readme)));
+        Files.createDirectories(folder);
+        try (Stream<Path> superseded = Files.list(folder)) {
+            for (Path file : superseded.toList()) {
+                Files.delete(file);
+            }
+        }
+        Results kept = new Results(folder);
+        for (Trial trial : allTrials().toList()) {
+            kept.append(trial);
+        }
+        Files.writeString(folder.resolve("README.md"), page());
+    }
+
+    String page() {
+        Trial first = allTrials().findFirst().orElseThrow();
+        return HEAD.formatted(
+                        kafka, first.origin().commit(), dates(), first.origin().machine())
+                + subjects.stream().map(this::section).collect(joining())
+                + commands();
+    }
+
+    private String dates() {
+        List<String> days = allTrials()
+                .map(trial -> trial.begun().substring(0, "yyyy-mm-dd".length()))
+                .distinct()
+                .toList();
+        return String.join(" and ", days);
+    }
+
+    private String section(Subject subject) {
+        StringBuilder table = new StringBuilder(Cells.line("", "flushing", "", "Barnabas", "Apache Kafka", "ratio"))
+                .append(Cells.line("---", "---", "---", "---", "---", "---"));
+        StringBuilder limits = new StringBuilder();
+        for (Subject.Line line : subject.lines()) {
+            List<Result> results = results(line).toList();
+            for (Result result : results) {
+                boolean isFirst = result.equals(results.get(0));
+                table.append(Cells.line(
+                        isFirst ? "[" + line.title() + "](" + line.row() + ".jsonl)" : "",
+                        isFirst ? line.flushing() : "",
+                        Cells.name(result.figure()),
+                        result.oursText(),
+                        result.theirsText(),
+                        result.ratioText()));
+            }
+            if (results.stream().anyMatch(Result::isBehind)) {
+                limits.append("* ").append(line.limit()).append('\n');
+            }
+        }
+        return "\n## " + subject.title() + "\n\n" + subject.text() + "\n\n" + table + (limits.isEmpty() ? "" : "\n")
+                + limits;
+    }
+
+    private String commands() {
+        Map<String, LinkedHashSet<String>> rowsByOptions = allTrials()
+                .collect(groupingBy(
+                        trial -> trial.origin().options(),
+                        LinkedHashMap::new,
+                        mapping(Trial::row, toCollection(LinkedHashSet::new))));
+        StringBuilder text = new StringBuilder("\n## Measure it again\n\n");
+        rowsByOptions.forEach((options, rows) -> text.append("    mvn -Pbench verify ")
+                .append(options)
+                .append(rowsByOptions.size() == 1 ? "" : " -Drow=" + String.join(",", rows))
+                .append('\n'));
+        return text.toString();
+    }
+
+    String withTable(String readme) {
+        int begin = readme.indexOf(README_BEGIN);
+        int end = readme.indexOf(README_END);
+        if (begin < 0 || end < begin) {
+            throw new IllegalArgumentException("the README lacks these lines:\n" + README_BEGIN + README_END);
+        }
+        return readme.substring(0, begin + README_BEGIN.length()) + table() + readme.substring(end);
+    }
+
+    /** The chosen rows, and the figure in which Barnabas does worst. */
+    private String table() {
+        Result worst = lines().flatMap(this::results)
+                .min(Comparator.comparingDouble(Result::lead))
+                .orElseThrow();
+        List<Result> shown = new ArrayList<>();
+        lines().forEach(line -> results(line)
+                .filter(result -> result.equals(worst)
+                        || (line.isInReadme()
+                                && result.figure() == line.figures().get(0)))
+                .forEach(shown::add));
+        StringBuilder text = new StringBuilder("\n")
+                .append(Cells.line("", "flushing", "Barnabas", kafka))
+                .append(Cells.line("---", "---", "---", "---"));
+        for (Result result : shown) {
+            text.append(Cells.line(
+                    result.line().title() + ": " + Cells.name(result.figure())
+                            + (result.equals(worst) ? " (our worst result)" : ""),
+                    result.line().flushing(),
+                    result.oursText(),
+                    result.theirsText()));
+        }
+        String machine = allTrials().findFirst().orElseThrow().origin().machine();
+        return text + "\nBrokers and clients share one machine: " + machine + ".\n\n";
+    }
+
+    private Stream<Subject.Line> lines() {
+        return subjects.stream().flatMap(subject -> subject.lines().stream());
+    }
+
+    private Stream<Result> results(Subject.Line line) {
+        return line.figures().stream().map((Figure figure) -> Result.of(line, figure, trials.get(line.row())));
+    }
+
+    /** In the order in which they began. */
+    private Stream<Trial> allTrials() {
+        return lines().flatMap(line -> trials.get(line.row()).stream()).sorted(Comparator.comparing(Trial::begun));
+    }
+}
