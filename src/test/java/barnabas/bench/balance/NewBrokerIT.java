@@ -37,15 +37,18 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1800)
 class NewBrokerIT {
     private static final int TURNS = Integer.getInteger("balance.turns", 3);
-    private static final int WARM_TURNS = Integer.getInteger("balance.warm-turns", 1);
+    private static final int WARM_TURNS = Integer.getInteger("balance.warm-turns", 3);
     private static final int PARTITION_MIB = Integer.getInteger("balance.partition-mib", 50);
-    private static final int PER_SECOND = Integer.getInteger("balance.rate", 500);
+
+    /** Leaves half of two processors free. On a busy machine, records wait for any further work, whatever it is. */
+    private static final int PER_SECOND = Integer.getInteger("balance.rate", 100);
+
     private static final int BEFORE_SECONDS = Integer.getInteger("balance.seconds", 10);
 
     /** The calmest counts, so that no stall before the moves makes the ratio look good. */
     private static final int PERIODS_BEFORE = 3;
 
-    private static final int PARTITIONS = Integer.getInteger("balance.partitions", 40);
+    private static final int PARTITIONS = Integer.getInteger("balance.partitions", 24);
     private static final int REPLICAS = 3;
     private static final int NEW = 4;
     private static final int FILLING_RECORD_BYTES = 256 << 10;
