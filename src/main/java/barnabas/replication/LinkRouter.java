@@ -203,7 +203,7 @@ final class LinkRouter {
                 LOG.info("link broker-id={} counts as dead: the broker does not answer", peer.id());
                 notifyLinkChanged(peer.id());
             }
-            allHeard &= peer.wasHeardWithin(halfTimeoutMs, now);
+            allHeard &= peer.wasHeardWithin(halfTimeoutMs, now) || !peer.isKnown();
         }
         noneSilentUntilMs = allHeard ? now + halfTimeoutMs : now;
     }

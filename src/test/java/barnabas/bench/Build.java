@@ -3,11 +3,14 @@ package barnabas.bench;
 import barnabas.bench.load.Child;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -16,12 +19,27 @@ import java.util.zip.ZipFile;
 final class Build {
     private Build() {}
 
-    /** The last commit that has changed the product. Empty if it has changed since, or if git cannot tell. */
-    static String commit() throws InterruptedException {
+    /**
+     * The last commit that has changed the product. Empty if the product has changed since that commit or since the jar
+     * was built, or if git cannot tell.
+     */
+    static String commit(Path jar) throws InterruptedException {
         try {
-            return git("status", "--porcelain").isEmpty() ? git("log", "--max-count=1", "--format=%h") : "";
+            return git("status", "--porcelain").isEmpty() && !isOlderThanSources(jar)
+                    ? git("log", "--max-count=1", "--format=%h")
+                    : "";
         } catch (IOException noRepository) {
             return "";
+        }
+    }
+
+    private static boolean isOlderThanSources(Path jar) throws IOException {
+        FileTime built = Files.getLastModifiedTime(jar);
+        try (Stream<Path> newer = Files.find(
+                Path.of("src/main"),
+                Integer.MAX_VALUE,
+                (file, its) -> its.isRegularFile() && its.lastModifiedTime().compareTo(built) > 0)) {
+            return newer.findAny().isPresent();
         }
     }
 

@@ -59,10 +59,15 @@ public final class Compare {
             out.println(unknown.getMessage());
             return 2;
         }
-        String build = Build.of(Path.of(System.getProperty("barnabas.distribution", "target/barnabas"))
-                .resolve(JAR));
-        Origin origin = new Origin(Build.commit(), Machine.describe(), options.asArguments());
+        Path jar = Path.of(System.getProperty("barnabas.distribution", "target/barnabas"))
+                .resolve(JAR);
+        String build = Build.of(jar);
+        Origin origin = new Origin(Build.commit(jar), Machine.describe(), options.asArguments());
         out.println("build " + build + " " + origin);
+        if (options.publishes() && origin.commit().isEmpty()) {
+            out.println("A published comparison names its commit. Commit src/main and pom.xml, and build them first.");
+            return 1;
+        }
         int failed = 0;
         for (Row wanted : rows) {
             Row row = wanted.among(options.contenders());

@@ -27,7 +27,8 @@ record Failover() implements Exercise {
         String topic = bout.createStartedTopic(PARTITIONS);
         Node victim;
         Histogram micros;
-        try (SteadyProducer producer = new SteadyProducer(cluster.clients(), topic, PER_SECOND)) {
+        SteadyProducer producer = new SteadyProducer(cluster.clients(), topic, PER_SECOND);
+        try (producer) {
             await("acknowledgements arrive without delay")
                     .atMost(WAIT_MAX)
                     .until(() -> producer.during(Failover::sendForASecond), Failover::isCalm);
@@ -39,9 +40,10 @@ record Failover() implements Exercise {
         }
         victim.start();
         cluster.awaitInSync(topic, WAIT_MAX);
+        String fault = Produce.fault(producer.sent(), producer.sent(), bout.records(topic) - PARTITIONS);
         bout.deleteTopic(topic);
         return Outcome.of(
-                Map.of(Figure.LONGEST_WAIT, micros.getMaxValue() / 1000.0), "", List.of("killed=" + victim.id()));
+                Map.of(Figure.LONGEST_WAIT, micros.getMaxValue() / 1000.0), fault, List.of("killed=" + victim.id()));
     }
 
     private static Void sendForASecond() throws InterruptedException {

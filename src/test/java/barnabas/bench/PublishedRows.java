@@ -48,21 +48,21 @@ final class PublishedRows {
                 List.of(
                         line("defaults-6", "default settings, one broker, 6 partitions", THROUGHPUT, P99)
                                 .limitedBy(
-                                        "With 6 partitions, a producer has little under way, so it waits for the disk.")
+                                        "The producer has at most five small requests in flight, and each waits for a flush.")
                                 .inReadme(),
                         line("defaults-100", "default settings, one broker, 100 partitions", THROUGHPUT, P99)
-                                .limitedBy("With 100 partitions, flushing takes processor time from the clients.")
+                                .limitedBy(
+                                        "Flushing and the actors of the partitions take processor time from the clients.")
                                 .inReadme(),
                         line("defaults-1000", "default settings, one broker, 1,000 partitions", THROUGHPUT, P99)
                                 .limitedBy(
-                                        "With 1,000 partitions, flushing a thousand files takes processor time from the"
-                                                + " clients."),
+                                        "The actors of the partitions and the flushes of their files take processor time from the clients."),
                         line(
                                         "defaults-100-cold",
                                         "default settings, 100 partitions, a client that has just started",
                                         THROUGHPUT)
                                 .limitedBy(
-                                        "A client that has just started needs the processor time that flushing takes."),
+                                        "The client, which Java is still compiling, competes with the broker for the processors."),
                         line("defaults-replicated", "default settings, three brokers, 100 partitions", THROUGHPUT, P99)
                                 .limitedBy(
                                         "The three brokers share one disk, which writes and flushes each byte six times.")
@@ -76,18 +76,21 @@ final class PublishedRows {
                 Either both flush, or neither does. Topics have 6 partitions and a replica on each broker, and records have
                 1 KiB, unless the row says otherwise.""",
                 List.of(
-                        line("prepared", "one broker, a client that costs almost nothing", THROUGHPUT, CPU_PER_GB)
-                                .limitedBy(
-                                        "With the cheap client, Barnabas waits for the page cache while the system writes"
-                                                + " it back."),
                         line(
-                                "keyed",
-                                "one broker, 100 producers, 100 partitions, records of 100 B",
-                                THROUGHPUT,
-                                CPU_PER_GB),
+                                        "prepared",
+                                        "one broker, a client repeats requests that it has encoded once",
+                                        THROUGHPUT,
+                                        CPU_PER_GB)
+                                .limitedBy("The broker waits for the page cache while the system writes it back."),
+                        line(
+                                        "keyed",
+                                        "one broker, 100 producers, 100 partitions, records of 100 B",
+                                        THROUGHPUT,
+                                        CPU_PER_GB)
+                                .limitedBy("The producers take most of the processors, and the broker a tenth."),
                         line(
                                 "catch-up",
-                                "one broker, a consumer reads a long log from its start",
+                                "one broker, a consumer reads one long partition from its start",
                                 THROUGHPUT,
                                 CPU_PER_GB),
                         line("replicated", "three brokers, `acks=all`", THROUGHPUT, CPU_PER_GB)
@@ -133,13 +136,16 @@ final class PublishedRows {
         return new Subject(
                 "Failures",
                 """
-                A producer with its defaults sends 500 records/s while a leader is killed with `kill -9`. Apache Kafka waits
-                for the broker's session to end, so it is measured with its default of 9 s, and tuned to 3 s. A broker that
-                hangs, or whose machine is gone, holds up a client for its `request.timeout.ms` with both.""",
+                A producer with its defaults sends 500 records/s while a leader that is not the controller is killed with
+                `kill -9`. Apache Kafka waits for the broker's session to end, after 9 s by default. A broker that hangs, or
+                whose machine is gone, holds up a client for its `request.timeout.ms` with both.""",
                 List.of(
                         line("failover", "one of three brokers is killed", LONGEST_WAIT)
                                 .inReadme(),
-                        line("failover-tuned", "one of three brokers is killed, sessions of 3 s", LONGEST_WAIT)
+                        line(
+                                        "failover-tuned",
+                                        "one of three brokers is killed, beside a tuned Apache Kafka",
+                                        LONGEST_WAIT)
                                 .inReadme(),
                         line("restart-10GB", "one broker with a long log restarts after `kill -9`", RESTART)));
     }
@@ -149,8 +155,7 @@ final class PublishedRows {
                 "Without load",
                 "Each broker has a heap of 1 GB.",
                 List.of(line("idle", "one idle broker", RESIDENT, IDLE_CPU)
-                        .limitedBy("Akka's scheduler and the timers that notice a dead broker wake an idle one"
-                                + " many times a second.")));
+                        .limitedBy("Timers wake an idle broker many times a second, among them Akka's scheduler.")));
     }
 
     private static Line line(String row, String title, Figure... figures) {

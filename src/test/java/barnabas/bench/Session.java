@@ -59,8 +59,8 @@ final class Session {
 
     /** Measures all missing pairs, or throws an exception. Each trial is saved as soon as it has ended. */
     void run() throws Exception {
-        List<Turn> turns =
-                Turn.schedule(row.contenders(), options.pairs(), results.done(row.name(), row.contenders(), build));
+        List<Turn> turns = Turn.schedule(
+                row.contenders(), options.pairs(), results.done(row.name(), row.contenders(), build, origin));
         if (turns.isEmpty()) {
             return;
         }

@@ -16,11 +16,14 @@ import barnabas.replication.ReplicationLinks.AnnouncedLeader;
 import java.net.BindException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,7 +184,7 @@ class LinkTest {
     }
 
     @Test
-    void bothEndsGetEchoesWhenTheyTakeTurns() {
+    void endsThatTakeTurnsLeaveOutARound() {
         PingPace turns = new PingPace(PingPace.DEFAULT.intervalMs(), 0);
         stop();
         one = new LinkedBroker(ONE, settings -> LinkedBroker.patient(settings, turns));
@@ -189,9 +192,17 @@ class LinkTest {
         RaftLink ofOne = one.member(0, TWO).link;
         RaftLink ofTwo = two.member(0, ONE).link;
         connect();
-        long laterMs = one.links.nowMs() + 3 * turns.intervalMs();
 
-        await().until(() -> ofOne.echoedMs(TWO) > laterMs && ofTwo.echoedMs(ONE) > laterMs);
+        awaitEchoedPingsApart(() -> ofOne.echoedMs(TWO), 7 * turns.intervalMs() / 4);
+        awaitEchoedPingsApart(() -> ofTwo.echoedMs(ONE), 7 * turns.intervalMs() / 4);
+    }
+
+    private static void awaitEchoedPingsApart(LongSupplier echoedMs, long apartMs) {
+        AtomicLong last = new AtomicLong(Links.NEVER);
+        await().pollInterval(Duration.ofMillis(10)).until(() -> {
+            long before = last.getAndSet(echoedMs.getAsLong());
+            return before != Links.NEVER && last.get() - before >= apartMs;
+        });
     }
 
     @Test

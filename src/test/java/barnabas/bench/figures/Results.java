@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,9 +75,15 @@ public final class Results {
                 : counting(all, contenders, all.get(all.size() - 1).build());
     }
 
-    /** The pairs that need not be measured again for this build. */
-    public Set<Integer> done(String row, List<Contender> contenders, String build) throws IOException {
-        return counting(all(row), contenders, build).stream().map(Trial::pair).collect(Collectors.toSet());
+    /** The pairs that need not be measured again: those of this build and origin that are not void. */
+    public Set<Integer> done(String row, List<Contender> contenders, String build, Origin origin) throws IOException {
+        List<Trial> trials = counting(all(row), contenders, build);
+        Set<Integer> done = trials.stream().map(Trial::pair).collect(Collectors.toCollection(HashSet::new));
+        trials.stream()
+                .filter(trial ->
+                        !trial.origin().equals(origin) || !trial.fault().isEmpty())
+                .forEach(trial -> done.remove(trial.pair()));
+        return done;
     }
 
     private static List<Trial> counting(List<Trial> trials, List<Contender> contenders, String build) {

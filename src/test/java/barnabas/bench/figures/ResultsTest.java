@@ -2,6 +2,7 @@ package barnabas.bench.figures;
 
 import static barnabas.bench.figures.Contender.BARNABAS;
 import static barnabas.bench.figures.Contender.KAFKA;
+import static barnabas.bench.figures.TrialFixture.ORIGIN;
 import static barnabas.bench.figures.TrialFixture.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +42,7 @@ class ResultsTest {
     @Test
     void aRowThatWasNeverMeasuredHasNoTrials() throws Exception {
         assertThat(results.counting("row", TWO)).isEmpty();
-        assertThat(results.done("row", TWO, "b1")).isEmpty();
+        assertThat(results.done("row", TWO, "b1", ORIGIN)).isEmpty();
     }
 
     @Test
@@ -49,15 +50,27 @@ class ResultsTest {
         append("b1", "s1", 0, BARNABAS, 2);
         append("b1", "s1", 0, KAFKA, 1);
         append("b1", "s1", 1, KAFKA, 1);
-        assertThat(results.done("row", TWO, "b1")).containsExactly(0);
+        assertThat(results.done("row", TWO, "b1", ORIGIN)).containsExactly(0);
         assertThat(results.counting("row", TWO)).hasSize(2);
+    }
+
+    @Test
+    void aPairThatIsVoidOrHasOtherOptionsIsMeasuredAgain() throws Exception {
+        append("b1", "s1", 0, BARNABAS, 2);
+        append("b1", "s1", 0, KAFKA, 1);
+        append("b1", "s1", 1, KAFKA, 1);
+        results.append(TrialFixture.of("b1", "s1", 1, BARNABAS, Map.of(), "acked=2 there=1"));
+
+        assertThat(results.done("row", TWO, "b1", ORIGIN)).containsExactly(0);
+        assertThat(results.done("row", TWO, "b1", new Origin(ORIGIN.commit(), ORIGIN.machine(), "longer")))
+                .isEmpty();
     }
 
     @Test
     void trialsOfDifferentSessionsAreNotAPair() throws Exception {
         append("b1", "s1", 0, BARNABAS, 2);
         append("b1", "s2", 0, KAFKA, 1);
-        assertThat(results.done("row", TWO, "b1")).isEmpty();
+        assertThat(results.done("row", TWO, "b1", ORIGIN)).isEmpty();
     }
 
     @Test
@@ -66,7 +79,7 @@ class ResultsTest {
         append("b1", "s1", 0, KAFKA, 1);
         append("b2", "s2", 0, BARNABAS, 4);
         append("b2", "s2", 0, KAFKA, 1);
-        assertThat(results.done("row", TWO, "b3")).isEmpty();
+        assertThat(results.done("row", TWO, "b3", ORIGIN)).isEmpty();
         assertThat(results.counting("row", TWO)).allMatch(trial -> trial.build().equals("b2"));
     }
 
@@ -85,7 +98,7 @@ class ResultsTest {
         append("b1", "s1", 0, BARNABAS, 2);
         append("b1", "s1", 0, KAFKA, 1);
         Files.writeString(results.file("row"), "{\"row\":\"row\",\"pa", StandardOpenOption.APPEND);
-        assertThat(results.done("row", TWO, "b1")).containsExactly(0);
+        assertThat(results.done("row", TWO, "b1", ORIGIN)).containsExactly(0);
     }
 
     @Test
@@ -93,6 +106,6 @@ class ResultsTest {
         append("b1", "s1", 0, BARNABAS, 2);
         Files.writeString(results.file("row"), "{\"row\":\"row\",\"pa", StandardOpenOption.APPEND);
         append("b1", "s1", 0, KAFKA, 1);
-        assertThat(results.done("row", TWO, "b1")).containsExactly(0);
+        assertThat(results.done("row", TWO, "b1", ORIGIN)).containsExactly(0);
     }
 }

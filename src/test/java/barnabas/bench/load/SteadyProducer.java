@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
@@ -21,6 +22,7 @@ public final class SteadyProducer implements AutoCloseable {
     private final Producer<byte[], byte[]> producer;
     private final Thread sender;
     private final AtomicReference<Exception> failure = new AtomicReference<>();
+    private final AtomicLong sent = new AtomicLong();
     private volatile Histogram latencies = histogram();
     private volatile boolean stopping;
 
@@ -47,6 +49,11 @@ public final class SteadyProducer implements AutoCloseable {
         return measured;
     }
 
+    /** After {@link #close}, all of these records are acknowledged. */
+    public long sent() {
+        return sent.get();
+    }
+
     private void send(String topic, long everyNanos) {
         byte[] value = new byte[RECORD_BYTES];
         ThreadLocalRandom.current().nextBytes(value);
@@ -58,6 +65,7 @@ public final class SteadyProducer implements AutoCloseable {
             byte[] key = new byte[Long.BYTES];
             ThreadLocalRandom.current().nextBytes(key);
             Histogram into = latencies;
+            sent.incrementAndGet();
             producer.send(new ProducerRecord<>(topic, key, value), (stored, failed) -> {
                 into.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - due));
                 failure.compareAndSet(null, failed);

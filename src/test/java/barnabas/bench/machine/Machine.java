@@ -20,9 +20,9 @@ public final class Machine {
     }
 
     static String describe(int processors, List<String> cpuInfo, List<String> memInfo, int java) {
-        boolean isVirtual = List.of(value(cpuInfo, "flags").split(" ")).contains("hypervisor");
+        boolean isVirtual = List.of(value(cpuInfo, "flags").split(" ", -1)).contains("hypervisor");
         String model = value(cpuInfo, "model name");
-        long gib = Math.round(Long.parseLong(value(memInfo, "MemTotal").split(" ")[0]) / KIB_PER_GIB);
+        long gib = Math.round(Long.parseLong(value(memInfo, "MemTotal").split(" ", 2)[0]) / KIB_PER_GIB);
         return processors + (isVirtual ? " virtual" : "") + " processors" + (model.isEmpty() ? "" : " (" + model + ")")
                 + ", " + gib + " GiB of memory, Java " + java;
     }

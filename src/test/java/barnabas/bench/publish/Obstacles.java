@@ -21,7 +21,8 @@ final class Obstacles {
         List<String> found = new ArrayList<>();
         lines.forEach(line -> found.addAll(ofRow(line, trials.getOrDefault(line.row(), List.of()))));
         found.addAll(mixture("builds", trials, Trial::build));
-        found.addAll(mixture("machines", trials, trial -> trial.origin().machine()));
+        found.addAll(mixture(
+                "commits, machines or options", trials, trial -> trial.origin().toString()));
         return found;
     }
 

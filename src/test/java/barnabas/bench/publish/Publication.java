@@ -1,12 +1,9 @@
 package barnabas.bench.publish;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toCollection;
 
 import barnabas.bench.figures.Cells;
-import barnabas.bench.figures.Figure;
+import barnabas.bench.figures.Origin;
 import barnabas.bench.figures.Results;
 import barnabas.bench.figures.Trial;
 import java.io.IOException;
@@ -14,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,22 +20,10 @@ public final class Publication {
     static final String README_BEGIN = "<!-- mvn -Pbench verify writes from here -->\n";
     static final String README_END = "<!-- to here -->\n";
 
-    private static final String HEAD =
+    private static final String LEGEND =
             """
-            # Barnabas beside %s
-
-            All rows are from commit `%s`, measured on %s.
-            Brokers and clients share one machine: %s.
-            So trust the ratios more than the figures, and measure your own load before you decide.
-
-            The two systems take turns, five each, and the figures are medians. A ratio is Barnabas's figure divided by
-            Apache Kafka's in the same pair of turns, with its 95 %% interval. It is **bold** where Barnabas is behind.
-            *Flushing* says who puts a record on disk before it acknowledges it. A *tuned* Apache Kafka has fewer threads,
-            which suits a small machine, and `broker.session.timeout.ms=3000`. Otherwise it has its defaults.
-
-            `mvn -Pbench verify` measures all rows and writes this page. [Benchmarks](../internals/benchmarks.md) has the
-            method. Each turn is a line of JSON in the file that its row links to.
-            """;
+            Each figure is the median of at least five turns. *Flushing* says who puts a record on disk before it
+            acknowledges it. A *tuned* Apache Kafka has fewer threads, and `broker.session.timeout.ms=3000`.""";
 
     private final String kafka;
     private final List<Subject> subjects;
@@ -80,11 +63,31 @@ public final class Publication {
     }
 
     String page() {
-        Trial first = allTrials().findFirst().orElseThrow();
-        return HEAD.formatted(
-                        kafka, first.origin().commit(), dates(), first.origin().machine())
-                + subjects.stream().map(this::section).collect(joining())
-                + commands();
+        return head() + subjects.stream().map(this::section).collect(joining());
+    }
+
+    private String head() {
+        return """
+                # Barnabas beside %s
+
+                All rows are from commit `%s`, measured on %s.
+                Brokers and clients share one machine: %s.
+                So trust the ratios more than the figures, and measure your own load before you decide.
+
+                %s
+                A ratio is Barnabas's figure divided by Apache Kafka's in the same pair of turns, with its 95 %% interval. It
+                is **bold** where Barnabas is behind.
+
+                This command measures all rows and writes this page. [Benchmarks](../internals/benchmarks.md) has the method
+                and all settings. Each turn is a line of JSON in the file that its row links to.
+
+                    mvn -Pbench verify %s
+                """
+                .formatted(kafka, origin().commit(), dates(), origin().machine(), LEGEND, origin().options());
+    }
+
+    private Origin origin() {
+        return allTrials().findFirst().orElseThrow().origin();
     }
 
     private String dates() {
@@ -112,25 +115,11 @@ public final class Publication {
                         result.ratioText()));
             }
             if (results.stream().anyMatch(Result::isBehind)) {
-                limits.append("* ").append(line.limit()).append('\n');
+                limits.append("* *" + line.title() + ".* " + line.limit() + "\n");
             }
         }
         return "\n## " + subject.title() + "\n\n" + subject.text() + "\n\n" + table + (limits.isEmpty() ? "" : "\n")
                 + limits;
-    }
-
-    private String commands() {
-        Map<String, LinkedHashSet<String>> rowsByOptions = allTrials()
-                .collect(groupingBy(
-                        trial -> trial.origin().options(),
-                        LinkedHashMap::new,
-                        mapping(Trial::row, toCollection(LinkedHashSet::new))));
-        StringBuilder text = new StringBuilder("\n## Measure it again\n\n");
-        rowsByOptions.forEach((options, rows) -> text.append("    mvn -Pbench verify ")
-                .append(options)
-                .append(rowsByOptions.size() == 1 ? "" : " -Drow=" + String.join(",", rows))
-                .append('\n'));
-        return text.toString();
     }
 
     String withTable(String readme) {
@@ -164,8 +153,7 @@ public final class Publication {
                     result.oursText(),
                     result.theirsText()));
         }
-        String machine = allTrials().findFirst().orElseThrow().origin().machine();
-        return text + "\nBrokers and clients share one machine: " + machine + ".\n\n";
+        return text + "\n" + LEGEND + "\nBrokers and clients share one machine: " + origin().machine() + ".\n\n";
     }
 
     private Stream<Subject.Line> lines() {
@@ -173,7 +161,7 @@ public final class Publication {
     }
 
     private Stream<Result> results(Subject.Line line) {
-        return line.figures().stream().map((Figure figure) -> Result.of(line, figure, trials.get(line.row())));
+        return line.figures().stream().map(figure -> Result.of(line, figure, trials.get(line.row())));
     }
 
     /** In the order in which they began. */

@@ -83,16 +83,9 @@ class PublicationTest {
                         "share one machine: 2 virtual processors.",
                         "| [one broker](fast.jsonl) | neither | throughput, MB/s | 150 | 100 | 1.5 [1.5, 1.5] |",
                         "|  |  | p99, ms | 80 | 40 (tuned) | **2** [2, 2] |",
-                        "* The disk limits it.",
+                        "* *three brokers.* The disk limits it.",
                         "    mvn -Pbench verify -Dseconds=6\n")
                 .doesNotContain("Nothing.");
-    }
-
-    @Test
-    void rowsWithOtherOptionsHaveACommandOfTheirOwn() {
-        measure("slow", "b1", new Origin(ORIGIN.commit(), ORIGIN.machine(), "-Dseconds=9"), KAFKA, 80);
-
-        assertThat(publication().page()).contains("-Dseconds=6 -Drow=fast\n", "-Dseconds=9 -Drow=slow\n");
     }
 
     @Test
@@ -113,7 +106,7 @@ class PublicationTest {
 
         assertThatThrownBy(this::publication)
                 .hasMessageContaining("several builds: {b1=[fast], b2=[slow]}")
-                .hasMessageContaining("several machines");
+                .hasMessageContaining("several commits, machines or options");
     }
 
     @Test
