@@ -39,11 +39,17 @@ final class Leader extends Role {
     private Input.@Nullable Target followedTarget;
     private boolean wroteLeaderChange;
     private boolean wasAnnounced;
+    private boolean hadLease;
+
+    /** When this leader was last known to have a majority. It decides when to step down, and never about the lease. */
+    private long majorityMs;
+
     private @Nullable HandOver handOver;
 
     private Leader(ReplicaState state, long highestStartOfVotes) {
         super(state);
         this.electedMs = state.nowMs();
+        this.majorityMs = electedMs;
         this.electedEnd = state.log.end();
         this.inheritedStart = Math.min(electedEnd, state.rules.inheritedStart(state.log.start(), highestStartOfVotes));
         this.replication = new Replication(state);
@@ -252,8 +258,8 @@ final class Leader extends Role {
         boolean withdrawn = !announced && (wasAnnounced || late);
         wasAnnounced |= announced;
         long echoMs = majorityEchoMs();
-        long sinceMs = Math.max(echoMs, electedMs);
-        if (withdrawn || state.rules.stepsDown(sinceMs, now, state.links().silenceTimeoutMs())) {
+        majorityMs = Math.max(majorityMs, echoMs);
+        if (withdrawn || state.rules.stepsDown(majorityMs, now, state.links().silenceTimeoutMs())) {
             return stepDown();
         }
         int connectedVoters = connectedVoters();
@@ -267,6 +273,7 @@ final class Leader extends Role {
             state.wakeAt(now + 1);
         }
         boolean hasLease = hasLease(echoMs);
+        hadLease = hasLease;
         inheritStart();
         commit();
         acknowledge(hasLease);
@@ -275,7 +282,7 @@ final class Leader extends Role {
         }
         // A killed broker counts as dead before the lease ends, and nothing else would wake an idle leader later.
         if (!hasLease || connectedVoters < Quorum.majority(state.membership().size())) {
-            state.wakeAt(Math.min(sinceMs + 2 * state.links().silenceTimeoutMs(), now + state.settings.staggerMs()));
+            state.wakeAt(Math.min(majorityMs + 2 * state.links().silenceTimeoutMs(), now + state.settings.staggerMs()));
         }
         replication.replicateTo(followers.values());
         return handOver == null ? this : continueHandOver(handOver);
@@ -302,7 +309,12 @@ final class Leader extends Role {
             trackFollowers(followedTarget.learners(), before);
         }
         for (Progress follower : followers.values()) {
-            follower.updateSession(state.links().session(follower.replica().broker()));
+            boolean isNew = follower.updateSession(
+                    state.links().session(follower.replica().broker()));
+            if (isNew && hadLease) {
+                // T2: the echoes of the former session are gone, and an idle leader has not seen the last ones.
+                majorityMs = state.nowMs();
+            }
         }
     }
 

@@ -52,15 +52,19 @@ final class Progress {
     /**
      * Takes note of the current session. If it is a new one, the appends under way are lost. The follower may also have
      * lost what it acknowledged (rule M5), so the leader asks again.
+     *
+     * @return whether the session is a new one
      */
-    void updateSession(long newest) {
-        if (newest != session) {
+    boolean updateSession(long newest) {
+        boolean isNew = newest != session;
+        if (isNew) {
             session = newest;
             match = UNKNOWN;
             matchedUnflushed = UNKNOWN;
             highWatermark = 0;
             probeAt(next);
         }
+        return isNew;
     }
 
     void probeAt(long offset) {

@@ -6,10 +6,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Links whose state the test sets. All sessions have the number 1. */
+/** Links whose state the test sets. */
 final class FakeLinks implements Links {
     final Set<BrokerId> alive = new HashSet<>();
     final Map<BrokerId, Integer> leads = new HashMap<>();
+    long session = 1;
     final Map<BrokerId, Long> echoedMs = new HashMap<>();
     int announced = NO_EPOCH;
     long watchedSinceMs = NEVER;
@@ -23,7 +24,7 @@ final class FakeLinks implements Links {
 
     @Override
     public long session(BrokerId broker) {
-        return 1;
+        return session;
     }
 
     @Override

@@ -166,6 +166,27 @@ class LeaderTest {
     }
 
     @Test
+    void waitsForItsFollowersWhenAllLinksAreResetButDoesNotServeMeanwhile() {
+        Bench bench = Bench.leader(10, 1);
+        bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
+        bench.receive(bench.ack(TWO, 2, 10));
+        bench.nowMs += 60_000;
+
+        for (int reset = 0; reset < 4; reset++) {
+            bench.links.session++;
+            bench.links.echoedMs.clear();
+            bench.on(new Input.Tick());
+            assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
+            assertThat(bench.status().serves()).isFalse();
+            bench.nowMs += 500;
+        }
+
+        assertThat(bench.on(new Input.Tick()).leadership())
+                .as("new sessions in which nobody follows are no majority")
+                .isEqualTo(new Output.Leadership(2, false));
+    }
+
+    @Test
     void leadsLongerWithoutAMajorityWhileBrokersAreWaitedForLonger() {
         Bench bench = Bench.leader(10, 1);
         bench.links.silenceTimeoutMs = 5000;
