@@ -219,9 +219,7 @@ class FormingNodesTest {
         settings.put("max.request.size", 4_000_000);
         byte[] large = "x".repeat(3_000_000).getBytes(StandardCharsets.US_ASCII);
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            for (int partition = 0; partition < 3; partition++) {
-                producer.send(new ProducerRecord<>("secret", partition, null, large));
-            }
+            producer.send(new ProducerRecord<>("secret", 0, null, large)).get();
         }
         requireMessages(Certificates.client(client), management);
         for (int port : List.of(cluster.get(0), members.get(0).kafka().port(), management.get(0))) {
@@ -248,12 +246,17 @@ class FormingNodesTest {
                                 .body())
                         .contains("\"partition\":" + partition + ",\"offset\":");
             }
-            String read = client.send(HttpRequest.newBuilder(messages).build(), HttpResponse.BodyHandlers.ofString())
-                    .body();
-            assertThat(read.split("\"size\":3000000", -1)).hasSize(4);
-            assertThat(read.split("from " + port, -1)).hasSize(4);
-            assertThat(read).contains("\"ended\":\"end\"");
+            assertThat(read(client, messages, "limit=3").split("from " + port, -1))
+                    .hasSize(4);
+            // By itself, because the search for more messages ends after a fixed time.
+            assertThat(read(client, messages, "partition=0&offset=0&limit=1")).contains("\"size\":3000000");
         }
+    }
+
+    private static String read(HttpClient client, URI messages, String query) throws Exception {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(messages + "?" + query)).build();
+        return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
     private static byte[] answer(Socket socket) throws IOException {

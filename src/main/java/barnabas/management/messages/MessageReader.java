@@ -230,7 +230,7 @@ final class MessageReader {
     }
 
     /** Whether another attempt cannot write the record twice, and may succeed. */
-    private static boolean isSafeToRetry(Errors error) {
+    static boolean isSafeToRetry(Errors error) {
         return error == Errors.LEADER_NOT_AVAILABLE
                 || error == Errors.NOT_LEADER_OR_FOLLOWER
                 || error == Errors.NOT_ENOUGH_REPLICAS;

@@ -86,7 +86,17 @@ public final class MessagesResponder {
     /** Appends a batch to a partition that this broker leads. The response is {@link Written}. */
     record Write(String topic, int partition, ByteBuffer batch, ActorRef<Written> replyTo) implements Command {}
 
-    record Written(Errors error, long offset, @Nullable String message) implements Answer {}
+    record Written(Errors error, long offset, @Nullable String message) implements Answer {
+        /** A write is repeated after {@code NOT_LEADER_OR_FOLLOWER}, so here that means that no log has the batch. */
+        static Written of(ProduceResult result) {
+            return result.error() == Errors.NOT_LEADER_OR_FOLLOWER && !result.equals(ProduceResult.NOT_WRITTEN)
+                    ? new Written(
+                            Errors.REQUEST_TIMED_OUT,
+                            -1,
+                            "the leader has changed, and the record may have been written")
+                    : new Written(result.error(), result.baseOffset(), result.message());
+        }
+    }
 
     /**
      * The parts of this broker that read and write.
@@ -183,7 +193,7 @@ public final class MessagesResponder {
         }
         replica.produce(write.batch().duplicate(), ACKS_ALL, WRITTEN_WITHIN_MS).thenAccept(produced -> {
             count(parts, write, produced);
-            write.replyTo().tell(new Written(produced.error(), produced.baseOffset(), produced.message()));
+            write.replyTo().tell(Written.of(produced));
         });
     }
 
