@@ -39,7 +39,7 @@ public final class BalanceDecider {
     private static final long RECHECK_MS = 1_000;
 
     /** With more partitions, an idle balancer skips intervals, so that its cost does not grow with the cluster. */
-    private static final int PARTITIONS_PER_INTERVAL = 25_000;
+    private static final int PARTITIONS_PER_INTERVAL = 10_000;
 
     private final BalanceSettings settings;
     private final Map<String, Integer> internalFactors;

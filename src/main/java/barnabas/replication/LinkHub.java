@@ -172,12 +172,13 @@ final class LinkHub extends AbstractActorWithTimers {
 
     private void ping() {
         long now = router.nowAfterPauseCheckMs();
+        long wallClockMs = System.currentTimeMillis();
         PingPace pace = router.settings().pings();
         int links = router.linkCount();
         for (Peer peer : router.peers()) {
             LinkSession session = peer.current();
             if (session != null) {
-                session.pingInRound(pace, links, now);
+                session.pingInRound(pace, links, wallClockMs, now);
             }
         }
         schedulePings();

@@ -30,7 +30,6 @@ final class LinkSession {
     private volatile Optional<Frame.Hello> hello = Optional.empty();
     private volatile @Nullable ReceiveWindow window;
     private volatile long number;
-    private volatile long otherPingMs = Long.MIN_VALUE / 2;
 
     /**
      * @param connection receives the commands
@@ -103,17 +102,16 @@ final class LinkSession {
     }
 
     /** The same, if a ping is due in this round. */
-    void pingInRound(PingPace pace, int links, long nowMs) {
-        boolean takesTurns = pace.takesTurns(links, outbox.lastMessageMs(), nowMs);
-        pingUnlessSentAfter(pace.cutoffInRoundMs(takesTurns, otherPingMs, nowMs));
+    void pingInRound(PingPace pace, int links, long wallClockMs, long nowMs) {
+        PingPace.Turn turn = pace.turn(links, dialed, outbox.lastMessageMs(), nowMs);
+        pingUnlessSentAfter(pace.cutoffInRoundMs(turn, wallClockMs, nowMs));
     }
 
     /** Echoes a ping of the other side, and adds one of this side if that is almost due. */
     void echo(long sentMs, PingPace pace, int links, long nowMs) {
-        otherPingMs = nowMs;
         wakeIf(outbox.echo(sentMs));
-        boolean takesTurns = pace.takesTurns(links, outbox.lastMessageMs(), nowMs);
-        pingUnlessSentAfter(pace.cutoffWithEchoMs(takesTurns, nowMs));
+        PingPace.Turn turn = pace.turn(links, dialed, outbox.lastMessageMs(), nowMs);
+        pingUnlessSentAfter(pace.cutoffWithEchoMs(turn, nowMs));
     }
 
     private void pingUnlessSentAfter(long sinceMs) {

@@ -5,18 +5,28 @@ package barnabas.replication;
  * its last ping on that link has left after this time.
  *
  * @param intervalMs the time between two rounds of pings
- * @param linksWithoutTurns a broker with more links than this takes turns with the other end of each quiet one. Then it
- *     pings in every second round, and echoes in the others
+ * @param linksAtFullPace a broker with more links than this pings less often on the quiet ones
  */
-record PingPace(long intervalMs, int linksWithoutTurns) {
+record PingPace(long intervalMs, int linksAtFullPace) {
     static final PingPace DEFAULT = new PingPace(200, 16);
 
     /** A link is quiet when it has carried no message of a replica for this long. */
     private static final long QUIET_MS = 2000;
 
+    /** When one end of a link pings. */
+    enum Turn {
+        EACH_ROUND,
+        EVERY_SECOND_ROUND,
+        /** If both ends pinged in a round, their pings would cross, and each would need a packet for its echo. */
+        AFTER_THE_OTHER_END
+    }
+
     /** Leaders with work to do keep all of their leases' margin. */
-    boolean takesTurns(int links, long lastMessageMs, long nowMs) {
-        return links > linksWithoutTurns && nowMs - lastMessageMs >= QUIET_MS;
+    Turn turn(int links, boolean dialed, long lastMessageMs, long nowMs) {
+        if (links <= linksAtFullPace || nowMs - lastMessageMs < QUIET_MS) {
+            return Turn.EACH_ROUND;
+        }
+        return dialed ? Turn.EVERY_SECOND_ROUND : Turn.AFTER_THE_OTHER_END;
     }
 
     /** The time until the next round, which begins when the wall clock passes a multiple of the interval. */
@@ -24,20 +34,20 @@ record PingPace(long intervalMs, int linksWithoutTurns) {
         return intervalMs - Math.floorMod(wallClockMs, intervalMs);
     }
 
-    /** @param otherPingMs when the last ping of the other end has arrived */
-    long cutoffInRoundMs(boolean takesTurns, long otherPingMs, long nowMs) {
-        if (!takesTurns) {
-            return nowMs - slackMs();
-        }
-        long beforeLastRoundMs = nowMs - intervalMs - slackMs();
-        boolean otherHasPingedInThisRound = nowMs - otherPingMs < intervalMs / 2;
-        // If this broker was clearly the last one to ping, it is the other one's turn.
-        return otherHasPingedInThisRound ? beforeLastRoundMs : Math.max(beforeLastRoundMs, otherPingMs + slackMs());
+    /** All brokers leave out the same rounds. A ping that is overdue leaves in any round. */
+    long cutoffInRoundMs(Turn turn, long wallClockMs, long nowMs) {
+        int roundsLeftOut =
+                switch (turn) {
+                    case EACH_ROUND -> 0;
+                    case EVERY_SECOND_ROUND -> Math.floorMod(Math.floorDiv(wallClockMs + slackMs(), intervalMs), 2);
+                    case AFTER_THE_OTHER_END -> 2;
+                };
+        return nowMs - roundsLeftOut * intervalMs - slackMs();
     }
 
     /** A ping that is almost due shares the packet of an echo. */
-    long cutoffWithEchoMs(boolean takesTurns, long nowMs) {
-        int rounds = takesTurns ? 2 : 1;
+    long cutoffWithEchoMs(Turn turn, long nowMs) {
+        int rounds = turn == Turn.EVERY_SECOND_ROUND ? 2 : 1;
         return nowMs - rounds * intervalMs + slackMs();
     }
 

@@ -184,17 +184,17 @@ class LinkTest {
     }
 
     @Test
-    void endsThatTakeTurnsLeaveOutARound() {
-        PingPace turns = new PingPace(PingPace.DEFAULT.intervalMs(), 0);
+    void aQuietLinkOfALargeClusterLeavesOutARound() {
+        PingPace pace = new PingPace(PingPace.DEFAULT.intervalMs(), 0);
         stop();
-        one = new LinkedBroker(ONE, settings -> LinkedBroker.patient(settings, turns));
-        two = new LinkedBroker(TWO, settings -> LinkedBroker.patient(settings, turns));
+        one = new LinkedBroker(ONE, settings -> LinkedBroker.patient(settings, pace));
+        two = new LinkedBroker(TWO, settings -> LinkedBroker.patient(settings, pace));
         RaftLink ofOne = one.member(0, TWO).link;
         RaftLink ofTwo = two.member(0, ONE).link;
         connect();
 
-        awaitEchoedPingsApart(() -> ofOne.echoedMs(TWO), 7 * turns.intervalMs() / 4);
-        awaitEchoedPingsApart(() -> ofTwo.echoedMs(ONE), 7 * turns.intervalMs() / 4);
+        awaitEchoedPingsApart(() -> ofOne.echoedMs(TWO), 7 * pace.intervalMs() / 4);
+        awaitEchoedPingsApart(() -> ofTwo.echoedMs(ONE), 7 * pace.intervalMs() / 4);
     }
 
     private static void awaitEchoedPingsApart(LongSupplier echoedMs, long apartMs) {

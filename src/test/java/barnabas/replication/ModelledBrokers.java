@@ -33,7 +33,7 @@ public final class ModelledBrokers implements AutoCloseable {
 
     /** The brokers have no links to each other, but they ping as if each had this many. */
     public ModelledBrokers(int links) {
-        this.pings = new PingPace(PingPace.DEFAULT.intervalMs(), PingPace.DEFAULT.linksWithoutTurns() - (links - 1));
+        this.pings = new PingPace(PingPace.DEFAULT.intervalMs(), PingPace.DEFAULT.linksAtFullPace() - (links - 1));
     }
 
     /** The id of a broker's data directory. */
@@ -56,6 +56,10 @@ public final class ModelledBrokers implements AutoCloseable {
     /** The real broker does not get the address, because only Akka's membership could tell it. */
     public void connect(BrokerId broker, BrokerId real, InetSocketAddress address) {
         brokers.get(broker).setPeerAddress(real, address);
+    }
+
+    public InetSocketAddress address(BrokerId broker) {
+        return brokers.get(broker).address();
     }
 
     public void leads(BrokerId broker, TopicIdPartition partition, int epoch, Collection<BrokerId> inSync) {

@@ -2,6 +2,8 @@ package barnabas.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.replication.PingPace.Turn;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,86 +16,95 @@ class PingPaceTest {
 
     /** One end of a link on which packets take no time. */
     private static final class End {
-        private final boolean takesTurns;
+        private final Turn turn;
         private End other = this;
         private long pingedMs;
-        private long sentMs;
         private long longestWithoutPingMs;
-        private long longestSilenceMs;
         private int packets;
 
-        End(int links) {
-            this.takesTurns = PACE.takesTurns(links, LONG_AGO_MS, 0);
+        End(int links, boolean dialed) {
+            this.turn = PACE.turn(links, dialed, LONG_AGO_MS, 0);
         }
 
-        void onRound(long nowMs) {
-            if (pingedMs <= PACE.cutoffInRoundMs(takesTurns, other.pingedMs, nowMs)) {
+        void onRound(long wallClockMs, long nowMs) {
+            if (pingedMs <= PACE.cutoffInRoundMs(turn, wallClockMs, nowMs)) {
                 send(true, nowMs);
             }
         }
 
         private void send(boolean withPing, long nowMs) {
             packets++;
-            longestSilenceMs = Math.max(longestSilenceMs, nowMs - sentMs);
-            sentMs = nowMs;
             if (withPing) {
                 longestWithoutPingMs = Math.max(longestWithoutPingMs, nowMs - pingedMs);
                 pingedMs = nowMs;
-                other.send(other.pingedMs <= PACE.cutoffWithEchoMs(other.takesTurns, nowMs), nowMs);
+                other.send(other.pingedMs <= PACE.cutoffWithEchoMs(other.turn, nowMs), nowMs);
             }
         }
     }
 
-    /** Returns the end whose rounds begin first. */
-    private static End play(int earlyLinks, int lateLinks, int lateByMs) {
-        End early = new End(earlyLinks);
-        End late = new End(lateLinks);
+    /** The wall clock of {@code late} is behind by this much. */
+    private static void play(End early, End late, int lateByMs) {
         early.other = late;
         late.other = early;
-        for (int round = 1; round <= ROUNDS; round++) {
-            early.onRound(round * PACE.intervalMs());
-            late.onRound(round * PACE.intervalMs() + lateByMs);
+        long phaseMs = lateByMs % PACE.intervalMs();
+        for (End end : List.of(early, late)) {
+            end.pingedMs = phaseMs;
         }
-        return early;
+        for (int round = 1; round <= ROUNDS; round++) {
+            long beginMs = round * PACE.intervalMs();
+            early.onRound(beginMs, beginMs);
+            late.onRound(beginMs + phaseMs - lateByMs, beginMs + phaseMs);
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"16, 3", "17, 2"})
-    void aRoundTakesAPacketLessWhenTheEndsTakeTurns(int links, int packetsInRound) {
-        End end = play(links, links, 10);
+    @CsvSource({"16, 300", "17, 150"})
+    void aBrokerWithManyLinksHasHalfAsManyPacketsOnAQuietOne(int links, int packets) {
+        End dialer = new End(links, true);
+        End acceptor = new End(links, false);
 
-        assertThat(end.packets + end.other.packets).isEqualTo(packetsInRound * ROUNDS);
+        play(dialer, acceptor, 10);
+
+        assertThat(dialer.packets + acceptor.packets).isEqualTo(packets);
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 2, 250, 250, 250", "99, 99, 450, 450, 300", "2, 99, 250, 450, 250", "99, 2, 450, 250, 250"})
-    void pingsAndPacketsKeepComingHoweverTheClocksDiffer(
-            int earlyLinks, int lateLinks, long earlyWithoutPingMs, long lateWithoutPingMs, long silenceMs) {
-        IntStream.range(0, (int) PACE.intervalMs()).forEach(lateByMs -> {
-            End early = play(earlyLinks, lateLinks, lateByMs);
+    @CsvSource({"2, 2, 250, 250", "99, 99, 450, 450", "2, 99, 250, 450", "99, 2, 450, 250"})
+    void pingsKeepComingHoweverTheClocksDiffer(
+            int dialersLinks, int acceptorsLinks, long dialerWithoutPingMs, long acceptorWithoutPingMs) {
+        int twoRoundsMs = 2 * (int) PACE.intervalMs();
+        IntStream.range(-twoRoundsMs, twoRoundsMs).forEach(acceptorLateByMs -> {
+            End dialer = new End(dialersLinks, true);
+            End acceptor = new End(acceptorsLinks, false);
 
-            assertThat(early.longestWithoutPingMs).as("at %d ms", lateByMs).isBetween(1L, earlyWithoutPingMs);
-            assertThat(early.other.longestWithoutPingMs)
-                    .as("at %d ms", lateByMs)
-                    .isBetween(1L, lateWithoutPingMs);
-            assertThat(Math.max(early.longestSilenceMs, early.other.longestSilenceMs))
-                    .as("at %d ms", lateByMs)
-                    .isLessThanOrEqualTo(silenceMs);
+            if (acceptorLateByMs >= 0) {
+                play(dialer, acceptor, acceptorLateByMs);
+            } else {
+                play(acceptor, dialer, -acceptorLateByMs);
+            }
+
+            assertThat(dialer.longestWithoutPingMs)
+                    .as("at %d ms", acceptorLateByMs)
+                    .isBetween(1L, dialerWithoutPingMs);
+            assertThat(acceptor.longestWithoutPingMs)
+                    .as("at %d ms", acceptorLateByMs)
+                    .isBetween(1L, acceptorWithoutPingMs);
         });
     }
 
     @Test
-    void theEndsOfABusyLinkTakeNoTurns() {
-        assertThat(PACE.takesTurns(99, 0, 1999)).isFalse();
-        assertThat(PACE.takesTurns(99, 0, 2000)).isTrue();
+    void aBusyLinkKeepsTheFullPace() {
+        assertThat(PACE.turn(99, true, 0, 1999)).isEqualTo(Turn.EACH_ROUND);
+        assertThat(PACE.turn(99, true, 0, 2000)).isEqualTo(Turn.EVERY_SECOND_ROUND);
     }
 
-    @Test
-    void aBrokerPingsInEverySecondRoundWhileTheOtherEndIsSilent() {
-        long silentSinceMs = 0;
-        long pingedMs = 1000;
+    @ParameterizedTest
+    @CsvSource({"EVERY_SECOND_ROUND, 400", "AFTER_THE_OTHER_END, 600"})
+    void aPingLeavesEvenIfTheWallClockStandsStillAndTheOtherEndIsSilent(Turn turn, long afterMs) {
+        long roundThatIsLeftOutMs = 200;
 
-        assertThat(PACE.cutoffInRoundMs(true, silentSinceMs, pingedMs + 200)).isLessThan(pingedMs);
-        assertThat(PACE.cutoffInRoundMs(true, silentSinceMs, pingedMs + 400)).isGreaterThan(pingedMs);
+        assertThat(PACE.cutoffInRoundMs(turn, roundThatIsLeftOutMs, afterMs - 200))
+                .isNegative();
+        assertThat(PACE.cutoffInRoundMs(turn, roundThatIsLeftOutMs, afterMs)).isPositive();
     }
 }

@@ -26,8 +26,8 @@ class LargeClusterIT {
 
     private static final Duration IDLE = Duration.ofSeconds(Long.getLong("idle.seconds", 30));
 
-    /** In four times {@code balance.interval}, the controller of this cluster makes one plan (rule W2). */
-    private static final Duration IDLE_CONTROLLER = IDLE.multipliedBy(4);
+    /** In ten times {@code balance.interval}, the controller of this cluster makes one plan (rule W2). */
+    private static final Duration IDLE_CONTROLLER = IDLE.multipliedBy(10);
 
     /** After this, a request has to wait for new reports of the other brokers. */
     private static final Duration REPORTS_EXPIRED = Duration.ofMillis(2500);
@@ -46,7 +46,7 @@ class LargeClusterIT {
     private final Map<String, Double> longestTasksMs = new LinkedHashMap<>();
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void anIdleBrokerTakesAtMostTwiceTheTimeAndHoldsNoThreadThatServesSockets() throws Exception {
         double follower;
         double controller;

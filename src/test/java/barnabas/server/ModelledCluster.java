@@ -7,6 +7,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
+import barnabas.cluster.LinkDowning.DowningInputs;
 import barnabas.controller.Controller;
 import barnabas.controller.ControllerAnswer;
 import barnabas.controller.ControllerRequest;
@@ -20,6 +21,7 @@ import barnabas.model.Outcome;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicIdPartition;
 import barnabas.replication.ModelledBrokers;
+import barnabas.replication.ReplicationLinks;
 import barnabas.server.config.NodeConfig;
 import barnabas.sockets.TaskTimes;
 import barnabas.sockets.WorkerPool;
@@ -127,8 +129,16 @@ final class ModelledCluster implements AutoCloseable {
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(this::assertHealthy);
     }
 
-    private void connect(List<BrokerId> brokers) {
-        brokers.forEach(peer -> others.connect(peer, REAL, links));
+    /** The real broker dials half of the links, because the two ends of a link have different work with pings. */
+    private void connect(List<BrokerId> brokers) throws Exception {
+        var real = (ReplicationLinks) field(field(DowningInputs.of(system.classicSystem()), "sources"), "links");
+        for (BrokerId peer : brokers) {
+            if (peer.value() % 2 == 0) {
+                real.setPeerAddress(peer, others.address(peer));
+            } else {
+                others.connect(peer, REAL, links);
+            }
+        }
     }
 
     void assertHealthy() throws Exception {
