@@ -46,7 +46,7 @@ final class Build {
     private static String git(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("git"));
         command.addAll(List.of(arguments));
-        command.addAll(List.of("--", "src/main", "pom.xml"));
+        command.addAll(List.of("--", "src/main", "deploy/distribution", "pom.xml"));
         return String.join("\n", Child.run(Duration.ofSeconds(30), command));
     }
 

@@ -65,7 +65,7 @@ public final class Compare {
         Origin origin = new Origin(Build.commit(jar), Machine.describe(), options.asArguments());
         out.println("build " + build + " " + origin);
         if (options.publishes() && origin.commit().isEmpty()) {
-            out.println("A published comparison names its commit. Commit src/main and pom.xml, and build them first.");
+            out.println("A published comparison names its commit. Commit your changes, and build them first.");
             return 1;
         }
         int failed = 0;
