@@ -48,7 +48,7 @@ print_results() {
     if [ -n "$processor" ]; then note="$note, $processor s of processor time"; fi
     if [ -f "$2/repeated/$class.txt" ]; then note="$note, repeated after a time limit"; fi
     printf '%-9s %s %5s s  %s (%s tests%s)\n' "$1" "$result" "$seconds" "${class#barnabas.}" "$tests" "$note"
-    # The time limit is a fault too, and this is all that is left of it in CI.
+    # Prints the timeout of the first attempt, because CI keeps only the console.
     grep -hs -A 1 '<<< \(FAILURE\|ERROR\)!' "$2/repeated/$class.txt" | grep -v '^Tests run: \|^--' | cut -c 1-2000 || true
   done
   echo "Stage $1: $passed classes passed, $failed failed."

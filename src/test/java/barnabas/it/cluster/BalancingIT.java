@@ -8,9 +8,11 @@ import barnabas.it.BrokerProcess;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -18,10 +20,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +42,8 @@ class BalancingIT {
     /** Its copies are slow enough to be interrupted. */
     private static final String ARCHIVE = "archive";
 
+    private static final int OFFSETS_PARTITIONS = 3;
+    private static final int ALL_PARTITIONS = 2 * PARTITIONS + OFFSETS_PARTITIONS;
     private static final int ARCHIVED = 1000;
 
     /** A move adds a voter and removes one, and each takes an offset. No partition moves more often than this. */
@@ -46,7 +54,7 @@ class BalancingIT {
 
     private final Cluster cluster = Cluster.barnabas(
             "balance { initial-mode = repair, interval = 1s, settle = 2s, replace-after = 8s }",
-            "groups.offsets-partitions = 3");
+            "groups.offsets-partitions = " + OFFSETS_PARTITIONS);
 
     @AfterEach
     void close() {
@@ -61,6 +69,7 @@ class BalancingIT {
             cluster.start();
             cluster.createTopic(TOPIC, PARTITIONS, Map.of());
             fillAndReplicateTheArchive();
+            keepTheOffsetsOutOfEveningOut();
             try (Workload workload = new Workload(cluster, TOPIC, PARTITIONS)) {
                 IntStream.range(0, PARTITIONS)
                         .forEach(partition -> workload.history().controlsBesides(partition, CONTROLS_OF_MOVES));
@@ -91,9 +100,30 @@ class BalancingIT {
             }
         }
         run("topic replicate " + ARCHIVE + " 3 --bootstrap " + cluster.bootstrap());
-        balance("--wait");
+        // Not --wait, which fails if the random placement has left leaders to even out.
+        awaitPlan(
+                "all replicas are added",
+                plan -> replicas(plan, "now").equals(List.of(ALL_PARTITIONS, ALL_PARTITIONS, ALL_PARTITIONS))
+                        && plan.path("moving").isEmpty());
         assertThat(cluster.describe(ARCHIVE).partitions())
                 .allMatch(partition -> partition.replicas().size() == 3);
+    }
+
+    /**
+     * Evening out waits a minute after each change of a coordinator (rule W7), and the plan may need several of these in
+     * a row. It leaves alone what an operator has placed.
+     */
+    private void keepTheOffsetsOutOfEveningOut() throws Exception {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> asTheyAre = new HashMap<>();
+        for (TopicPartitionInfo partition :
+                cluster.describe(Topic.GROUP_METADATA_TOPIC_NAME).partitions()) {
+            List<Integer> replicas =
+                    partition.replicas().stream().map(broker -> broker.id()).toList();
+            asTheyAre.put(
+                    new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition.partition()),
+                    Optional.of(new NewPartitionReassignment(replicas)));
+        }
+        cluster.admin().alterPartitionReassignments(asTheyAre).all().get();
     }
 
     private void growWhileTheControllerIsKilled() throws Exception {
