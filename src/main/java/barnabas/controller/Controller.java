@@ -300,7 +300,8 @@ public final class Controller {
 
     private static ControllerAnswer answerAfterFailure(AppendPlan plan, ProduceResult result) {
         boolean nothingWritten = plan.batchesBegun() == 1
-                && (result.error() == Errors.NOT_ENOUGH_REPLICAS || result.equals(ProduceResult.NOT_WRITTEN));
+                && (result.error() == Errors.NOT_ENOUGH_REPLICAS
+                        || (result.error() == Errors.NOT_LEADER_OR_FOLLOWER && result.isUnwritten()));
         String message = String.valueOf(result.message());
         if (nothingWritten) {
             return refused(Errors.NOT_CONTROLLER, message);

@@ -209,8 +209,9 @@ final class ClientRequests {
         waiting.clear();
     }
 
+    /** Refuses a request that was not proposed. */
     static void refuse(Produce request, Errors error, String message) {
-        request.reply().complete(ProduceResult.refused(error, message));
+        request.reply().complete(ProduceResult.unwritten(error, message));
     }
 
     boolean isEmpty() {

@@ -231,7 +231,7 @@ final class LocalReplica implements Replica {
     }
 
     private static CompletionStage<ProduceResult> refused(Errors error, String message) {
-        return CompletableFuture.completedFuture(ProduceResult.refused(error, message));
+        return CompletableFuture.completedFuture(ProduceResult.unwritten(error, message));
     }
 
     @Override

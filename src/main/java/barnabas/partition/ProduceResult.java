@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param message describes the error for people
  * @param badRecords the indexes of the records because of which the batch was refused; empty if the batch as a whole
  *     was the reason
+ * @param isUnwritten whether no log has the batch. After any other refusal, the next leader may still commit it
  */
 public record ProduceResult(
         Errors error,
@@ -20,22 +21,25 @@ public record ProduceResult(
         long logAppendTimeMs,
         long logStartOffset,
         @Nullable String message,
-        List<Integer> badRecords) {
-    /**
-     * The refusal of a batch that no log has, because this replica does not lead. After any other result with the same
-     * error, the next leader may still commit the batch.
-     */
+        List<Integer> badRecords,
+        boolean isUnwritten) {
+    /** The refusal of a batch that no log has, because this replica does not lead. */
     public static final ProduceResult NOT_WRITTEN =
-            refused(Errors.NOT_LEADER_OR_FOLLOWER, "this replica does not lead");
+            unwritten(Errors.NOT_LEADER_OR_FOLLOWER, "this replica does not lead");
 
     public ProduceResult(
             Errors error, long baseOffset, long logAppendTimeMs, long logStartOffset, @Nullable String message) {
-        this(error, baseOffset, logAppendTimeMs, logStartOffset, message, List.of());
+        this(error, baseOffset, logAppendTimeMs, logStartOffset, message, List.of(), false);
     }
 
     /** The refusal of an invalid batch. */
     public static ProduceResult refused(Verdict verdict) {
-        return new ProduceResult(verdict.error(), -1, -1, -1, verdict.message(), verdict.records());
+        return new ProduceResult(verdict.error(), -1, -1, -1, verdict.message(), verdict.records(), true);
+    }
+
+    /** The refusal of a batch that was never proposed. */
+    static ProduceResult unwritten(Errors error, String message) {
+        return new ProduceResult(error, -1, -1, -1, message, List.of(), true);
     }
 
     public static ProduceResult refused(Errors error, @Nullable String message) {

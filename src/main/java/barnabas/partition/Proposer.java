@@ -146,7 +146,7 @@ final class Proposer {
 
     private static void refuse(Proposed request, RuntimeException bug) {
         if (request instanceof Produce produce) {
-            ClientRequests.refuse(produce, Errors.UNKNOWN_SERVER_ERROR, bug.toString());
+            produce.reply().complete(ProduceResult.refused(Errors.UNKNOWN_SERVER_ERROR, bug.toString()));
         } else if (request instanceof Marker marker) {
             marker.reply().complete(Errors.UNKNOWN_SERVER_ERROR);
         }

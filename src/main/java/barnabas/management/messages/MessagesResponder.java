@@ -87,9 +87,9 @@ public final class MessagesResponder {
     record Write(String topic, int partition, ByteBuffer batch, ActorRef<Written> replyTo) implements Command {}
 
     record Written(Errors error, long offset, @Nullable String message) implements Answer {
-        /** A write is repeated after {@code NOT_LEADER_OR_FOLLOWER}, so here that means that no log has the batch. */
+        /** Keeps {@code NOT_LEADER_OR_FOLLOWER}, after which the caller writes again, only if no log has the batch. */
         static Written of(ProduceResult result) {
-            return result.error() == Errors.NOT_LEADER_OR_FOLLOWER && !result.equals(ProduceResult.NOT_WRITTEN)
+            return result.error() == Errors.NOT_LEADER_OR_FOLLOWER && !result.isUnwritten()
                     ? new Written(
                             Errors.REQUEST_TIMED_OUT,
                             -1,
