@@ -103,15 +103,15 @@ final class LinkSession {
 
     /** The same, if a ping is due in this round. */
     void pingInRound(PingPace pace, int links, long wallClockMs, long nowMs) {
-        PingPace.Turn turn = pace.turn(links, dialed, outbox.lastMessageMs(), nowMs);
-        pingUnlessSentAfter(pace.cutoffInRoundMs(turn, wallClockMs, nowMs));
+        PingPace.Cadence cadence = pace.cadence(links, dialed, outbox.lastMessageMs(), nowMs);
+        pingUnlessSentAfter(pace.cutoffInRoundMs(cadence, wallClockMs, nowMs));
     }
 
     /** Echoes a ping of the other side, and adds one of this side if that is almost due. */
     void echo(long sentMs, PingPace pace, int links, long nowMs) {
         wakeIf(outbox.echo(sentMs));
-        PingPace.Turn turn = pace.turn(links, dialed, outbox.lastMessageMs(), nowMs);
-        pingUnlessSentAfter(pace.cutoffWithEchoMs(turn, nowMs));
+        PingPace.Cadence cadence = pace.cadence(links, dialed, outbox.lastMessageMs(), nowMs);
+        pingUnlessSentAfter(pace.cutoffWithEchoMs(cadence, nowMs));
     }
 
     private void pingUnlessSentAfter(long sinceMs) {

@@ -14,19 +14,19 @@ record PingPace(long intervalMs, int linksAtFullPace) {
     private static final long QUIET_MS = 2000;
 
     /** When one end of a link pings. */
-    enum Turn {
+    enum Cadence {
         EACH_ROUND,
         EVERY_SECOND_ROUND,
-        /** If both ends pinged in a round, their pings would cross, and each would need a packet for its echo. */
+        /** With its echo, or when overdue. Pings that cross would each need a packet for the echo. */
         AFTER_THE_OTHER_END
     }
 
     /** Leaders with work to do keep all of their leases' margin. */
-    Turn turn(int links, boolean dialed, long lastMessageMs, long nowMs) {
+    Cadence cadence(int links, boolean dialed, long lastMessageMs, long nowMs) {
         if (links <= linksAtFullPace || nowMs - lastMessageMs < QUIET_MS) {
-            return Turn.EACH_ROUND;
+            return Cadence.EACH_ROUND;
         }
-        return dialed ? Turn.EVERY_SECOND_ROUND : Turn.AFTER_THE_OTHER_END;
+        return dialed ? Cadence.EVERY_SECOND_ROUND : Cadence.AFTER_THE_OTHER_END;
     }
 
     /** The time until the next round, which begins when the wall clock passes a multiple of the interval. */
@@ -35,9 +35,9 @@ record PingPace(long intervalMs, int linksAtFullPace) {
     }
 
     /** All brokers leave out the same rounds. A ping that is overdue leaves in any round. */
-    long cutoffInRoundMs(Turn turn, long wallClockMs, long nowMs) {
+    long cutoffInRoundMs(Cadence cadence, long wallClockMs, long nowMs) {
         int roundsLeftOut =
-                switch (turn) {
+                switch (cadence) {
                     case EACH_ROUND -> 0;
                     case EVERY_SECOND_ROUND -> Math.floorMod(Math.floorDiv(wallClockMs + slackMs(), intervalMs), 2);
                     case AFTER_THE_OTHER_END -> 2;
@@ -46,8 +46,8 @@ record PingPace(long intervalMs, int linksAtFullPace) {
     }
 
     /** A ping that is almost due shares the packet of an echo. */
-    long cutoffWithEchoMs(Turn turn, long nowMs) {
-        int rounds = turn == Turn.EVERY_SECOND_ROUND ? 2 : 1;
+    long cutoffWithEchoMs(Cadence cadence, long nowMs) {
+        int rounds = cadence == Cadence.EVERY_SECOND_ROUND ? 2 : 1;
         return nowMs - rounds * intervalMs + slackMs();
     }
 

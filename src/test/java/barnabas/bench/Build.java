@@ -34,6 +34,13 @@ final class Build {
     }
 
     private static boolean isOlderThanSources(Path jar) throws IOException {
+        Path launcher = Path.of("bin/barnabas");
+        if (Files.mismatch(
+                        Path.of("deploy/distribution").resolve(launcher),
+                        jar.resolveSibling("..").resolve(launcher))
+                >= 0) {
+            return true;
+        }
         FileTime built = Files.getLastModifiedTime(jar);
         try (Stream<Path> newer = Files.find(
                 Path.of("src/main"),

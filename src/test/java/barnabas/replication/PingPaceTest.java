@@ -2,7 +2,7 @@ package barnabas.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.replication.PingPace.Turn;
+import barnabas.replication.PingPace.Cadence;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,22 +12,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PingPaceTest {
     private static final PingPace PACE = PingPace.DEFAULT;
     private static final int ROUNDS = 100;
-    private static final long LONG_AGO_MS = -60_000;
+    private static final int BUSY_ROUNDS = 10;
 
-    /** One end of a link on which packets take no time. */
+    /** One end of a link on which packets take no time. It becomes quiet after {@link #BUSY_ROUNDS}. */
     private static final class End {
-        private final Turn turn;
+        private final int links;
+        private final boolean dialed;
         private End other = this;
         private long pingedMs;
         private long longestWithoutPingMs;
+        private int gapsAbove450Ms;
         private int packets;
 
         End(int links, boolean dialed) {
-            this.turn = PACE.turn(links, dialed, LONG_AGO_MS, 0);
+            this.links = links;
+            this.dialed = dialed;
+        }
+
+        private Cadence cadence(long nowMs) {
+            return PACE.cadence(links, dialed, 0, nowMs);
         }
 
         void onRound(long wallClockMs, long nowMs) {
-            if (pingedMs <= PACE.cutoffInRoundMs(turn, wallClockMs, nowMs)) {
+            if (pingedMs <= PACE.cutoffInRoundMs(cadence(nowMs), wallClockMs, nowMs)) {
                 send(true, nowMs);
             }
         }
@@ -36,8 +43,9 @@ class PingPaceTest {
             packets++;
             if (withPing) {
                 longestWithoutPingMs = Math.max(longestWithoutPingMs, nowMs - pingedMs);
+                gapsAbove450Ms += nowMs - pingedMs > 450 ? 1 : 0;
                 pingedMs = nowMs;
-                other.send(other.pingedMs <= PACE.cutoffWithEchoMs(other.turn, nowMs), nowMs);
+                other.send(other.pingedMs <= PACE.cutoffWithEchoMs(other.cadence(nowMs), nowMs), nowMs);
             }
         }
     }
@@ -58,18 +66,19 @@ class PingPaceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"16, 300", "17, 150"})
-    void aBrokerWithManyLinksHasHalfAsManyPacketsOnAQuietOne(int links, int packets) {
+    @CsvSource({"16, 3", "17, 1.5"})
+    void aBrokerWithManyLinksHasHalfAsManyPacketsOnAQuietOne(int links, double packetsInQuietRound) {
         End dialer = new End(links, true);
         End acceptor = new End(links, false);
 
         play(dialer, acceptor, 10);
 
-        assertThat(dialer.packets + acceptor.packets).isEqualTo(packets);
+        assertThat(dialer.packets + acceptor.packets)
+                .isEqualTo((int) (3 * BUSY_ROUNDS + packetsInQuietRound * (ROUNDS - BUSY_ROUNDS)));
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 2, 250, 250", "99, 99, 450, 450", "2, 99, 250, 450", "99, 2, 450, 250"})
+    @CsvSource({"2, 2, 250, 250", "99, 99, 450, 550", "2, 99, 250, 450", "99, 2, 450, 250"})
     void pingsKeepComingHoweverTheClocksDiffer(
             int dialersLinks, int acceptorsLinks, long dialerWithoutPingMs, long acceptorWithoutPingMs) {
         int twoRoundsMs = 2 * (int) PACE.intervalMs();
@@ -89,22 +98,25 @@ class PingPaceTest {
             assertThat(acceptor.longestWithoutPingMs)
                     .as("at %d ms", acceptorLateByMs)
                     .isBetween(1L, acceptorWithoutPingMs);
+            assertThat(acceptor.gapsAbove450Ms)
+                    .as("only when the link becomes quiet")
+                    .isLessThanOrEqualTo(1);
         });
     }
 
     @Test
     void aBusyLinkKeepsTheFullPace() {
-        assertThat(PACE.turn(99, true, 0, 1999)).isEqualTo(Turn.EACH_ROUND);
-        assertThat(PACE.turn(99, true, 0, 2000)).isEqualTo(Turn.EVERY_SECOND_ROUND);
+        assertThat(PACE.cadence(99, true, 0, 1999)).isEqualTo(Cadence.EACH_ROUND);
+        assertThat(PACE.cadence(99, true, 0, 2000)).isEqualTo(Cadence.EVERY_SECOND_ROUND);
     }
 
     @ParameterizedTest
     @CsvSource({"EVERY_SECOND_ROUND, 400", "AFTER_THE_OTHER_END, 600"})
-    void aPingLeavesEvenIfTheWallClockStandsStillAndTheOtherEndIsSilent(Turn turn, long afterMs) {
+    void aPingLeavesEvenIfTheWallClockStandsStillAndTheOtherEndIsSilent(Cadence cadence, long afterMs) {
         long roundThatIsLeftOutMs = 200;
 
-        assertThat(PACE.cutoffInRoundMs(turn, roundThatIsLeftOutMs, afterMs - 200))
+        assertThat(PACE.cutoffInRoundMs(cadence, roundThatIsLeftOutMs, afterMs - 200))
                 .isNegative();
-        assertThat(PACE.cutoffInRoundMs(turn, roundThatIsLeftOutMs, afterMs)).isPositive();
+        assertThat(PACE.cutoffInRoundMs(cadence, roundThatIsLeftOutMs, afterMs)).isPositive();
     }
 }

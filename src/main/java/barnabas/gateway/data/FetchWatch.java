@@ -123,8 +123,8 @@ final class FetchWatch {
         }
         MetadataImage image = partitions.image();
         long now = nanos.getAsLong();
-        boolean isOutdated = !lastImage.refersTo(image) || !viewer.equals(lastViewer);
-        if (isOutdated || now - allDueNanos >= IDLE_MAX_NANOS) {
+        boolean mustLookUpAgain = !lastImage.refersTo(image) || !viewer.equals(lastViewer);
+        if (mustLookUpAgain || now - allDueNanos >= IDLE_MAX_NANOS) {
             lastImage = new WeakReference<>(image);
             lastViewer = viewer;
             allDueNanos = now;
@@ -132,7 +132,7 @@ final class FetchWatch {
         }
         List<Due> toRead = new ArrayList<>(due.size());
         for (FetchEntry entry : due) {
-            Replica known = isOutdated ? null : entry.unchangedReplica();
+            Replica known = mustLookUpAgain ? null : entry.unchangedReplica();
             PartitionLookup.Found found = known == null
                     ? partitions.find(image, entry.fetch().key())
                     : new PartitionLookup.Found(Errors.NONE, known);
