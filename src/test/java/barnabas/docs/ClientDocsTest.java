@@ -22,7 +22,9 @@ class ClientDocsTest {
 
     @Test
     void everyExampleIsCompiled() throws Exception {
-        List<String> shown = blocks(SHOWN, Path.of("docs/guides/client.md"));
+        List<String> shown = blocks(SHOWN, Path.of("docs/guides/client.md")).stream()
+                .filter(block -> !block.startsWith("import")) // GuidesIT runs whole programs
+                .toList();
         List<String> compiled = blocks(COMPILED, Path.of("src/test/java/barnabas/docs/ClientExamples.java"));
         assertThat(shown).containsExactlyInAnyOrderElementsOf(compiled).hasSizeGreaterThan(10);
     }

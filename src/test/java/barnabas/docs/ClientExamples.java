@@ -166,6 +166,7 @@ final class ClientExamples {
                 .mapAsync(8, message -> handle(message.record()).thenApply(done -> message.committableOffset()))
                 .toMat(Committer.sink(committerSettings), Consumer::createDrainingControl)
                 .run(system);
+        // Later, when the application stops:
         CompletionStage<Done> drained = control.drainAndShutdown(system.dispatcher());
         // end
         return drained;

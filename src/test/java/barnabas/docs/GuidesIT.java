@@ -31,7 +31,7 @@ class GuidesIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"use-cases", "topics", "queues", "transactions"})
+    @ValueSource(strings = {"use-cases", "topics", "queues", "transactions", "client"})
     void aGuidePrintsWhatItShows(String name) throws Exception {
         follow(Page.at("docs/guides/" + name + ".md"), Shell.of(BROKER, folder));
     }
@@ -60,6 +60,7 @@ class GuidesIT {
                     script.append("echo " + SEPARATOR + "\n");
                     shown.add(block.text());
                 }
+                case "xml" -> {} // ClientDocsTest checks the dependency
                 default -> throw new AssertionError("unknown language=" + block.language());
             }
         }
