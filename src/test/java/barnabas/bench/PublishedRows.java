@@ -4,7 +4,6 @@ import static barnabas.bench.figures.Figure.CPU_PER_GB;
 import static barnabas.bench.figures.Figure.HANDSHAKES;
 import static barnabas.bench.figures.Figure.IDLE_CPU;
 import static barnabas.bench.figures.Figure.LONGEST_WAIT;
-import static barnabas.bench.figures.Figure.P50;
 import static barnabas.bench.figures.Figure.P99;
 import static barnabas.bench.figures.Figure.RECORDS;
 import static barnabas.bench.figures.Figure.RESIDENT;
@@ -87,17 +86,17 @@ final class PublishedRows {
                                         "one broker, 100 producers, 100 partitions, records of 100 B",
                                         THROUGHPUT,
                                         CPU_PER_GB)
-                                .limitedBy("The producers take most of the processors, and the broker a tenth."),
+                                .limitedBy("The producers take most of the processors, and the broker a fifth."),
                         line(
-                                "catch-up",
-                                "one broker, a consumer reads one long partition from its start",
-                                THROUGHPUT,
-                                CPU_PER_GB),
-                        line("replicated", "three brokers, `acks=all`", THROUGHPUT, CPU_PER_GB)
+                                        "catch-up",
+                                        "one broker, a consumer reads one long partition from its start",
+                                        THROUGHPUT,
+                                        CPU_PER_GB)
+                                .limitedBy(
+                                        "The consumer limits both. Each broker uses a third of a processor at most."),
+                        line("replicated", "three brokers, `acks=all`, into the page cache", THROUGHPUT, CPU_PER_GB)
                                 .inReadme(),
-                        line("replicated-flushed", "three brokers, `acks=all`", THROUGHPUT, CPU_PER_GB)
-                                .inReadme(),
-                        line("latency-1000", "three brokers, from sending to reading at 1,000 records/s", P99, P50)
+                        line("replicated-flushed", "three brokers, `acks=all`, onto the disk", THROUGHPUT, CPU_PER_GB)
                                 .inReadme()));
     }
 
@@ -124,12 +123,7 @@ final class PublishedRows {
                                 "three brokers, 16 producers commit one transaction after the other",
                                 TRANSACTIONS),
                         line("queue-drain", "a queue on one broker, 8 workers with a backlog", RECORDS)
-                                .inReadme(),
-                        line(
-                                "queue-latency",
-                                "a queue on three brokers, from sending to the confirmation at 1,000 records/s",
-                                P99,
-                                P50)));
+                                .inReadme()));
     }
 
     private static Subject failures() {
@@ -144,7 +138,7 @@ final class PublishedRows {
                                 .inReadme(),
                         line(
                                         "failover-tuned",
-                                        "one of three brokers is killed, beside a tuned Apache Kafka",
+                                        "one of three brokers is killed, with short sessions in Apache Kafka",
                                         LONGEST_WAIT)
                                 .inReadme(),
                         line("restart-10GB", "one broker with a long log restarts after `kill -9`", RESTART)));

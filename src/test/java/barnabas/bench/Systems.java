@@ -72,7 +72,7 @@ public record Systems(int brokers, String heap, Flush flush, Map<String, String>
         if (flush == Flush.OS) {
             return "neither";
         }
-        return kafka.equals(KAFKA_FLUSHES) ? "both" : "Barnabas";
+        return kafka.equals(KAFKA_FLUSHES) ? "both" : "only Barnabas";
     }
 
     /** The same with TLS for all connections. */

@@ -15,7 +15,7 @@ public final class Cells {
     public static String number(double number) {
         double size = Math.abs(number);
         int decimals = size >= 100 ? 0 : size >= 10 ? 1 : 2;
-        String text = String.format(Locale.ROOT, "%." + decimals + "f", number);
+        String text = String.format(Locale.ROOT, "%,." + decimals + "f", number);
         return text.contains(".") ? text.replaceAll("\\.?0+$", "") : text;
     }
 
@@ -24,6 +24,7 @@ public final class Cells {
     }
 
     public static String name(Figure figure) {
-        return figure.unit().isEmpty() ? figure.label() : figure.label() + ", " + figure.unit();
+        boolean needsNoComma = figure.unit().isEmpty() || figure.unit().startsWith("/");
+        return figure.label() + (needsNoComma ? "" : ", ") + figure.unit();
     }
 }

@@ -110,6 +110,6 @@ class ReportTest {
     void numbersHaveThreeSignificantDigits() {
         assertThat(List.of(1234.4, 123.4, 12.34, 1.234, 0.5, 100.0, 0.0))
                 .extracting(Cells::number)
-                .containsExactly("1234", "123", "12.3", "1.23", "0.5", "100", "0");
+                .containsExactly("1,234", "123", "12.3", "1.23", "0.5", "100", "0");
     }
 }

@@ -7,6 +7,7 @@ import barnabas.bench.figures.Judged;
 import barnabas.bench.figures.Spread;
 import barnabas.bench.figures.Trial;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * One figure of one row, for both contenders.
@@ -45,6 +46,9 @@ record Result(Subject.Line line, Figure figure, double ours, double theirs, Cont
 
     String ratioText() {
         String median = Cells.number(ratio.median());
+        if (isBehind() && median.equals("1")) {
+            median = String.format(Locale.ROOT, "%.3f", ratio.median()); // otherwise a tie would be bold
+        }
         return (isBehind() ? "**" + median + "**" : median) + " " + Cells.interval(ratio);
     }
 }
