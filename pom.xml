@@ -364,10 +364,22 @@
       <artifactId>jspecify</artifactId>
       <version>${jspecify.version}</version>
     </dependency>
+    <!-- For the extension of the test kit. Brokers do not have it. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
 
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Runs tests within the tests of the test kit's extension. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -555,6 +567,9 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
         <configuration>
+          <excludes>
+            <exclude>barnabas/testkit/**</exclude>
+          </excludes>
           <archive>
             <!-- These files would have the permissions of the checkout, which differ between two builds. -->
             <addMavenDescriptor>false</addMavenDescriptor>
@@ -622,6 +637,7 @@
           <outputFormat>json</outputFormat>
           <outputDirectory>${package-files}</outputDirectory>
           <outputName>sbom.cdx</outputName>
+          <includeProvidedScope>false</includeProvidedScope>
           <includeBomSerialNumber>false</includeBomSerialNumber>
           <skipAttach>true</skipAttach>
         </configuration>
@@ -874,9 +890,11 @@
                   <attribute name="name"/>
                   <attribute name="module"/>
                   <attribute name="content"/>
+                  <element name="resources" optional="true"/>
                   <sequential>
                     <jar destfile="${project.build.directory}/@{name}-${project.version}.jar" modificationtime="${project.build.outputTimestamp}">
                       <fileset dir="${project.build.outputDirectory}" includes="@{content}"/>
+                      <resources/>
                       <manifest>
                         <attribute name="Implementation-Version" value="${project.version}"/>
                         <attribute name="Automatic-Module-Name" value="@{module}"/>
@@ -901,6 +919,20 @@
                 </macrodef>
                 <library name="barnabas-client" module="barnabas.client" content="barnabas/client/**,barnabas/records/**,barnabas/model/**,reference.conf"/>
                 <library name="barnabas-journal" module="barnabas.journal" content="barnabas/journal/**,barnabas/log/**"/>
+                <delete dir="${project.build.directory}/testkit"/>
+                <mkdir dir="${project.build.directory}/testkit"/>
+                <!-- The test kit contains the broker. The checksum names the folder into which it is unpacked. -->
+                <zip destfile="${project.build.directory}/testkit/distribution.zip" compress="false" filesonly="true" modificationtime="${project.build.outputTimestamp}">
+                  <fileset dir="${distribution}" includes="bin/*,conf/*,lib/*.jar,lib/classlist"/>
+                </zip>
+                <checksum file="${project.build.directory}/testkit/distribution.zip" algorithm="SHA-256" fileext=".sha256" forceoverwrite="true"/>
+                <library name="barnabas-testkit" module="barnabas.testkit" content="barnabas/testkit/**">
+                  <resources>
+                    <zipfileset dir="${project.build.directory}/testkit" prefix="barnabas/testkit"/>
+                    <zipfileset file="${project.basedir}/LICENSE" fullpath="META-INF/LICENSE"/>
+                    <zipfileset file="${project.basedir}/deploy/package/copyright" fullpath="META-INF/NOTICE"/>
+                  </resources>
+                </library>
               </target>
             </configuration>
           </execution>
@@ -980,6 +1012,18 @@
               <file>${project.build.directory}/barnabas-journal-${project.version}.jar</file>
               <sources>${project.build.directory}/barnabas-journal-${project.version}-sources.jar</sources>
               <pomFile>${project.build.directory}/barnabas-journal-${project.version}.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>testkit</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/barnabas-testkit-${project.version}.jar</file>
+              <sources>${project.build.directory}/barnabas-testkit-${project.version}-sources.jar</sources>
+              <pomFile>${project.build.directory}/barnabas-testkit-${project.version}.pom</pomFile>
             </configuration>
           </execution>
         </executions>
@@ -1268,6 +1312,7 @@
                       <jvmarg line="-Xmx512m -XX:+UseSerialGC"/>
                       <sysproperty key="barnabas.distribution" value="${distribution}"/>
                       <sysproperty key="barnabas.kafka-tools" value="${kafka-tools}"/>
+                      <sysproperty key="java.io.tmpdir" value="${java.io.tmpdir}"/>
                       <sysproperty key="row" value="${row}"/>
                       <sysproperty key="pairs" value="${pairs}"/>
                       <sysproperty key="seconds" value="${seconds}"/>

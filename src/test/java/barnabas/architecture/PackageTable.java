@@ -45,6 +45,7 @@ public final class PackageTable {
             Map.entry("input", level(0)),
             Map.entry("quota", level(0)),
             Map.entry("logging", level(0)),
+            Map.entry("testkit", level(0)),
             Map.entry("model", pure(0)));
 
     /** What the client may import. It is a library for any program, and independent of the broker. */
@@ -96,6 +97,9 @@ public final class PackageTable {
         Row imported = TABLE.get(to);
         if (from.equals(to) || importer == null || imported == null) {
             return true;
+        }
+        if (to.equals("testkit")) {
+            return false; // The broker's jar does not contain it.
         }
         if (from.equals("client")) {
             return OF_CLIENT.contains(to);

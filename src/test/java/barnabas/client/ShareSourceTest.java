@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.ActorSystem;
 import akka.stream.javadsl.Sink;
-import barnabas.it.FreePorts;
 import barnabas.it.Jobs;
+import barnabas.testkit.process.FreePorts;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.common.serialization.StringDeserializer;

@@ -50,12 +50,13 @@ class ClientDocsTest {
     }
 
     @Test
-    void theDependencyHasTheVersionThatThisBuildInstalls() throws Exception {
+    void theDependenciesHaveTheVersionThatThisBuildInstalls() throws Exception {
         String version = Files.readAllLines(Path.of("pom.xml")).stream()
                 .filter(line -> line.contains("<version>"))
                 .findFirst()
                 .orElseThrow();
 
         assertThat(Path.of("docs/guides/client.md")).content().contains(version.strip());
+        assertThat(Path.of("docs/guides/testing.md")).content().contains(version.strip());
     }
 }

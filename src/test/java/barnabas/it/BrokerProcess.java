@@ -2,14 +2,14 @@ package barnabas.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.testkit.process.Folders;
+import barnabas.testkit.process.LocalBroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -26,56 +25,26 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A broker in its own process, started by {@code bin/barnabas start --config}. It keeps its ports and its data when it
- * restarts. As a static extension it runs as long as its test class, and its log is printed when a test fails.
+ * A broker of the test kit, with what only our own tests need: other releases, programs around the broker, and a look at
+ * its files. As a static extension it runs as long as its test class, and its log is printed when a test fails.
  */
-public final class BrokerProcess
-        implements BeforeAllCallback, AfterAllCallback, AfterTestExecutionCallback, AutoCloseable {
+public final class BrokerProcess extends LocalBroker
+        implements BeforeAllCallback, AfterAllCallback, AfterTestExecutionCallback {
     /** The exit code and the output of a process that has ended. */
     public record Ended(int exitCode, String out, String err) {}
 
     /** The distribution that this build has made. */
     public static final Path DISTRIBUTION = Path.of(System.getProperty("barnabas.distribution", "target/barnabas"));
 
-    /** The longest wait for a broker that hangs. If its process ends, the wait ends at once. */
-    private static final Duration START_MAX = Duration.ofMinutes(3);
-
-    private static final String STARTED = "Barnabas started";
     private static final int SHOWN_MAX = 40_000;
 
-    private final Path folder;
-    private final Path out;
-    private final Path err;
-    private final List<String> settings = new ArrayList<>();
-    private final int kafkaPort;
-    private final int managementPort;
-    private final int clusterPort;
-    private final int replicationPort;
     private Path distribution = DISTRIBUTION;
     private String heap = "-Xmx384m";
-    private String properties = "";
     private List<String> through = List.of();
-    private Process process;
 
     private BrokerProcess(Path folder) {
-        this.folder = folder;
-        this.out = folder.resolve("stdout");
-        this.err = folder.resolve("stderr");
-        List<Integer> ports = FreePorts.take(4);
-        kafkaPort = ports.get(0);
-        managementPort = ports.get(1);
-        clusterPort = ports.get(2);
-        replicationPort = ports.get(3);
-        with("data-dir = \"" + folder.relativize(DataDirs.behindLink(dataDir())) + "\"");
-        with("kafka.port = " + kafkaPort);
-        with("management.port = " + managementPort);
-        with("management.writable = true");
-        with("cluster.port = " + clusterPort);
-        with("replication.port = " + replicationPort);
-        // Kafka's default is 50. They would take longer to start than most tests take.
-        with("groups.offsets-partitions = 4");
-        // A broker that is killed leaves the native libraries there that it has unpacked.
-        property("java.io.tmpdir", folder.toString());
+        super(folder);
+        set("data-dir = \"" + folder().relativize(DataDirs.behindLink(dataDir())) + "\"");
     }
 
     /**
@@ -92,9 +61,9 @@ public final class BrokerProcess
         }
     }
 
-    /** Adds a setting below {@code barnabas}. It applies from the next start on, and overrides earlier ones. */
+    /** As {@link #set}. */
     public BrokerProcess with(String setting) {
-        settings.add("barnabas." + setting);
+        set(setting);
         return this;
     }
 
@@ -118,96 +87,36 @@ public final class BrokerProcess
         return this;
     }
 
-    /** Adds a system property from the next start on. Its value has no spaces. */
+    /** As {@link #setProperty}. */
     public BrokerProcess property(String name, String value) {
-        properties += " -D" + name + "=" + value;
+        setProperty(name, value);
         return this;
+    }
+
+    @Override
+    protected ProcessBuilder command() {
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(through));
+        builder.command()
+                .add(distribution.toAbsolutePath().resolve("bin/barnabas").toString());
+        builder.environment().put("BARNABAS_HEAP_OPTS", heap);
+        return builder;
     }
 
     public BrokerProcess start() {
         launch();
-        return awaitStarted();
-    }
-
-    /** Waits until the broker reports that it has started, after {@link #launch}. */
-    public BrokerProcess awaitStarted() {
-        Awaitility.await("the broker reports that it has started")
-                .atMost(START_MAX)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> !process.isAlive() || startedLine().contains(STARTED));
-        assertThat(startedLine()).as("stdout, with stderr:%n%s", log()).contains(STARTED);
+        awaitStarted();
         return this;
-    }
-
-    /** Starts the process and returns at once, before the broker serves. */
-    public void launch() {
-        try {
-            Path config = Files.write(folder.resolve("node.conf"), settings);
-            run("start", "--config", config.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Starts {@code bin/barnabas} with these arguments, in the broker's folder. */
-    void run(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(through);
-        command.add(distribution.toAbsolutePath().resolve("bin/barnabas").toString());
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(ProcessBuilder.Redirect.appendTo(err.toFile()));
-        builder.environment().put("BARNABAS_HEAP_OPTS", heap + properties);
-        // If a test needs an archive of classes, it creates one itself.
-        builder.environment().put("BARNABAS_ARCHIVE_CLASSES", "no");
-        process = builder.start();
     }
 
     /** Starts a broker that is expected to end by itself, and waits for its end. */
     public Ended startInVain() throws Exception {
-        Files.deleteIfExists(err);
+        Files.deleteIfExists(logFile());
         launch();
         return awaitEnd();
     }
 
     public Ended awaitEnd() throws InterruptedException {
-        if (!process.waitFor(START_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-            process.destroyForcibly();
-            throw new AssertionError("the broker should have ended by itself:\n" + log());
-        }
-        return new Ended(process.exitValue(), read(out), read(err));
-    }
-
-    /** kill -9. */
-    public void kill() throws InterruptedException {
-        process.destroyForcibly();
-        assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
-    }
-
-    /** Sends SIGTERM and returns at once. {@link #awaitEnd} returns the result. */
-    public void terminate() {
-        process.destroy();
-    }
-
-    public String bootstrap() {
-        return "127.0.0.1:" + kafkaPort;
-    }
-
-    public int kafkaPort() {
-        return kafkaPort;
-    }
-
-    public int clusterPort() {
-        return clusterPort;
-    }
-
-    public int replicationPort() {
-        return replicationPort;
-    }
-
-    public URI management() {
-        return URI.create("http://127.0.0.1:" + managementPort);
+        return new Ended(awaitExit(), output(), log());
     }
 
     /** Returns the response of the management port to a GET request. */
@@ -234,27 +143,6 @@ public final class BrokerProcess
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(HttpURLConnection.HTTP_CREATED);
     }
 
-    public int managementPort() {
-        return managementPort;
-    }
-
-    public Path folder() {
-        return folder;
-    }
-
-    /** The real path. The configuration names it in another way: see {@link DataDirs}. */
-    public Path dataDir() {
-        return folder.resolve("data");
-    }
-
-    public boolean isAlive() {
-        return process.isAlive();
-    }
-
-    public long pid() {
-        return process.pid();
-    }
-
     /** The folder with the files of a topic's partition. */
     public Path partitionFolder(String topic, int partition) {
         try (var folders = Files.list(dataDir().resolve("partitions"))) {
@@ -277,36 +165,10 @@ public final class BrokerProcess
         }
     }
 
-    /** The first line that the broker has written to its standard output, or an empty string. */
-    public String startedLine() {
-        try {
-            return Files.readString(out).lines().findFirst().orElse("");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    Path logFile() {
-        return err;
-    }
-
-    /** The broker's log since its first start. */
-    public String log() {
-        return read(err);
-    }
-
     /** Waits for these texts in the log. A broker writes its log in a thread of its own, a moment after the event. */
     public void awaitLog(String... texts) {
-        Awaitility.await().atMost(START_MAX).untilAsserted(() -> assertThat(log())
+        Awaitility.await().atMost(WAIT_MAX).untilAsserted(() -> assertThat(log())
                 .contains(texts));
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override
@@ -331,30 +193,10 @@ public final class BrokerProcess
                 test, log.substring(Math.max(0, log.length() - SHOWN_MAX)));
     }
 
-    /** kill -9, if the broker was ever started. */
-    public void killIfAlive() {
-        try {
-            if (process != null) {
-                kill();
-            }
-        } catch (InterruptedException hurried) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     @Override
-    public void close() {
-        killIfAlive();
-        if (!Files.exists(folder)) {
-            return;
-        }
+    public synchronized void close() {
+        super.close();
         BrokerLogs.closing(this);
-        try (var files = Files.walk(folder)) {
-            for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Folders.delete(folder());
     }
 }

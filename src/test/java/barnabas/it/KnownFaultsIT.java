@@ -9,6 +9,7 @@ import barnabas.bench.machine.ProcessUse;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.SchemaRequest;
 import barnabas.records.BatchHeader;
+import barnabas.testkit.process.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -3,13 +3,10 @@ package barnabas.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,15 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Applications outside of this repository use the client and the journal. Everything is installed from a clone, as
- * their authors do it, into a Maven repository of this test.
- */
+/** Applications outside of this repository use the client, the journal and the test kit. */
 @Tag("system")
 class OtherProjectIT {
-    private static final Path REPOSITORY = Path.of(
-            System.getProperty("barnabas.maven-repository", System.getProperty("user.home") + "/.m2/repository"));
-
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();
 
@@ -37,23 +28,12 @@ class OtherProjectIT {
     @TempDir
     private static Path folder;
 
-    private static String version;
+    private static OtherProjects projects;
 
     @BeforeAll
     @Timeout(900)
     static void installFromAClone() throws Exception {
-        // Hard links share the downloaded artifacts, and leave the user's repository as it is.
-        run("cp", "--archive", "--link", REPOSITORY.toString(), repository().toString());
-        run("rm", "--recursive", "--force", repository().resolve("barnabas").toString());
-        Path clone = folder.resolve("clone");
-        run("git", "clone", "--quiet", Path.of("").toAbsolutePath().toUri().toString(), clone.toString());
-        maven(clone, "install", "-Dmaven.test.skip", "-Dspotless.check.skip", "-Dclass-archive.skip");
-        try (Stream<Path> versions = Files.list(repository().resolve("barnabas/barnabas-client"))) {
-            version = versions.filter(Files::isDirectory)
-                    .map(folder -> folder.getFileName().toString())
-                    .findFirst()
-                    .orElseThrow();
-        }
+        projects = new OtherProjects(folder);
     }
 
     @Test
@@ -92,57 +72,35 @@ class OtherProjectIT {
         assertThat(java(classPath, "shop.Basket", journal, "milk")).isEqualTo("bread milk");
     }
 
-    private static Path repository() {
-        return folder.resolve("repository");
+    /** Each class has a JVM of its own, and they run side by side. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3.9.2", "4.4.0"})
+    void theTestKitWorksBesideTheApplicationsKafkaClients(String kafka) throws Exception {
+        Path project = projects.copy("testkit-projects/plain");
+        assertThat(projects.maven(project, "test", "-Dkafka.version=" + kafka, "-DforkCount=3"))
+                .contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    @Test
+    void theTestKitWorksInATestOfSpringBoot() throws Exception {
+        assertThat(projects.maven(projects.copy("testkit-projects/spring"), "test"))
+                .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
 
     /** Compiles the sources that use this artifact, and returns the class path of the application. */
     private static String build(String artifact, String... options) throws Exception {
-        Path project = Files.createTempDirectory(folder, artifact);
-        run("cp", "--recursive", "src/test/other-project/.", project.toString());
+        Path project = projects.copy("other-project");
         List<String> arguments = new ArrayList<>(List.of(options));
-        arguments.addAll(List.of("compile", "-Dartifact=" + artifact, "-Dbarnabas.version=" + version));
-        maven(project, arguments.toArray(String[]::new));
+        arguments.addAll(List.of("compile", "-Dartifact=" + artifact));
+        projects.maven(project, arguments.toArray(String[]::new));
         return project.resolve("target/classes")
                 + File.pathSeparator
                 + Files.readString(project.resolve("target/class-path"));
     }
 
-    private static void maven(Path project, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                "mvn",
-                "--batch-mode",
-                "--no-transfer-progress",
-                "--file",
-                project.resolve("pom.xml").toString(),
-                "-Dmaven.repo.local=" + repository()));
-        command.addAll(List.of(arguments));
-        run(command.toArray(String[]::new));
-    }
-
     /** Runs an application, and returns the last line of its output. What comes before is the log. */
     private static String java(String classPath, String main, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-cp", classPath, main));
-        command.addAll(List.of(arguments));
-        String output = run(command.toArray(String[]::new)).strip();
+        String output = projects.java(classPath, main, arguments).strip();
         return output.substring(output.lastIndexOf('\n') + 1);
-    }
-
-    private static String run(String... command) throws Exception {
-        Path output = folder.resolve("output");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        boolean ended;
-        try {
-            ended = process.waitFor(10, TimeUnit.MINUTES);
-        } finally {
-            process.destroyForcibly();
-        }
-        String said = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
-        assertThat(ended).as("%s ends: %s", List.of(command), said).isTrue();
-        assertThat(process.exitValue()).as("%s: %s", List.of(command), said).isZero();
-        return said;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.access.oauth.SigningKeys;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.SchemaRequest;
+import barnabas.testkit.process.FreePorts;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,5 +1,6 @@
 package barnabas.it;
 
+import barnabas.testkit.process.FreePorts;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;

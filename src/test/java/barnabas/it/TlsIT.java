@@ -3,6 +3,7 @@ package barnabas.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package barnabas.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.testkit.process.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

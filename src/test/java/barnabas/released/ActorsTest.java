@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.ActorSystem;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
-import barnabas.it.FreePorts;
 import barnabas.server.EmbeddedBrokers;
 import barnabas.server.Node;
+import barnabas.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

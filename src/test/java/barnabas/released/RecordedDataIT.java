@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
-import barnabas.it.FreePorts;
+import barnabas.testkit.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

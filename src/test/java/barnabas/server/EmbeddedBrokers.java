@@ -1,8 +1,8 @@
 package barnabas.server;
 
 import barnabas.it.DataDirs;
-import barnabas.it.FreePorts;
 import barnabas.server.config.NodeConfig;
+import barnabas.testkit.process.FreePorts;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.cluster.OtherCluster;
 import barnabas.it.Clients;
-import barnabas.it.FreePorts;
 import barnabas.model.TopicIdPartition;
 import barnabas.server.config.NodeConfig;
+import barnabas.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
+import barnabas.testkit.network.Channel;
+import barnabas.testkit.process.Folders;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;

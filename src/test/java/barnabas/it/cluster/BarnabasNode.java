@@ -1,11 +1,14 @@
 package barnabas.it.cluster;
 
 import barnabas.it.BrokerProcess;
-import barnabas.it.FreePorts;
+import barnabas.testkit.network.Channel;
+import barnabas.testkit.network.Network;
+import barnabas.testkit.network.Way;
+import barnabas.testkit.process.FreePorts;
+import barnabas.testkit.process.LocalBroker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A Barnabas broker in a cluster, optionally behind proxies. */
@@ -37,19 +40,12 @@ final class BarnabasNode implements Node {
         for (int i = 0; i < count; i++) {
             brokers.add(BrokerProcess.create());
         }
-        String seeds = brokers.stream()
-                .map(broker -> "\"127.0.0.1:" + broker.managementPort() + "\"")
-                .collect(Collectors.joining(", ", "cluster.seeds = [", "]"));
-        String voters = brokers.stream()
-                .map(broker -> Integer.toString(brokers.indexOf(broker) + 1))
-                .collect(Collectors.joining(", ", "cluster.voters = [", "]"));
-        List<String> shared =
-                Stream.concat(Stream.of(seeds, voters), settings.stream()).toList();
+        List<String> shared = Stream.concat(LocalBroker.formCluster(brokers).stream(), settings.stream())
+                .toList();
         List<BarnabasNode> nodes = new ArrayList<>();
         for (BrokerProcess broker : brokers) {
             int id = nodes.size() + 1;
-            broker.with("broker-id = " + id);
-            shared.forEach(broker::with);
+            settings.forEach(broker::with);
             nodes.add(new BarnabasNode(
                     id,
                     broker,
@@ -66,27 +62,18 @@ final class BarnabasNode implements Node {
         first.shared.forEach(broker::with);
         settings.forEach(broker::with);
         if (first.network != null) {
-            Network.connect(broker, Way.CLIENTS);
+            Network.setDialer(broker, Way.CLIENTS);
         }
         return new BarnabasNode(id, broker, null, broker.kafkaPort(), first.shared);
     }
 
     /** Puts proxies before the broker's ports, and returns the port that clients get. */
     private static int proxied(int id, int count, BrokerProcess broker, Network network) {
-        List<Integer> ports = FreePorts.take(3);
-        broker.with("kafka.advertised-port = " + ports.get(0))
-                .with("cluster.host = " + Network.HOST)
-                .with("cluster.port = " + ports.get(1))
-                .with("cluster { bind-host = 127.0.0.1, bind-port = " + broker.clusterPort() + " }")
-                .with("replication.port = " + ports.get(2))
-                .with("replication { bind-host = 127.0.0.1, bind-port = " + broker.replicationPort() + " }");
-        Network.connect(broker, id);
-        network.proxy(new Way(Way.CLIENTS, id, Channel.KAFKA), ports.get(0), broker.kafkaPort());
-        for (int dialer = Way.CLIENTS; dialer <= count; dialer++) {
-            network.proxy(new Way(dialer, id, Channel.CLUSTER), ports.get(1), broker.clusterPort());
-            network.proxy(new Way(dialer, id, Channel.LINK), ports.get(2), broker.replicationPort());
-        }
-        return ports.get(0);
+        int advertised = FreePorts.take(1).get(0);
+        broker.set("kafka.advertised-port = " + advertised);
+        network.proxy(new Way(Way.CLIENTS, id, Channel.KAFKA), advertised, broker.kafkaPort());
+        network.addProxiesFor(broker, id, count);
+        return advertised;
     }
 
     /** The process, for functions that Apache Kafka does not have. */
@@ -110,7 +97,7 @@ final class BarnabasNode implements Node {
     }
 
     @Override
-    public void kill() throws InterruptedException {
+    public void kill() {
         if (network == null) {
             broker.kill();
         } else {

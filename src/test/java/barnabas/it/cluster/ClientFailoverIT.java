@@ -15,6 +15,7 @@ import barnabas.client.Producer;
 import barnabas.client.ProducerMessage;
 import barnabas.client.ProducerSettings;
 import barnabas.client.Subscriptions;
+import barnabas.testkit.network.Channel;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;

@@ -13,7 +13,7 @@ import barnabas.client.ProducerSettings;
 import barnabas.client.Subscriptions;
 import barnabas.it.Certificates;
 import barnabas.it.Clients;
-import barnabas.it.FreePorts;
+import barnabas.testkit.process.FreePorts;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.access.Credentials;
 import barnabas.it.Clients;
-import barnabas.it.FreePorts;
+import barnabas.testkit.process.FreePorts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;

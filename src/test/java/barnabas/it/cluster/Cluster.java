@@ -4,8 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
-import barnabas.it.Signals;
 import barnabas.it.disk.FlushLogView;
+import barnabas.testkit.network.Network;
+import barnabas.testkit.process.Signals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

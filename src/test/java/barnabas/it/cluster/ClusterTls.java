@@ -1,6 +1,7 @@
 package barnabas.it.cluster;
 
 import barnabas.cli.certs.Authority;
+import barnabas.testkit.process.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;

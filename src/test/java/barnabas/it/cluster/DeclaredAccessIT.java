@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.gateway.RawClient;
-import barnabas.it.FreePorts;
 import barnabas.it.KafkaTools;
 import barnabas.it.RawLogin;
 import barnabas.it.ToolSession;
 import barnabas.it.Users;
+import barnabas.testkit.process.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,9 @@
 package barnabas.it.cluster;
 
+import barnabas.testkit.network.Channel;
+import barnabas.testkit.network.Network;
+import barnabas.testkit.network.Way;
+import barnabas.testkit.process.Folders;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

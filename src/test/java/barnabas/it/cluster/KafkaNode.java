@@ -1,6 +1,10 @@
 package barnabas.it.cluster;
 
-import barnabas.it.FreePorts;
+import barnabas.testkit.network.Channel;
+import barnabas.testkit.network.Network;
+import barnabas.testkit.network.Way;
+import barnabas.testkit.process.Folders;
+import barnabas.testkit.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

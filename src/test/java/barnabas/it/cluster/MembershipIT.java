@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.cli.CommandRun;
+import barnabas.testkit.network.Channel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

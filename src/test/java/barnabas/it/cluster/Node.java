@@ -1,6 +1,6 @@
 package barnabas.it.cluster;
 
-import barnabas.it.Signals;
+import barnabas.testkit.process.Signals;
 import java.io.IOException;
 import java.nio.file.Path;
 

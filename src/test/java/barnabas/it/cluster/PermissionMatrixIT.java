@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 import barnabas.gateway.RawClient;
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
-import barnabas.it.FreePorts;
 import barnabas.it.RawLogin;
 import barnabas.it.Users;
 import barnabas.it.cluster.PermissionRows.Row;
+import barnabas.testkit.process.FreePorts;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -74,8 +74,10 @@ class PermissionMatrixIT {
         List<Integer> ports = FreePorts.take(2);
         try (BrokerProcess on = launch("on", ports.get(0));
                 BrokerProcess observe = launch("observe", ports.get(1))) {
-            enforced = ask(on.awaitStarted(), ports.get(0));
-            observed = ask(observe.awaitStarted(), ports.get(1));
+            on.awaitStarted();
+            enforced = ask(on, ports.get(0));
+            observe.awaitStarted();
+            observed = ask(observe, ports.get(1));
         }
     }
 

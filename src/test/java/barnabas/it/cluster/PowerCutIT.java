@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.it.Clients;
 import barnabas.it.LiveFiles;
 import barnabas.it.disk.FlushLogView;
+import barnabas.testkit.network.Channel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package barnabas.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.it.FreePorts;
 import barnabas.it.KafkaTools;
 import barnabas.it.ToolSession;
 import barnabas.it.Users;
+import barnabas.testkit.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -96,7 +96,7 @@ public final class Machine implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        broker.killIfAlive();
+        broker.kill();
         disk.close();
     }
 }

@@ -3,7 +3,7 @@ package barnabas.it.ecosystem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.it.FreePorts;
+import barnabas.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

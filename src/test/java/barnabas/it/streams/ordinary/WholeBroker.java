@@ -15,7 +15,7 @@ import barnabas.client.Consumer.DrainingControl;
 import barnabas.client.KafkaConnectionFailed;
 import barnabas.client.Producer;
 import barnabas.client.Subscriptions;
-import barnabas.it.Signals;
+import barnabas.testkit.process.Signals;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.producer.ProducerRecord;

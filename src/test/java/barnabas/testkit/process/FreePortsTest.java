@@ -1,4 +1,4 @@
-package barnabas.it;
+package barnabas.testkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -27,5 +28,17 @@ class FreePortsTest {
         int port = FreePorts.take(1).get(0);
         assertThatThrownBy(() -> new DatagramSocket(port, InetAddress.getLoopbackAddress()))
                 .isInstanceOf(BindException.class);
+    }
+
+    /** Otherwise a suite with a cluster for each test would run out of ports. */
+    @Test
+    void releasedPortsAreGivenAgain() {
+        Set<Integer> given = new HashSet<>();
+        for (int cluster = 0; cluster < 600; cluster++) {
+            List<Integer> ports = FreePorts.take(20);
+            given.addAll(ports);
+            FreePorts.release(ports);
+        }
+        assertThat(given).hasSizeLessThan(600 * 20);
     }
 }

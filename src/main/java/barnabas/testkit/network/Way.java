@@ -1,4 +1,4 @@
-package barnabas.it.cluster;
+package barnabas.testkit.network;
 
 /**
  * A direction in which data is sent.
@@ -6,8 +6,8 @@ package barnabas.it.cluster;
  * @param from the broker that sends, {@link #CLIENTS} for all other processes
  * @param to the receiver, likewise
  */
-record Way(int from, int to, Channel channel) {
-    static final int CLIENTS = 0;
+public record Way(int from, int to, Channel channel) {
+    public static final int CLIENTS = 0;
 
     Way back() {
         return new Way(to, from, channel);

@@ -1,14 +1,16 @@
-package barnabas.it.cluster;
+package barnabas.testkit.network;
 
-import barnabas.it.BrokerProcess;
+import barnabas.testkit.process.FreePorts;
+import barnabas.testkit.process.LocalBroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,21 +25,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * <p>Each pair of brokers has proxies of its own. All brokers advertise the name {@link #HOST}, and each resolves it to
  * another loopback address. So the address at which a connection arrives shows who has opened it.
  */
-final class Network implements AutoCloseable {
-    static final String HOST = "brokers.test";
+public final class Network implements AutoCloseable {
+    public static final String HOST = "brokers.test";
 
-    static final String HOSTS_PROPERTY = "jdk.net.hosts.file";
+    public static final String HOSTS_PROPERTY = "jdk.net.hosts.file";
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final Set<Way> held = ConcurrentHashMap.newKeySet();
     private final Map<Way, Duration> delays = new ConcurrentHashMap<>();
     private final List<Proxy> proxies = new CopyOnWriteArrayList<>();
+    private final List<Integer> ports = new CopyOnWriteArrayList<>();
     private final Object changed = new Object();
-    private final Thread watch = new Thread(this::watch, "proxies");
+    private final Thread watch = new Thread(this::watch, "barnabas-proxies");
     private volatile boolean closed;
 
-    Network() {
+    public Network() {
         watch.setDaemon(true);
         watch.start();
     }
@@ -47,49 +50,85 @@ final class Network implements AutoCloseable {
         return "127.0.0." + (1 + dialer);
     }
 
+    /** Makes all other brokers of a cluster reach this one through proxies. Call this BEFORE it is launched. */
+    public void addProxiesFor(LocalBroker broker, int id, int brokers) {
+        requireAddress(addressFor(id));
+        List<Integer> taken = FreePorts.take(2);
+        ports.addAll(taken);
+        broker.set("cluster { host = " + HOST + ", port = " + taken.get(0) + " }");
+        broker.set("cluster { bind-host = " + LocalBroker.HOST + ", bind-port = " + broker.clusterPort() + " }");
+        broker.set("replication.port = " + taken.get(1));
+        broker.set(
+                "replication { bind-host = " + LocalBroker.HOST + ", bind-port = " + broker.replicationPort() + " }");
+        setDialer(broker, id);
+        for (int dialer = Way.CLIENTS; dialer <= brokers; dialer++) {
+            proxy(new Way(dialer, id, Channel.CLUSTER), taken.get(0), broker.clusterPort());
+            proxy(new Way(dialer, id, Channel.LINK), taken.get(1), broker.replicationPort());
+        }
+    }
+
+    /** Linux has all of 127.0.0.0/8. Other systems have only 127.0.0.1, unless somebody adds more. */
+    private static void requireAddress(String address) {
+        try (Socket probe = new Socket()) {
+            probe.bind(new InetSocketAddress(address, 0));
+        } catch (IOException missing) {
+            throw new UncheckedIOException("Several brokers need the loopback address " + address + ".", missing);
+        }
+    }
+
     /** Makes a broker resolve {@link #HOST} to the address of this dialer. */
-    static void connect(BrokerProcess broker, int dialer) {
-        broker.property(HOSTS_PROPERTY, writeHosts(broker.folder(), dialer).toString());
+    public static void setDialer(LocalBroker broker, int dialer) {
+        broker.setProperty(
+                HOSTS_PROPERTY,
+                broker.folder().relativize(writeHosts(broker.folder(), dialer)).toString());
     }
 
     /** Writes the file for {@link #HOSTS_PROPERTY}. */
-    static Path writeHosts(Path folder, int dialer) {
+    public static Path writeHosts(Path folder, int dialer) {
         try {
-            String machine = InetAddress.getLocalHost().getHostName();
             return Files.write(
                     folder.resolve("hosts"),
-                    List.of("127.0.0.1 localhost " + machine, addressFor(dialer) + " " + HOST));
+                    List.of("127.0.0.1 localhost " + machineName(), addressFor(dialer) + " " + HOST));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    /** Empty if this machine cannot resolve its own name, as in some containers. */
+    private static String machineName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException unresolved) {
+            return "";
+        }
+    }
+
     /** Forwards {@code port} at the dialer's address to the broker's port {@code target}, while the broker listens. */
-    void proxy(Way way, int port, int target) {
+    public void proxy(Way way, int port, int target) {
         proxies.add(new Proxy(this, way, new InetSocketAddress(addressFor(way.from()), port), target));
     }
 
     /** Holds all data from one broker to the other. */
-    void hold(int from, int to, Channel... channels) {
+    public void hold(int from, int to, Channel... channels) {
         for (Channel channel : channels) {
             held.add(new Way(from, to, channel));
         }
     }
 
-    void holdBoth(int one, int other, Channel... channels) {
+    public void holdBoth(int one, int other, Channel... channels) {
         hold(one, other, channels);
         hold(other, one, channels);
     }
 
     /** Delays all data from one broker to the other. */
-    void delay(int from, int to, Duration by, Channel... channels) {
+    public void delay(int from, int to, Duration by, Channel... channels) {
         for (Channel channel : channels) {
             delays.put(new Way(from, to, channel), by);
         }
     }
 
     /** Releases the held data between two brokers. */
-    void release(int one, int other) {
+    public void release(int one, int other) {
         held.removeIf(way -> (way.from() == one && way.to() == other) || (way.from() == other && way.to() == one));
         synchronized (changed) {
             changed.notifyAll();
@@ -97,7 +136,7 @@ final class Network implements AutoCloseable {
     }
 
     /** Releases the held data, and ends all delays. */
-    void heal() {
+    public void heal() {
         delays.clear();
         held.clear();
         synchronized (changed) {
@@ -106,7 +145,7 @@ final class Network implements AutoCloseable {
     }
 
     /** Resets the connections between two brokers, at both ends. */
-    void reset(int one, int other, Channel... channels) {
+    public void reset(int one, int other, Channel... channels) {
         for (Channel channel : channels) {
             Way way = new Way(one, other, channel);
             proxies.forEach(proxy -> proxy.reset(way));
@@ -140,7 +179,7 @@ final class Network implements AutoCloseable {
      * Kills a broker, and passes on the ends of its connections only AFTER its proxies refuse new ones. Otherwise a
      * proxy would accept the next attempt for the dead broker, and take longer to reset it than an election takes.
      */
-    synchronized void kill(BrokerProcess broker) throws InterruptedException {
+    public synchronized void kill(LocalBroker broker) {
         broker.kill();
         tryUpdateRefusals();
     }
@@ -177,7 +216,8 @@ final class Network implements AutoCloseable {
         closed = true;
         heal();
         watch.interrupt();
-        List<Proxy> all = new ArrayList<>(proxies);
-        all.forEach(Proxy::close);
+        proxies.forEach(Proxy::close);
+        FreePorts.release(ports);
+        ports.clear();
     }
 }

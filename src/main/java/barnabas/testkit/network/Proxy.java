@@ -1,14 +1,15 @@
-package barnabas.it.cluster;
+package barnabas.testkit.network;
 
+import barnabas.testkit.process.LocalBroker;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A port for one dialer, which forwards to a port of a broker while the broker listens there. Each connection has two
@@ -25,15 +26,15 @@ final class Proxy implements AutoCloseable {
     private final InetSocketAddress here;
     private final InetSocketAddress target;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
-    private ServerSocket listener;
-    private Thread accepting;
+    private @Nullable ServerSocket listener;
+    private @Nullable Thread accepting;
     private boolean closed;
 
     Proxy(Network network, Way way, InetSocketAddress here, int target) {
         this.network = network;
         this.way = way;
         this.here = here;
-        this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), target);
+        this.target = LocalBroker.address(target);
     }
 
     Way way() {
@@ -60,14 +61,19 @@ final class Proxy implements AutoCloseable {
 
     /** Begins or stops to refuse connections. */
     synchronized void refuse(boolean refused) throws IOException {
-        if (refused && listener != null) {
+        if (refused && listener != null && accepting != null) {
             listener.close();
             listener = null;
             awaitEnd(accepting);
         } else if (!refused && listener == null && !closed) {
             ServerSocket opened = new ServerSocket();
-            opened.setReuseAddress(true);
-            opened.bind(here, BACKLOG);
+            try {
+                opened.setReuseAddress(true);
+                opened.bind(here, BACKLOG);
+            } catch (IOException inUse) {
+                opened.close();
+                throw inUse;
+            }
             listener = opened;
             accepting = start(() -> accept(opened), "accepts");
         }
@@ -109,7 +115,7 @@ final class Proxy implements AutoCloseable {
     }
 
     private void carry(Socket dialer) {
-        Connection connection = new Connection(dialer, new Socket());
+        Connection connection = new Connection(dialer, new Socket(java.net.Proxy.NO_PROXY));
         connections.add(connection);
         connection.open();
     }

@@ -1,7 +1,7 @@
-package barnabas.it.cluster;
+package barnabas.testkit.network;
 
 /** The kinds of connections to a broker. Each has its own port. */
-enum Channel {
+public enum Channel {
     /** From clients. */
     KAFKA,
     /** From Akka on other brokers. */

@@ -1,10 +1,10 @@
-package barnabas.it.cluster;
+package barnabas.testkit.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.it.FreePorts;
+import barnabas.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

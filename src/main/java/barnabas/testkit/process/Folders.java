@@ -1,20 +1,22 @@
-package barnabas.it.cluster;
+package barnabas.testkit.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.stream.Stream;
 
-/** Deletes folders of nodes. */
-final class Folders {
+/** Deletes the folders of brokers. */
+public final class Folders {
     private Folders() {}
 
-    static void delete(Path folder) {
+    /** Does not follow links. The folder need not exist. */
+    public static void delete(Path folder) {
         if (!Files.exists(folder)) {
             return;
         }
-        try (var files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }

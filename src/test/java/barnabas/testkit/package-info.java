@@ -1,0 +1,2 @@
+/** Tests of the test kit from this build's classes. {@code OtherProjectIT} uses its jar. */
+package barnabas.testkit;
