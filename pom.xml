@@ -1034,6 +1034,8 @@
         <version>3.5.4</version>
         <configuration>
           <argLine>-Xmx${it.heap} ${test.jvm} ${it.jit}</argLine>
+          <!-- Not the broker's jar, which lacks the test kit. -->
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <forkCount>${it.forks}</forkCount>
           <!-- The slow classes first. -->
           <runOrder>reversealphabetical</runOrder>

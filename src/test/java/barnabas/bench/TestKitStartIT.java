@@ -33,7 +33,7 @@ class TestKitStartIT {
     @Test
     @Timeout(1200)
     void theTestKitIsReadySooner(@TempDir Path folder) throws Exception {
-        projects = new OtherProjects(folder);
+        projects = new OtherProjects(folder, folder.resolve("caches"));
         Path project = projects.copy("testkit-projects/spring");
         Path jars = project.resolve("class-path");
         projects.maven(project, "test-compile", "dependency:build-classpath", "-Dmdep.outputFile=" + jars);

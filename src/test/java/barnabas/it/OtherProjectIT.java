@@ -33,7 +33,7 @@ class OtherProjectIT {
     @BeforeAll
     @Timeout(900)
     static void installFromAClone() throws Exception {
-        projects = new OtherProjects(folder);
+        projects = new OtherProjects(folder, folder.resolve("caches with a space"));
     }
 
     @Test

@@ -19,11 +19,17 @@ public final class OtherProjects {
             System.getProperty("barnabas.maven-repository", System.getProperty("user.home") + "/.m2/repository"));
 
     private final Path folder;
+    private final Path caches;
     private final String version;
 
-    /** Takes minutes. */
-    public OtherProjects(Path folder) throws Exception {
+    /**
+     * Takes minutes.
+     *
+     * @param caches where the test kit unpacks its broker
+     */
+    public OtherProjects(Path folder, Path caches) throws Exception {
         this.folder = folder;
+        this.caches = caches;
         // Hard links share the downloaded artifacts, and leave the user's repository as it is.
         run("cp", "--archive", "--link", REPOSITORY.toString(), repository().toString());
         run("rm", "--recursive", "--force", repository().resolve("barnabas").toString());
@@ -83,8 +89,7 @@ public final class OtherProjects {
         Path output = Files.createTempFile(folder, "output", ".txt");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        // The test kit unpacks its broker there. Users' folders have spaces, too.
-        builder.environment().put("XDG_CACHE_HOME", folder.resolve("my caches").toString());
+        builder.environment().put("XDG_CACHE_HOME", caches.toString());
         Process process = builder.start();
         boolean ended;
         try {
