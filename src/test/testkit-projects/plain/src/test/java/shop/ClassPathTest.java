@@ -2,10 +2,11 @@ package shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URL;
 import java.util.Collections;
 import java.util.List;
-import org.apache.kafka.common.utils.AppInfoParser;
 import org.junit.jupiter.api.Test;
 
 class ClassPathTest {
@@ -21,7 +22,9 @@ class ClassPathTest {
 
     @Test
     void theOnlyKafkaClassesAreThoseThatTheProjectHasChosen() throws Exception {
-        assertEquals(System.getProperty("kafka.version"), AppInfoParser.getVersion());
-        assertEquals(1, Collections.list(loader.getResources("org/apache/kafka/common/Node.class")).size());
+        List<URL> found = Collections.list(loader.getResources("org/apache/kafka/common/Node.class"));
+        assertEquals(1, found.size(), found.toString());
+        String chosen = "kafka-clients-" + System.getProperty("kafka.version") + ".jar";
+        assertTrue(found.get(0).toString().contains(chosen), found.toString());
     }
 }
