@@ -26,6 +26,11 @@ public record ConfigEntry(
         synonyms = List.copyOf(synonyms);
     }
 
+    /** False for a key that is only stored, so that tools work. */
+    public boolean hasEffect() {
+        return !documentation.startsWith("Stored");
+    }
+
     /** Kafka's ConfigSource, in order of precedence. {@link #id} is its number in the protocol. */
     public enum Source {
         GROUP(8),

@@ -23,7 +23,7 @@ public final class LimitRows {
             .topic(TopicConfig.MAX_MESSAGE_BYTES_CONFIG)
             .kafkaLimits(Range.atLeast(0))
             .kafkaDoc(TopicConfig.MAX_MESSAGE_BYTES_DOC)
-            .doc("The largest record batch of a topic without `max.message.bytes`.");
+            .doc("The largest record batch, after compression.");
 
     public static final Setting<Integer> CONNECTIONS = ROWS.integer("limits.connections", 10_000)
             .limits(atLeast(1))

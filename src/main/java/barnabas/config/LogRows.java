@@ -25,7 +25,8 @@ public final class LogRows {
             .kafkaDoc(
                     "acked: a batch counts as written on a replica when it is flushed to the disk, and no consumer sees"
                             + " it before that. os: the operating system decides when to flush, as in Apache Kafka.")
-            .doc("When records are flushed to the disk.");
+            .doc("When records are flushed to the disk. `acked`: before they are acknowledged. `os`: when the"
+                    + " operating system likes, as in Kafka.");
 
     /** The lower limit is from KIP-1030. */
     public static final Setting<Long> SEGMENT_BYTES = ROWS.bytes("log.segment-bytes", 1 << 30)
@@ -48,7 +49,7 @@ public final class LogRows {
             .kafka("log.retention.bytes")
             .topic(RETENTION_BYTES_CONFIG)
             .kafkaDoc(RETENTION_BYTES_DOC)
-            .doc("The size of a partition from which old segments are deleted.");
+            .doc("The size of a partition from which old segments are deleted. -1: no limit.");
 
     public static final Setting<Long> RETENTION_MS = ROWS.setting(
                     "log.retention-age",
@@ -60,7 +61,7 @@ public final class LogRows {
             .topic(RETENTION_MS_CONFIG)
             .kafkaDoc(RETENTION_MS_DOC)
             .kafkaLimits(Range.atLeast(-1))
-            .doc("The age from which segments are deleted.");
+            .doc("The age from which segments are deleted. -1: no limit.");
 
     public static final Setting<Duration> RETENTION_CHECK_INTERVAL = ROWS.time(
                     "log.retention-check-interval", ofMinutes(5))
@@ -108,7 +109,8 @@ public final class LogRows {
             .limits(atLeast(0))
             .toolsName("log.index.interval.bytes")
             .topic(INDEX_INTERVAL_BYTES_CONFIG)
-            .doc(INDEX_INTERVAL_BYTES_DOC);
+            .kafkaDoc(INDEX_INTERVAL_BYTES_DOC)
+            .doc("The distance between two entries of a segment's index.");
 
     static final Setting<Long> FLUSH_MESSAGES = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(1L))
@@ -120,32 +122,38 @@ public final class LogRows {
             .toolsName("log.cleanup.policy")
             .topic(CLEANUP_POLICY_CONFIG)
             .kafkaLimits(ValidList.in(CLEANUP_POLICY_COMPACT, CLEANUP_POLICY_DELETE))
-            .doc(CLEANUP_POLICY_DOC);
+            .kafkaDoc(CLEANUP_POLICY_DOC)
+            .doc("`delete` removes old segments, `compact` keeps the newest record of each key, and `compact,delete`"
+                    + " does both.");
 
     static final Setting<Long> DELETE_RETENTION_MS = ROWS.onlyKafka(
                     ValueType.LONG, ofDays(1).toMillis())
             .limits(atLeast(0L))
             .toolsName("log.cleaner.delete.retention.ms")
             .topic(DELETE_RETENTION_MS_CONFIG)
-            .doc(DELETE_RETENTION_MS_DOC);
+            .kafkaDoc(DELETE_RETENTION_MS_DOC)
+            .doc("How long compaction keeps a tombstone. A consumer that is further behind can miss the deletion.");
 
     static final Setting<Long> MIN_COMPACTION_LAG_MS = ROWS.onlyKafka(ValueType.LONG, 0L)
             .limits(atLeast(0L))
             .toolsName("log.cleaner.min.compaction.lag.ms")
             .topic(MIN_COMPACTION_LAG_MS_CONFIG)
-            .doc(MIN_COMPACTION_LAG_MS_DOC);
+            .kafkaDoc(MIN_COMPACTION_LAG_MS_DOC)
+            .doc("Younger records are not compacted.");
 
     static final Setting<Long> MAX_COMPACTION_LAG_MS = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
             .limits(atLeast(1L))
             .toolsName("log.cleaner.max.compaction.lag.ms")
             .topic(MAX_COMPACTION_LAG_MS_CONFIG)
-            .doc(MAX_COMPACTION_LAG_MS_DOC);
+            .kafkaDoc(MAX_COMPACTION_LAG_MS_DOC)
+            .doc("Older records are due for compaction, whatever the ratio.");
 
     static final Setting<Double> MIN_CLEANABLE_DIRTY_RATIO = ROWS.onlyKafka(ValueType.FRACTION, 0.5)
             .kafkaLimits(Range.between(0, 1))
             .toolsName("log.cleaner.min.cleanable.ratio")
             .topic(MIN_CLEANABLE_DIRTY_RATIO_CONFIG)
-            .doc(MIN_CLEANABLE_DIRTY_RATIO_DOC);
+            .kafkaDoc(MIN_CLEANABLE_DIRTY_RATIO_DOC)
+            .doc("Compaction begins when this share of a log is not compacted yet.");
 
     private LogRows() {}
 

@@ -55,6 +55,11 @@ public final class TopicConfigs {
         return setting == null ? null : setting.topicKey();
     }
 
+    /** What a known key means here, in a sentence or two. Kafka's tools show Kafka's own, longer text. */
+    public static String meaning(String name) {
+        return Objects.requireNonNull(Settings.OF_TOPIC.get(name), name).explanation();
+    }
+
     /** The broker's key for the default of {@code topicKey}. Null if there is none. */
     static @Nullable String brokerKey(String topicKey) {
         Setting<?> setting = Settings.OF_TOPIC.get(topicKey);

@@ -15,6 +15,8 @@ import akka.management.cluster.javadsl.ClusterHttpManagementRoutes;
 import akka.management.javadsl.AkkaManagement;
 import akka.management.javadsl.ManagementRouteProviderSettings;
 import barnabas.management.console.Console;
+import barnabas.management.doctor.DoctorApi;
+import barnabas.management.http.Api;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Guarded;
 import barnabas.management.http.Subject;
@@ -35,29 +37,46 @@ final class ManagementRoutes extends AllDirectives {
 
     private static final Pattern MEMBER = Pattern.compile("/cluster/members/.+");
 
-    private final Route endpoints;
+    private final ActorSystem<?> system;
+    private final Executor blocking;
     private final LazyHandler console;
+    private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
 
     /**
+     * This project's routes, and those of every provider under {@code akka.management.http.routes}. Create them only
+     * once: the bootstrap provider keeps {@code contactPoint} for ever, as the address by which the other brokers know
+     * this one.
+     *
      * @param writable whether the console shows forms that change something
-     * @param rendering threads that may block
+     * @param blocking threads that may block
      */
-    ManagementRoutes(List<Subject> subjects, boolean writable, ActorSystem<?> system, Executor rendering) {
-        Route any = Endpoint.anyOf(Stream.concat(subjects.stream(), Stream.of(new OpenApi()))
-                .flatMap(subject -> subject.endpoints().stream())
-                .toList());
-        // A route that has waited for other brokers would otherwise continue on a thread that serves sockets.
-        this.endpoints = withExecutionContext(ExecutionContexts.fromExecutor(rendering), () -> any);
-        this.console = new LazyHandler(() -> console(writable, system, rendering), rendering);
+    ManagementRoutes(
+            List<Subject> subjects, boolean writable, ActorSystem<?> system, Executor blocking, Uri contactPoint) {
+        this.system = system;
+        this.blocking = blocking;
+        this.console = new LazyHandler(() -> new Console(this::apiOfVisitor, writable, system, blocking), blocking);
+        Route any = Endpoint.anyOf(
+                Stream.concat(subjects.stream(), Stream.of(new OpenApi(), new DoctorApi(this::apiOfVisitor)))
+                        .flatMap(subject -> subject.endpoints().stream())
+                        .toList());
+        Route akka = AkkaManagement.get(system)
+                .getRoutes(defaults ->
+                        ManagementRouteProviderSettings.create(contactPoint).withReadOnly(defaults.readOnly()));
+        this.routes = concat(
+                        // A route that has waited for other brokers would otherwise continue on a thread that serves
+                        // sockets.
+                        withExecutionContext(ExecutionContexts.fromExecutor(blocking), () -> any),
+                        extractMethod(method -> extractUnmatchedPath(
+                                path -> others(method, path, akka).route())))
+                .function(system);
     }
 
     /**
-     * Runs a route of {@code /api} on threads that may block. Many of them look at all partitions of the cluster, which
-     * would take too long for the threads that serve sockets. The health checks do not wait for those threads.
+     * Answers a request that has passed the {@code AccessFilter}. A route of {@code /api} runs on threads that may
+     * block. Many of them look at all partitions of the cluster, which would take too long for the threads that serve
+     * sockets. The health checks do not wait for those threads.
      */
-    static CompletionStage<HttpResponse> answerOn(
-            Executor threads, Function<HttpRequest, CompletionStage<HttpResponse>> routes, HttpRequest request)
-            throws Exception {
+    CompletionStage<HttpResponse> answer(HttpRequest request) throws Exception {
         if (!request.getUri().path().startsWith("/api/")) {
             return routes.apply(request);
         }
@@ -70,38 +89,16 @@ final class ManagementRoutes extends AllDirectives {
                                 return CompletableFuture.failedFuture(failure);
                             }
                         },
-                        threads);
+                        blocking);
     }
 
-    /** The console calls the API for its visitor, and therefore shows what this one may see. */
-    private Console console(boolean writable, ActorSystem<?> system, Executor threads) {
-        Function<HttpRequest, CompletionStage<HttpResponse>> api = endpoints.function(system);
-        return Console.create(
-                (visit, request) -> answerOn(threads, api, Visitor.of(visit).attachTo(request)),
-                writable,
-                system,
-                threads);
-    }
-
-    /**
-     * This project's routes, and those of every provider under {@code akka.management.http.routes}. Call it only once:
-     * the bootstrap provider keeps {@code contactPoint} for ever, as the address by which the other brokers know this
-     * one.
-     *
-     * <p>The route must be served behind a {@code AccessFilter}.
-     */
-    Route all(ActorSystem<?> system, Uri contactPoint) {
-        Route akka = AkkaManagement.get(system)
-                .getRoutes(defaults ->
-                        ManagementRouteProviderSettings.create(contactPoint).withReadOnly(defaults.readOnly()));
-        return concat(
-                endpoints,
-                extractMethod(method -> extractUnmatchedPath(
-                        path -> others(method, path, akka, system).route())));
+    /** The console and the doctor call the routes for their visitor, and therefore show what this one may see. */
+    private Api apiOfVisitor(HttpRequest visit) {
+        return new Api(request -> answer(Visitor.of(visit).attachTo(request)), system);
     }
 
     /** Akka's routes cannot name their permissions. So whatever matches no endpoint needs that of the cluster. */
-    private Guarded others(HttpMethod method, String path, Route akka, ActorSystem<?> system) {
+    private Guarded others(HttpMethod method, String path, Route akka) {
         if (Console.serves(path)) {
             return Guarded.checksEachResource(request -> handle(console));
         }

@@ -7,7 +7,6 @@ import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.ServerBuilder;
 import akka.http.javadsl.model.Uri;
-import akka.http.javadsl.server.Route;
 import barnabas.management.access.Access;
 import barnabas.management.access.AccessFilter;
 import barnabas.management.access.HostHeaderCheck;
@@ -67,9 +66,12 @@ public final class ManagementServer {
         Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
         LazyHandler handler = new LazyHandler(
                 () -> {
-                    Route routes = new ManagementRoutes(subjects, access.writable(), system, blocking)
-                            .all(system, contactPoint(system, tls != null, bound.join()));
-                    var answers = routes.function(system);
+                    ManagementRoutes routes = new ManagementRoutes(
+                            subjects,
+                            access.writable(),
+                            system,
+                            blocking,
+                            contactPoint(system, tls != null, bound.join()));
                     HostHeaderCheck names = access.identifiesClients() || tls != null
                             ? HostHeaderCheck.ANY
                             : hostHeaderCheck(system, host, bound.join());
@@ -77,8 +79,7 @@ public final class ManagementServer {
                             access,
                             visitors,
                             names,
-                            connections.onAuthenticatedRequest(
-                                    request -> ManagementRoutes.answerOn(blocking, answers, request)),
+                            connections.onAuthenticatedRequest(routes::answer),
                             blocking,
                             system);
                 },

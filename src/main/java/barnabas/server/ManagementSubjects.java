@@ -2,6 +2,7 @@ package barnabas.server;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import barnabas.access.Authorizer;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
@@ -16,7 +17,9 @@ import barnabas.events.EventFilter;
 import barnabas.events.EventLog;
 import barnabas.log.flush.FlushCounters;
 import barnabas.management.balance.BalanceApi;
+import barnabas.management.clients.ClientsApi;
 import barnabas.management.cluster.ClusterApi;
+import barnabas.management.configs.ConfigsApi;
 import barnabas.management.deadletters.DeadLettersApi;
 import barnabas.management.events.EventsApi;
 import barnabas.management.groups.GroupsApi;
@@ -32,6 +35,7 @@ import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -63,6 +67,8 @@ public record ManagementSubjects(
         Function<EventFilter, EventLog.Found> events,
         ToIntFunction<TopicImage> minInSync,
         Duration transactionTimeoutMax,
+        Map<String, String> nodeConfigs,
+        Authorizer.Mode authorization,
         Status status,
         Executor blocking) {
 
@@ -84,6 +90,8 @@ public record ManagementSubjects(
         return List.of(
                 new ClusterApi(cluster, usage, controller, voters, status::waitsFor, status::securityWarnings),
                 new TopicsApi(cluster, replicas, usage, controller, transfers),
+                new ConfigsApi(cluster, nodeConfigs, controller),
+                new ClientsApi(cluster.metadata(), authorization),
                 new MessagesApi(cluster, replicas, gate, meters, system, blocking),
                 new GroupsApi(cluster, groups, replicas, shareLeaders, blocking),
                 new DeadLettersApi(cluster, shareLeaders, blocking),

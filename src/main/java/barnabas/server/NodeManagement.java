@@ -87,6 +87,8 @@ final class NodeManagement implements ManagementSubjects.Status {
                         storage.events()::find,
                         topic -> settings.of(topic).minInsyncReplicas(),
                         config.transactions().settings().timeoutMax(),
+                        BrokerKeys.of(config),
+                        config.security().authorization(),
                         this,
                         AkkaSettings.blocking(system))
                 .create();

@@ -1,5 +1,8 @@
 package barnabas.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,13 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.openqa.selenium.OutputType;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -26,6 +31,7 @@ import org.openqa.selenium.logging.LoggingPreferences;
 /** Headless Chromium with its own profile, controlled by chromedriver. */
 public final class Browser implements AutoCloseable {
     private static final Duration LOADED_WITHIN = Duration.ofSeconds(60);
+    private static final String SCREENSHOTS = System.getProperty("console.screenshots", "");
     private static final int DESK_WIDTH = 1280;
     private static final int DESK_HEIGHT = 900;
     private static final int PHONE_WIDTH = 390;
@@ -136,6 +142,27 @@ public final class Browser implements AutoCloseable {
         new Actions(driver).sendKeys(keys).perform();
     }
 
+    public WebElement find(String css) {
+        return driver.findElement(By.cssSelector(css));
+    }
+
+    /** Replaces the text of a field. */
+    public void fill(String css, String text) {
+        find(css).clear();
+        find(css).sendKeys(text);
+    }
+
+    /** Clicks a link or the button of a form, and returns when the next page is loaded. */
+    public void follow(String css) {
+        ask("window.isFormerPage = true");
+        find(css).click();
+        await("the next page is loaded")
+                .pollInterval(Duration.ofMillis(20))
+                .ignoreException(WebDriverException.class)
+                .until(() -> ask("!window.isFormerPage && document.readyState === 'complete'")
+                        .equals(true));
+    }
+
     public WebElement focused() {
         return driver.switchTo().activeElement();
     }
@@ -156,8 +183,30 @@ public final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    public byte[] screenshot() {
-        return driver.getScreenshotAs(OutputType.BYTES);
+    /**
+     * Checks that the page is not wider than the screen. {@code -Dconsole.screenshots=FOLDER} also saves it in light
+     * and dark colours, and for the width of a phone.
+     */
+    public void photograph(String name) throws IOException {
+        for (boolean dark : List.of(false, true)) {
+            desk(dark);
+            checkAndSave(dark ? name + "-dark" : name);
+        }
+        phone(false);
+        checkAndSave(name + "-phone");
+        desk(false);
+    }
+
+    private void checkAndSave(String name) throws IOException {
+        assertThat((Long) ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+                .as("pixels that %s is too wide", name)
+                .isLessThanOrEqualTo(0);
+        if (!SCREENSHOTS.isEmpty()) {
+            Map<String, Object> image =
+                    driver.executeCdpCommand("Page.captureScreenshot", Map.of("captureBeyondViewport", true));
+            Path folder = Files.createDirectories(Path.of(SCREENSHOTS));
+            Files.write(folder.resolve(name + ".png"), Base64.getDecoder().decode((String) image.get("data")));
+        }
     }
 
     @Override

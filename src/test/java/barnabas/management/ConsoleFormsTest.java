@@ -205,6 +205,12 @@ class ConsoleFormsTest extends ManagementTestBase {
 
             assertThat(page(other.get(readOnly, "/groups/kitchen"), 200).select("form[method=post]"))
                     .isEmpty();
+            for (String path :
+                    List.of("/new-topic", "/topics/orders/settings", "/groups/kitchen/settings", "/groups/kitchen")) {
+                Document page = page(other.get(readOnly, path), 200);
+                assertThat(page.select("form[method=post] button")).as(path).isEmpty();
+                assertThat(page.select(".refused").text()).as(path).contains("barnabas.management.writable is false");
+            }
             assertThat(other.post(readOnly, "/groups/kitchen/offsets", FORM, "to=start&step=seek")
                             .statusCode())
                     .isEqualTo(403);
@@ -214,7 +220,18 @@ class ConsoleFormsTest extends ManagementTestBase {
     // refusals
 
     @ParameterizedTest
-    @ValueSource(strings = {"/groups/kitchen/offsets", "/topics/none/messages", "/transactions/copy/abort"})
+    @ValueSource(
+            strings = {
+                "/groups/kitchen/offsets",
+                "/topics/none/messages",
+                "/transactions/copy/abort",
+                "/new-topic",
+                "/topics/orders/settings",
+                "/topics/orders/partitions",
+                "/topics/orders/delete",
+                "/groups/kitchen/settings",
+                "/groups/kitchen/delete"
+            })
     void aFormFromAnotherSiteIsRefused(String path) {
         String own = "http://127.0.0.1:" + server.address().getPort();
         for (Map<String, String> from : List.of(

@@ -323,7 +323,7 @@ class ConsolePagesTest extends ManagementTestBase {
                         .select("tbody th")
                         .first()
                         .text())
-                .isEqualTo("topic-0099");
+                .isEqualTo("topic-0100");
         assertThat(page(page("/groups").select("a[rel=next]").attr("href")).select("tbody tr"))
                 .hasSize(100);
     }

@@ -107,7 +107,11 @@ class RoutePermissionsTest {
 
         assertThat(served)
                 .containsExactlyInAnyOrder(
-                        "GET /api/topics", "GET /api/groups", "GET /api/transactions", "GET /api/openapi.json");
+                        "GET /api/topics",
+                        "GET /api/topic-defaults",
+                        "GET /api/groups",
+                        "GET /api/transactions",
+                        "GET /api/openapi.json");
     }
 
     @ParameterizedTest
@@ -151,6 +155,15 @@ class RoutePermissionsTest {
             value = {
                 "GET, /api/topics/a, DESCRIBE on TOPIC 'a'",
                 "DELETE, /api/topics/a, DELETE on TOPIC 'a'",
+                "GET, /api/topics/a/configs, DESCRIBE_CONFIGS on TOPIC 'a'",
+                "POST, /api/topics/a/configs, ALTER_CONFIGS on TOPIC 'a'",
+                "POST, /api/topics/a/partitions, ALTER on TOPIC 'a'",
+                "GET, /api/groups/a/configs, DESCRIBE_CONFIGS on GROUP 'a'",
+                "POST, /api/groups/a/configs, ALTER_CONFIGS on GROUP 'a'",
+                "GET, /api/users, DESCRIBE on the cluster",
+                "GET, /api/acls, DESCRIBE on the cluster",
+                "GET, /api/quotas, DESCRIBE_CONFIGS on the cluster",
+                "GET, /api/doctor, DESCRIBE on the cluster",
                 "GET, /api/topics/a/messages, READ on TOPIC 'a'",
                 "GET, /api/topics/a/messages/stream, READ on TOPIC 'a'",
                 "POST, /api/topics/a/messages, WRITE on TOPIC 'a'",

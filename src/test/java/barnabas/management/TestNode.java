@@ -131,6 +131,8 @@ public final class TestNode implements AutoCloseable {
                         filter -> new EventLog.Found(List.of(), 0),
                         topic -> 1,
                         Duration.ofMinutes(15),
+                        Map.of("log.retention.ms", "259200000"),
+                        Authorizer.Mode.ON,
                         new Status(),
                         system.executionContext())
                 .create();

@@ -1,9 +1,9 @@
 package barnabas.cli.cluster;
 
 import barnabas.balance.BrokerStatus;
-import barnabas.cli.common.BalanceQuery;
 import barnabas.cli.common.Table;
 import barnabas.events.Printable;
+import barnabas.management.balance.BalanceAnswers;
 import barnabas.management.balance.BalanceViews.Balance;
 import barnabas.management.balance.BalanceViews.BalanceTotals;
 import barnabas.management.balance.BalanceViews.BalancedBroker;
@@ -119,7 +119,7 @@ record BalanceText(Balance plan) {
         Table table = new Table("PARTITION", "FROM", "TO", "SIZE", "REASON");
         for (PlannedMove move : plan.moves()) {
             table.row(
-                    BalanceQuery.name(move.topic(), move.partition()),
+                    BalanceAnswers.name(move.topic(), move.partition()),
                     list(move.from()),
                     move.leader() == null ? list(move.to()) : "leader " + move.leader(),
                     move.leader() == null ? size(move.bytes()) : "-",
@@ -132,7 +132,7 @@ record BalanceText(Balance plan) {
         Table table = new Table("PARTITION", "FROM", "TO", "COPIED", "SIZE", "REASON");
         for (MoveUnderWay move : plan.moving()) {
             table.row(
-                    BalanceQuery.name(move.topic(), move.partition()),
+                    BalanceAnswers.name(move.topic(), move.partition()),
                     list(move.from()),
                     list(move.to()),
                     size(move.copiedBytes()),
@@ -145,7 +145,7 @@ record BalanceText(Balance plan) {
     private Table stuck() {
         Table table = new Table("PARTITION", "REASON");
         for (Stuck stuck : plan.stuck()) {
-            table.row(stuck.topic() == null ? "-" : BalanceQuery.name(stuck), stuck.reason() + ": " + stuck.detail());
+            table.row(stuck.topic() == null ? "-" : BalanceAnswers.name(stuck), stuck.reason() + ": " + stuck.detail());
         }
         return table;
     }

@@ -1,12 +1,10 @@
 package barnabas.cli.common;
 
+import barnabas.management.balance.BalanceAnswers;
 import barnabas.management.balance.BalanceViews.Balance;
-import barnabas.management.balance.BalanceViews.Stuck;
-import barnabas.model.PartitionId;
 
 /** Asks a management port for the balancer's plan (rule W17). */
 public final class BalanceQuery {
-    private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int UNAVAILABLE = 503;
 
@@ -19,7 +17,7 @@ public final class BalanceQuery {
 
     /** Whether the broker's version, or the cluster's feature level, has no balancing. */
     public static boolean isUnsupported(ManagementAddress.Answer answer) {
-        return answer.status() == NOT_FOUND || answer.status() == CONFLICT;
+        return BalanceAnswers.isUnsupported(answer.status());
     }
 
     /** Whether there is no plan for the moment, as while a controller is being elected. */
@@ -41,14 +39,5 @@ public final class BalanceQuery {
     public static Balance plan(ManagementAddress.Answer answer) {
         requireSupport(answer);
         return answer.as(Balance.class);
-    }
-
-    public static String name(String topic, int partition) {
-        return topic.equals(PartitionId.METADATA.topic()) ? "(metadata vote)" : topic + "-" + partition;
-    }
-
-    /** The name of the partition; empty if only brokers are concerned. */
-    public static String name(Stuck stuck) {
-        return stuck.topic() == null || stuck.partition() == null ? "" : name(stuck.topic(), stuck.partition());
     }
 }

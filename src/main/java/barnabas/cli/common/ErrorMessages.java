@@ -2,6 +2,7 @@ package barnabas.cli.common;
 
 import barnabas.client.ClientException;
 import barnabas.input.UserFiles;
+import barnabas.management.doctor.ApiReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -120,8 +121,8 @@ public final class ErrorMessages {
 
     /** The reason as a sentence of its own. */
     public static String sentence(Throwable failure) {
-        if (failure instanceof CommandFailure known) {
-            return String.valueOf(known.getMessage());
+        if (failure instanceof CommandFailure || failure instanceof ApiReader.Unanswered) {
+            return String.valueOf(failure.getMessage());
         }
         String reason = of(failure);
         return Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + ".";

@@ -1,5 +1,6 @@
 package barnabas.cli.common;
 
+import barnabas.events.Durations;
 import barnabas.events.Event;
 import barnabas.events.Printable;
 import barnabas.events.StoredEvent;
@@ -14,8 +15,6 @@ import java.util.stream.Collectors;
 /** Formats events as lines for users. Text that may come from clients is made printable. */
 public final class EventLines {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
-    private static final long SECOND_MS = 1000;
-    private static final long MINUTE_MS = 60 * SECOND_MS;
 
     private final ZoneId zone;
 
@@ -66,7 +65,7 @@ public final class EventLines {
 
     private static String took(Event event) {
         return switch (event.kind()) {
-            case LEADER_RESIGNED -> ", having led for " + duration(event.tookMs());
+            case LEADER_RESIGNED -> ", having led for " + Durations.rounded(event.tookMs());
                 // This is how long the controller took to commit its record, and not how long the move took.
             case REPLICAS_MOVED -> "";
             case REQUEST_REFUSED,
@@ -78,8 +77,8 @@ public final class EventLines {
                     SHARE_PARTITION_FULL,
                     SHARE_DELAY_SUSPECT,
                     DEAD_LETTER_COPY_OMITTED,
-                    DEAD_LETTERS_BLOCKED -> ", within " + duration(event.tookMs());
-            default -> ", after " + duration(event.tookMs());
+                    DEAD_LETTERS_BLOCKED -> ", within " + Durations.rounded(event.tookMs());
+            default -> ", after " + Durations.rounded(event.tookMs());
         };
     }
 
@@ -158,13 +157,5 @@ public final class EventLines {
     private static String removeDetail(Map<String, String> details, String name) {
         String value = details.remove(name);
         return value == null ? "?" : value;
-    }
-
-    /** {@code 12 ms}, {@code 3.4 s} or {@code 5 min}. */
-    public static String duration(long ms) {
-        if (ms < SECOND_MS) {
-            return ms + " ms";
-        }
-        return ms < 10 * MINUTE_MS ? ms / SECOND_MS + "." + ms % SECOND_MS / 100 + " s" : ms / MINUTE_MS + " min";
     }
 }

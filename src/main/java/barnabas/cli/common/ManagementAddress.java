@@ -1,7 +1,8 @@
 package barnabas.cli.common;
 
+import barnabas.management.doctor.ApiReader;
+import barnabas.management.http.ViewReader;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
@@ -86,11 +87,7 @@ public class ManagementAddress {
                 throw CommandFailure.failed(error);
             }
             try {
-                // A newer broker may have further fields.
-                return MAPPER.reader()
-                        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                        .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-                        .treeToValue(body, view);
+                return ViewReader.read(body, view);
             } catch (JsonProcessingException e) {
                 throw CommandFailure.failed("The response is not that of a broker: check --management.", e);
             }
@@ -99,6 +96,21 @@ public class ManagementAddress {
 
     public Answer get(String path) throws InterruptedException {
         return ask(request(path).GET());
+    }
+
+    /** The same requests for the checks that a broker can also make itself. */
+    public ApiReader reader() {
+        return path -> {
+            try {
+                Answer answer = get(path);
+                if (answer.error() != null) {
+                    throw new ApiReader.Unanswered(answer.status(), answer.error());
+                }
+                return answer.body();
+            } catch (CommandFailure unreachable) {
+                throw new ApiReader.Unanswered(ApiReader.Unanswered.NO_RESPONSE, ErrorMessages.sentence(unreachable));
+            }
+        };
     }
 
     public Answer post(String path, String json) throws InterruptedException {

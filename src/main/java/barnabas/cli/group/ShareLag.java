@@ -2,9 +2,10 @@ package barnabas.cli.group;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ManagementAddress;
-import barnabas.cli.common.QueueState;
 import barnabas.cli.common.Table;
 import barnabas.events.Printable;
+import barnabas.management.doctor.ApiReader;
+import barnabas.management.doctor.QueueState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,8 +78,8 @@ record ShareLag(List<Entry> entries, @Nullable String note) {
         Map<TopicPartition, QueueState.Partition> details = Map.of();
         String note = null;
         try {
-            details = details(admin, QueueState.read(management, group), offsets.keySet());
-        } catch (CommandFailure unavailable) {
+            details = details(admin, QueueState.read(management.reader(), group), offsets.keySet());
+        } catch (CommandFailure | ApiReader.Unanswered unavailable) {
             note = unavailable.getMessage();
         }
         List<Entry> entries = new ArrayList<>();

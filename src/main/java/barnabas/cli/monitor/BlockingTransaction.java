@@ -1,7 +1,7 @@
 package barnabas.cli.monitor;
 
-import barnabas.cli.common.EventLines;
 import barnabas.cli.common.PartitionName;
+import barnabas.events.Durations;
 import barnabas.events.Printable;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
@@ -55,7 +55,7 @@ final class BlockingTransaction {
     }
 
     private static String since(long ms, long nowMs, ZoneId zone) {
-        return TIME.format(Instant.ofEpochMilli(ms).atZone(zone)) + ", " + EventLines.duration(Math.max(0, nowMs - ms))
+        return TIME.format(Instant.ofEpochMilli(ms).atZone(zone)) + ", " + Durations.rounded(Math.max(0, nowMs - ms))
                 + " ago";
     }
 }

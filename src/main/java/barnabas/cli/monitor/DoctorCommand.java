@@ -8,6 +8,8 @@ import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.Terminal;
+import barnabas.management.doctor.DoctorReport;
+import barnabas.management.doctor.ManagementChecks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,8 +22,11 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -42,11 +47,8 @@ import picocli.CommandLine.Mixin;
 public final class DoctorCommand extends KafkaCommand {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
 
-    /**
-     * How often the clocks are read. The first response is the slowest, and the fastest one gives the most exact
-     * result.
-     */
-    private static final int CLOCKS_ASKED = 3;
+    /** The list of groups waits for all brokers, and those that cannot be reached have been reported. */
+    private static final int LIST_MAX_MS = 5000;
 
     @Mixin
     private final ManagementAddress management = new ManagementAddress();
@@ -63,8 +65,8 @@ public final class DoctorCommand extends KafkaCommand {
         DoctorReport findings = new DoctorReport();
         boolean reached = false;
         for (BootstrapAddress address : BootstrapAddress.parse(connection.bootstrap())) {
-            reached |= findings.checkConnection(
-                    "bootstrap", address, "start the broker, or name another with --bootstrap");
+            reached |= new ClientChecks(findings)
+                    .checkConnection("bootstrap", address, "start the broker, or name another with --bootstrap");
         }
         if (reached) {
             try (Admin admin = connection.admin()) {
@@ -79,64 +81,14 @@ public final class DoctorCommand extends KafkaCommand {
                         "the address belongs to another program, or to a broker that does not serve yet: see its log");
             }
         }
+        ManagementChecks checks = new ManagementChecks(management.reader(), findings);
         if (reached) {
-            checkClocks(findings);
-            checkSecurity(findings);
-            new MemberChecks(findings).run(management);
-            new BalanceChecks(findings).run(management);
+            checks.checkBrokers("this machine's");
         } else {
-            checkStartup(findings);
+            checks.checkStartup();
         }
         terminal.print(format.of(findings.all(), findings::text));
         return findings.isHealthy() ? 0 : CommandFailure.FAILED;
-    }
-
-    /**
-     * Finds out why a broker has not started. While it waits for others, its Kafka port is closed, but its management
-     * port responds.
-     */
-    private void checkStartup(DoctorReport findings) throws InterruptedException {
-        try {
-            findings.checkStartup(management.get("/api/cluster").body());
-        } catch (CommandFailure unreachable) {
-            findings.addUnchecked("start", ErrorMessages.sentence(unreachable));
-        }
-    }
-
-    /** Kafka's protocol does not contain the broker's time, so this check needs the management port. */
-    private void checkClocks(DoctorReport findings) throws InterruptedException {
-        try {
-            Clocks best = checkClocks();
-            for (int again = 1; again < CLOCKS_ASKED; again++) {
-                best = best.orBetter(checkClocks());
-            }
-            findings.checkClocks(best);
-        } catch (CommandFailure unreachable) {
-            findings.addUnchecked("clocks", ErrorMessages.sentence(unreachable));
-        }
-    }
-
-    private void checkSecurity(DoctorReport findings) throws InterruptedException {
-        try {
-            ManagementAddress.Answer answer = management.get("/api/security");
-            if (answer.error() == null) {
-                findings.checkSecurity(answer.body());
-            } else {
-                findings.addUnchecked("security", answer.error());
-            }
-        } catch (CommandFailure unreachable) {
-            findings.addUnchecked("security", ErrorMessages.sentence(unreachable));
-        }
-    }
-
-    private Clocks checkClocks() throws InterruptedException {
-        long askedMs = System.currentTimeMillis();
-        ManagementAddress.Answer answer = management.get("/api/load");
-        long answeredMs = System.currentTimeMillis();
-        if (answer.error() != null) {
-            throw CommandFailure.failed(answer.error());
-        }
-        return Clocks.of(answer.body(), askedMs, answeredMs);
     }
 
     private void checkCluster(Admin admin, DoctorReport findings) throws ExecutionException, InterruptedException {
@@ -154,31 +106,40 @@ public final class DoctorCommand extends KafkaCommand {
         }
         Node controller = cluster.controller().get();
         findings.addOk("metadata", "cluster " + cluster.clusterId().get() + ", " + brokers.size() + " brokers");
-        if (controller == null || controller.isEmpty()) {
-            findings.addProblem(
-                    "controller",
-                    "there is none",
-                    "start a majority of the metadata's voters: see barnabas cluster status");
-        } else {
-            findings.addOk("controller", "broker " + controller.id());
-        }
+        findings.checkController(controller == null || controller.isEmpty() ? null : controller.id());
         List<Integer> reachable = checkAddresses(brokers, findings);
         Map<Integer, Set<TopicPartition>> open = checkDisks(admin, reachable, findings);
         Collection<TopicDescription> topics = ExpectedReplicas.describeAll(admin);
-        findings.checkPartitions(topics);
-        open.forEach((broker, replicas) -> findings.checkOfflineReplicas(broker, topics, replicas));
-        new QueueChecks(management, findings).run(admin);
+        ClientChecks checks = new ClientChecks(findings);
+        checks.checkPartitions(topics);
+        open.forEach((broker, replicas) -> checks.checkOfflineReplicas(broker, topics, replicas));
+        checkQueues(admin, findings);
+    }
+
+    private void checkQueues(Admin admin, DoctorReport findings) throws InterruptedException {
+        try {
+            List<String> groups =
+                    admin.listGroups(new ListGroupsOptions().timeoutMs(LIST_MAX_MS)).valid().get().stream()
+                            .filter(group -> group.type().orElse(null) == GroupType.SHARE)
+                            .map(GroupListing::groupId)
+                            .sorted()
+                            .toList();
+            new ManagementChecks(management.reader(), findings).checkQueues(groups);
+        } catch (ExecutionException unavailable) {
+            findings.addUnchecked("queues", ErrorMessages.sentence(unavailable));
+        }
     }
 
     /** Returns the ids of the brokers that this machine can reach. */
     private static List<Integer> checkAddresses(Collection<Node> brokers, DoctorReport findings) {
         List<Integer> reachable = new ArrayList<>();
         for (Node broker : brokers) {
-            boolean answers = findings.checkConnection(
-                    "broker " + broker.id(),
-                    new BootstrapAddress(broker.host(), broker.port()),
-                    "it advertises an address that this machine cannot reach: set its kafka.advertised-host, or add a"
-                            + " listener for clients in this network");
+            boolean answers = new ClientChecks(findings)
+                    .checkConnection(
+                            "broker " + broker.id(),
+                            new BootstrapAddress(broker.host(), broker.port()),
+                            "it advertises an address that this machine cannot reach: set its kafka.advertised-host, or add a"
+                                    + " listener for clients in this network");
             if (answers) {
                 reachable.add(broker.id());
             }

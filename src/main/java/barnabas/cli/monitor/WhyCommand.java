@@ -5,10 +5,13 @@ import barnabas.cli.common.EventLines;
 import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.PartitionName;
-import barnabas.cli.common.QueueState;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.events.StoredEvent;
+import barnabas.management.doctor.ApiReader;
+import barnabas.management.doctor.QueueLosses;
+import barnabas.management.doctor.QueueState;
+import barnabas.management.doctor.StuckQueue;
 import barnabas.model.ShareWait;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -71,13 +74,13 @@ public final class WhyCommand extends Subcommand {
 
     /** The state comes first, because it needs only DESCRIBE on the group. The events are of use without it too. */
     private int explainGroup() throws IOException, InterruptedException {
-        CommandFailure unavailable = null;
+        ApiReader.Unanswered unavailable = null;
         try {
-            QueueState queue = QueueState.read(management, group);
+            QueueState queue = QueueState.read(management.reader(), group);
             if (queue != null) {
                 explainQueue(queue);
             }
-        } catch (CommandFailure e) {
+        } catch (ApiReader.Unanswered e) {
             unavailable = e;
         }
         EventQuery.Answer history =
@@ -98,7 +101,7 @@ public final class WhyCommand extends Subcommand {
             terminal.print(openTransactions(PartitionName.parse(blocked.get().name())));
         }
         StringBuilder losses = new StringBuilder();
-        QueueLosses.find(management, group, (name, loss) -> losses.append(loss.lines("Problem")));
+        QueueLosses.find(management.reader(), group, (name, loss) -> losses.append(loss.lines("Problem")));
         terminal.print(losses.toString());
     }
 

@@ -1,9 +1,9 @@
 package barnabas.cli.transaction;
 
-import barnabas.cli.common.EventLines;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
+import barnabas.events.Durations;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,14 +37,14 @@ final class TransactionDescribeCommand extends KafkaCommand {
     static String text(TransactionStates.Transaction transaction, long nowMs) {
         String timeout = transaction.awaitsCoordinator()
                 ? " and no transaction timeout, because it takes part in two-phase commits.\n"
-                : " and a transaction timeout of " + EventLines.duration(transaction.timeoutMs()) + ".\n";
+                : " and a transaction timeout of " + Durations.rounded(transaction.timeoutMs()) + ".\n";
         String head = "Transactional id '" + transaction.id() + "' is " + transaction.state()
                 + ", coordinated by broker " + transaction.coordinator() + ".\nIts producer " + transaction.producerId()
                 + " has epoch " + transaction.producerEpoch() + timeout;
         Long startedMs = transaction.startedMs();
         return startedMs == null
                 ? head + "No transaction is open.\n"
-                : head + "The transaction has been open for " + EventLines.duration(Math.max(0, nowMs - startedMs))
+                : head + "The transaction has been open for " + Durations.rounded(Math.max(0, nowMs - startedMs))
                         + " in " + String.join(" ", transaction.partitions()) + ".\n";
     }
 }

@@ -2,11 +2,11 @@ package barnabas.cli.transaction;
 
 import barnabas.cli.common.Ago;
 import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.EventLines;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
+import barnabas.events.Durations;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -109,7 +109,7 @@ final class TransactionListCommand extends KafkaCommand {
                     entry.id(),
                     entry.state(),
                     entry.producerId(),
-                    startedMs == null ? "-" : EventLines.duration(Math.max(0, nowMs - startedMs)),
+                    startedMs == null ? "-" : Durations.rounded(Math.max(0, nowMs - startedMs)),
                     timeoutMs == null ? "-" : TransactionStates.timeout(timeoutMs),
                     entry.partitions());
         }

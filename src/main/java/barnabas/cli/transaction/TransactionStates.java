@@ -1,6 +1,6 @@
 package barnabas.cli.transaction;
 
-import barnabas.cli.common.EventLines;
+import barnabas.events.Durations;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -68,7 +68,7 @@ final class TransactionStates {
 
     /** The timeout as tables show it. */
     static String timeout(long timeoutMs) {
-        return timeoutMs == NO_TIMEOUT ? "none" : EventLines.duration(timeoutMs);
+        return timeoutMs == NO_TIMEOUT ? "none" : Durations.rounded(timeoutMs);
     }
 
     static Transaction read(Admin admin, String id) throws ExecutionException, InterruptedException {

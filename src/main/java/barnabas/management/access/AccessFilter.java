@@ -217,11 +217,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
 
     private CompletionStage<HttpResponse> forward(HttpRequest request, Visitor visitor) {
         if (!access.writable() && isChange(request)) {
-            return refuse(
-                    request,
-                    Json.failure(
-                            StatusCodes.FORBIDDEN,
-                            "Changes are disabled: barnabas.management.writable is false on this broker."));
+            return refuse(request, Json.failure(StatusCodes.FORBIDDEN, Visitor.CHANGES_DISABLED));
         }
         try {
             return routes.apply(visitor.attachTo(request)).thenApply(AccessFilter::inJson);

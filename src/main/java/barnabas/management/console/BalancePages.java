@@ -1,6 +1,7 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
+import barnabas.management.http.Api;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

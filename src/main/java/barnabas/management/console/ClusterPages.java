@@ -2,6 +2,7 @@ package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
+import barnabas.management.http.Api;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                 .thenCompose(both -> {
                     if (both.answer().status() == StatusCodes.FORBIDDEN.intValue()) {
                         // Not every user may see the cluster, but each has a list of topics.
-                        return CompletableFuture.completedFuture(Pages.seeOther("/topics"));
+                        return Pages.seeOther("/topics");
                     }
                     if (!both.answer().isOk()) {
                         return pages.failure(both.answer());
@@ -106,11 +106,24 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
     CompletionStage<HttpResponse> topics(Map<String, String> parameters) {
         String part = parameters.getOrDefault("contains", "");
         String after = parameters.getOrDefault("after", "");
+        boolean internal = !parameters.getOrDefault("internal", "").isEmpty();
+        String deleted = parameters.getOrDefault("deleted", "");
         return api.get(Api.uri(
                         List.of("topics"),
-                        Map.of("limit", Integer.toString(PAGE_SIZE), "contains", part, "after", after)))
+                        Map.of("limit", PAGE_SIZE, "contains", part, "after", after, "hideInternal", !internal)))
                 .thenCompose(answer -> answer.isOk()
-                        ? pages.page("topics", with(answer.body(), "part", part, "after", after))
+                        ? pages.page(
+                                "topics",
+                                with(
+                                        answer.body(),
+                                        "part",
+                                        part,
+                                        "after",
+                                        after,
+                                        "internal",
+                                        internal,
+                                        "deleted",
+                                        deleted))
                         : pages.failure(answer));
     }
 
@@ -119,18 +132,21 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
         return api.get(Api.uri(List.of("topics", name), Map.of("limit", Integer.toString(PAGE_SIZE), "after", after)))
                 .thenCombine(
                         events(Map.of("topic", name, "limit", Integer.toString(EVENTS_BESIDE))), AnswerAndEvents::new)
-                .thenCompose(both -> pageWithEvents("topic", both, after));
+                .thenCompose(both ->
+                        pageWithEvents("topic", both, after, Form.EMPTY, "done", parameters.getOrDefault("done", "")));
     }
 
     CompletionStage<HttpResponse> groups(Map<String, String> parameters) {
         String after = parameters.getOrDefault("after", "");
         return api.get(Api.uri(List.of("groups"), Map.of("limit", Integer.toString(PAGE_SIZE), "after", after)))
                 .thenCompose(answer -> answer.isOk()
-                        ? pages.page("groups", with(answer.body(), "after", after))
+                        ? pages.page(
+                                "groups",
+                                with(answer.body(), "after", after, "deleted", parameters.getOrDefault("deleted", "")))
                         : pages.failure(answer));
     }
 
-    CompletionStage<HttpResponse> group(String name) {
+    CompletionStage<HttpResponse> group(String name, Form form) {
         return api.get(Api.uri(List.of("groups", name), Map.of()))
                 .thenCombine(
                         events(Map.of("group", name, "limit", Integer.toString(EVENTS_BESIDE))), AnswerAndEvents::new)
@@ -138,6 +154,7 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                         "group",
                         both,
                         "",
+                        form,
                         "topics",
                         committedTopics(both.answer().body()),
                         "problems",
@@ -164,7 +181,7 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                 .thenCombine(
                         events(Map.of("broker", Integer.toString(id), "limit", Integer.toString(EVENTS_BESIDE))),
                         AnswerAndEvents::new)
-                .thenCompose(both -> pageWithEvents("broker", both, after));
+                .thenCompose(both -> pageWithEvents("broker", both, after, Form.EMPTY));
     }
 
     /**
@@ -172,15 +189,15 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
      * name.
      */
     private CompletionStage<HttpResponse> pageWithEvents(
-            String template, AnswerAndEvents both, String after, @Nullable Object... more) {
+            String template, AnswerAndEvents both, String after, Form form, @Nullable Object... more) {
         if (!both.answer().isOk()) {
-            return pages.failure(both.answer());
+            return pages.failure(both.answer(), form);
         }
         Map<String, @Nullable Object> model = with(Map.of(), more);
         model.put(template, both.answer().body());
         model.put("rows", EventSummaries.rows(both.events()));
         model.put("after", after);
-        return pages.page(template, model);
+        return pages.page(template, model, form);
     }
 
     CompletionStage<HttpResponse> events(String query, Map<String, String> given) {

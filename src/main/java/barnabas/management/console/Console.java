@@ -6,6 +6,8 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.function.Function;
+import barnabas.management.http.Api;
+import barnabas.management.http.Visitor;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -35,31 +37,28 @@ public final class Console implements Function<HttpRequest, CompletionStage<Http
             RawHeader.create("Cross-Origin-Opener-Policy", "same-origin"),
             RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"));
 
-    /** Answers requests below {@code /api} as if the visitor had sent them. */
-    public interface VisitorsApi {
-        /** Sends a request because of {@code visit}, the visitor's request for a page. */
-        CompletionStage<HttpResponse> ask(HttpRequest visit, HttpRequest request) throws Exception;
-    }
-
-    private final transient VisitorsApi api;
-    private final transient Pages pages;
+    private final transient java.util.function.Function<HttpRequest, Api> apiOfVisitor;
+    private final transient Templates templates = new Templates(Assets.load());
+    private final transient boolean writable;
     private final transient ActorSystem<?> system;
-
-    private Console(VisitorsApi api, Pages pages, ActorSystem<?> system) {
-        this.api = api;
-        this.pages = pages;
-        this.system = system;
-    }
+    private final transient Executor rendering;
 
     /**
      * Loads the templates and files.
      *
-     * @param writable whether pages show forms that change something. This only hides the forms. The access check
-     *     before all routes of the port refuses the changes.
+     * @param apiOfVisitor the routes, with the permissions of the visitor who has sent a request
+     * @param writable whether pages show forms that change something
      * @param rendering threads that may block
      */
-    public static Console create(VisitorsApi api, boolean writable, ActorSystem<?> system, Executor rendering) {
-        return new Console(api, new Pages(new Templates(Assets.load()), writable, rendering), system);
+    public Console(
+            java.util.function.Function<HttpRequest, Api> apiOfVisitor,
+            boolean writable,
+            ActorSystem<?> system,
+            Executor rendering) {
+        this.apiOfVisitor = apiOfVisitor;
+        this.writable = writable;
+        this.system = system;
+        this.rendering = rendering;
     }
 
     /** Whether the console serves this path. */
@@ -71,8 +70,8 @@ public final class Console implements Function<HttpRequest, CompletionStage<Http
 
     @Override
     public CompletionStage<HttpResponse> apply(HttpRequest request) throws Exception {
-        Api ofVisitor = new Api(asked -> api.ask(request, asked), system);
-        return new ConsoleRoutes(ofVisitor, pages, system)
+        Pages pages = new Pages(templates, new Refusals(writable, Visitor.of(request)), rendering);
+        return new ConsoleRoutes(apiOfVisitor.apply(request), pages, system)
                 .all()
                 .function(system)
                 .apply(request)

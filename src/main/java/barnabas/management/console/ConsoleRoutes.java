@@ -11,6 +11,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.RejectionHandler;
 import akka.http.javadsl.server.Route;
+import barnabas.management.http.Api;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -20,21 +21,26 @@ import java.util.function.Function;
 
 /** The routes of the console: its pages, forms, live updates and files. */
 final class ConsoleRoutes extends AllDirectives {
-    /** The entries of the menu after the overview. Each is also the path of its page, and the name of its template. */
-    static final List<String> MENU = List.of("topics", "groups", "transactions", "balance", "events");
+    /** The entries of the menu after the overview. Each is also the path of its page. */
+    static final List<String> MENU = List.of("topics", "groups", "transactions", "balance", "access", "events");
 
     /** The first segments of the other paths. */
-    static final Set<String> NOT_IN_MENU = Set.of("brokers", "live", "assets");
+    static final Set<String> NOT_IN_MENU = Set.of("brokers", "new-topic", "doctor", "live", "assets");
 
     /** The largest form. */
     static final long FORM_BYTES_MAX = 256 * 1024;
 
     private static final String LAST_EVENT_ID = "Last-Event-ID";
+    private static final String SAVED = "saved";
 
     private final Pages pages;
     private final ActorSystem<?> system;
     private final ClusterPages cluster;
     private final MessagePages messages;
+    private final TopicForms topics;
+    private final GroupForms groups;
+    private final AccessPages access;
+    private final DoctorPages doctor;
     private final SeekPages seeks;
     private final QueuePages queues;
     private final TransactionPages transactions;
@@ -46,8 +52,12 @@ final class ConsoleRoutes extends AllDirectives {
         this.system = system;
         this.cluster = new ClusterPages(api, pages, InstantSource.system());
         this.messages = new MessagePages(api, pages);
-        this.seeks = new SeekPages(api, pages);
-        this.queues = new QueuePages(api, pages);
+        this.seeks = new SeekPages(api, pages, cluster);
+        this.topics = new TopicForms(api, pages);
+        this.groups = new GroupForms(api, pages, cluster);
+        this.access = new AccessPages(api, pages);
+        this.doctor = new DoctorPages(api, pages);
+        this.queues = new QueuePages(api, pages, cluster);
         this.transactions = new TransactionPages(api, pages, InstantSource.system());
         this.balance = new BalancePages(api, pages);
         this.live = new LiveRows(api, pages, system);
@@ -66,16 +76,17 @@ final class ConsoleRoutes extends AllDirectives {
         return concat(
                 pathEndOrSingleSlash(() -> get(() -> completeWithFuture(cluster.overview()))),
                 path("topics", () -> page(cluster::topics)),
-                path(segment("topics").slash(segment()), topic -> page(given -> cluster.topic(topic, given))),
-                pathPrefix(segment("topics").slash(segment()).slash("messages"), this::messages),
+                path(
+                        "new-topic",
+                        () -> concat(page(given -> topics.newTopic(Form.EMPTY)), post(() -> form(topics::create)))),
+                pathPrefix(segment("topics").slash(segment()), this::topic),
                 path("groups", () -> page(cluster::groups)),
-                path(segment("groups").slash(segment()), group -> get(() -> completeWithFuture(cluster.group(group)))),
+                pathPrefix(segment("groups").slash(segment()), this::group),
+                path("access", () -> page(given -> access.list("users", given))),
                 path(
-                        segment("groups").slash(segment()).slash("offsets"),
-                        group -> post(() -> form(form -> seeks.seek(group, form)))),
-                path(
-                        segment("groups").slash(segment()).slash("redeliver"),
-                        group -> post(() -> form(form -> queues.redeliver(group, form)))),
+                        segment("access").slash(segment()),
+                        list -> AccessPages.LISTS.contains(list) ? page(given -> access.list(list, given)) : reject()),
+                path("doctor", () -> page(given -> doctor.findings())),
                 path("transactions", () -> page(transactions::list)),
                 path(
                         segment("transactions").slash(segment()),
@@ -99,6 +110,32 @@ final class ConsoleRoutes extends AllDirectives {
                                 .map(this::complete)
                                 .orElseGet(() -> completeWithFuture(pages.failure(
                                         404, "There is no such file, or it has changed. Reload the page."))))));
+    }
+
+    private Route topic(String name) {
+        return concat(
+                pathEnd(() -> page(given -> cluster.topic(name, given))),
+                pathPrefix("messages", () -> messages(name)),
+                path(
+                        "settings",
+                        () -> concat(
+                                page(given -> topics.settings(name, Form.EMPTY, given.containsKey(SAVED))),
+                                post(() -> form(form -> topics.configure(name, form))))),
+                path("partitions", () -> post(() -> form(form -> topics.addPartitions(name, form)))),
+                path("delete", () -> post(() -> form(form -> topics.delete(name, form)))));
+    }
+
+    private Route group(String name) {
+        return concat(
+                pathEnd(() -> page(given -> cluster.group(name, Form.EMPTY))),
+                path(
+                        "settings",
+                        () -> concat(
+                                page(given -> groups.settings(name, Form.EMPTY, given.containsKey(SAVED))),
+                                post(() -> form(form -> groups.configure(name, form))))),
+                path("offsets", () -> post(() -> form(form -> seeks.seek(name, form)))),
+                path("redeliver", () -> post(() -> form(form -> queues.redeliver(name, form)))),
+                path("delete", () -> post(() -> form(form -> groups.delete(name, form)))));
     }
 
     private Route messages(String topic) {
@@ -128,7 +165,7 @@ final class ConsoleRoutes extends AllDirectives {
     }
 
     /** Handles a form, but only if a page of the console has sent it. */
-    private Route form(Function<Map<String, String>, CompletionStage<HttpResponse>> answer) {
+    private Route form(Function<Form, CompletionStage<HttpResponse>> answer) {
         return extractRequest(request -> {
             if (!SameOrigin.isConsoleForm(request)) {
                 return completeWithFuture(
@@ -136,7 +173,9 @@ final class ConsoleRoutes extends AllDirectives {
             }
             return request.entity().getContentLengthOption().orElse(0) > FORM_BYTES_MAX
                     ? completeWithFuture(tooLarge(request))
-                    : withSizeLimit(FORM_BYTES_MAX, () -> formFieldMap(form -> completeWithFuture(answer.apply(form))));
+                    : withSizeLimit(
+                            FORM_BYTES_MAX,
+                            () -> formFieldMap(form -> completeWithFuture(answer.apply(Form.of(form)))));
         });
     }
 

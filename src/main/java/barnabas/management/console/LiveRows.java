@@ -9,6 +9,7 @@ import akka.http.javadsl.model.sse.ServerSentEvent;
 import akka.http.javadsl.unmarshalling.sse.EventStreamUnmarshalling;
 import akka.http.scaladsl.settings.ServerSentEventSettings;
 import akka.stream.javadsl.Source;
+import barnabas.management.http.Api;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,9 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
+import barnabas.management.http.Api;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,13 @@ record MessagePages(Api api, Pages pages) {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     CompletionStage<HttpResponse> list(String topic, Map<String, String> parameters) {
+        return list(topic, parameters, Form.EMPTY);
+    }
+
+    /** @param written the form that produces a message */
+    private CompletionStage<HttpResponse> list(String topic, Map<String, String> parameters, Form written) {
+        Form search = Form.of(parameters);
+        String time = search.text("time");
         boolean live = parameters.containsKey("live");
         String partition = parameters.getOrDefault("partition", "");
         String offset = parameters.getOrDefault("offset", "");
@@ -37,7 +46,7 @@ record MessagePages(Api api, Pages pages) {
         Map<String, @Nullable Object> model = new HashMap<>();
         model.put("topic", topic);
         model.put("partition", partition);
-        model.put("offset", offset);
+        model.put("search", search);
         model.put("filter", filter);
         model.put("live", live);
         Map<String, String> asked = new HashMap<>(Map.of(
@@ -45,6 +54,8 @@ record MessagePages(Api api, Pages pages) {
                 partition,
                 "offset",
                 offset,
+                "time",
+                time,
                 "before",
                 parameters.getOrDefault("before", ""),
                 "filter",
@@ -54,18 +65,20 @@ record MessagePages(Api api, Pages pages) {
                 "bytes",
                 Integer.toString(BYTES_LISTED)));
         return api.get(Api.uri(List.of("topics", topic, "messages"), asked)).thenCompose(answer -> {
-            if (answer.status() == 503 || answer.status() == 429) {
+            if (answer.status() == 503
+                    || answer.status() == 429
+                    || !answer.field().isEmpty()) {
                 // The page is still shown, with the reason, so that the user can look at other parts of the topic.
-                model.put("unreadable", answer.error());
+                model.put("search", search.refused(answer));
                 model.put("messages", List.of());
                 model.put("result", Map.of());
-                return pages.page(answer.status(), "messages", addPagingLinks(model, partition));
+                model.put("form", written);
+                return pages.page(written.error() == null ? answer.status() : written.status(), "messages", model);
             }
             if (!answer.isOk()) {
-                return pages.failure(answer);
+                return pages.failure(answer, written);
             }
-            model.put("unreadable", null);
-            boolean backwards = !NUMBER.matcher(offset).matches() && !offset.equals("earliest");
+            boolean backwards = time.isEmpty() && !NUMBER.matcher(offset).matches() && !offset.equals("earliest");
             model.put("messages", rows(answer.body(), backwards));
             boolean isCutShort = Set.of("bytes", "time")
                     .contains(String.valueOf(answer.body().get("ended")));
@@ -74,8 +87,22 @@ record MessagePages(Api api, Pages pages) {
             model.put("unsearched", left.stream().limit(UNSEARCHED_MAX).toList());
             model.put("unsearchedPartitions", left.size());
             model.put("result", answer.body());
-            return pages.page("messages", addPagingLinks(model, partition));
+            model.put("later", backwards || !partition.isEmpty() ? null : laterTime(answer.tree()));
+            return pages.page("messages", addPagingLinks(model, partition), written);
         });
+    }
+
+    /**
+     * The time from which the next page of all partitions shows. Null if there is none, or if it would begin with the
+     * same messages.
+     */
+    private static @Nullable String laterTime(JsonNode result) {
+        JsonNode messages = result.path("messages");
+        long lastMs = messages.path(messages.size() - 1).path("timestampMs").asLong();
+        boolean advances = lastMs > messages.path(0).path("timestampMs").asLong();
+        return advances && result.path("ended").asText().equals("limit")
+                ? Instant.ofEpochMilli(lastMs).toString()
+                : null;
     }
 
     /** The offsets that a search has left out, each with the parameter that goes on there. The longest come first. */
@@ -189,34 +216,39 @@ record MessagePages(Api api, Pages pages) {
      *
      * @param form {@code headers} contains one header in each line, as {@code name: value}
      */
-    CompletionStage<HttpResponse> produce(String topic, Map<String, String> form) {
+    CompletionStage<HttpResponse> produce(String topic, Form form) {
         Map<String, @Nullable Object> record = new HashMap<>();
-        String partition = form.getOrDefault("partition", "").strip();
-        if (!partition.isEmpty() && !(NUMBER.matcher(partition).matches() && partition.length() < 10)) {
-            return pages.failure(400, "partition=" + partition + ": it must be a whole number, or empty.");
+        String partition = form.text("partition");
+        if (!partition.isEmpty() && form.number("partition", 0) == null) {
+            return list(
+                    topic,
+                    Map.of(),
+                    form.refused("partition", "partition=" + partition + ": it must be a whole number, or empty."));
         }
-        if (!partition.isEmpty()) {
-            record.put("partition", Integer.parseInt(partition));
-        }
+        record.put("partition", form.number("partition", 0));
         Map<String, String> headers = new LinkedHashMap<>();
-        for (String line : form.getOrDefault("headers", "").split("\\R", -1)) {
+        for (String line : form.value("headers").split("\\R", -1)) {
             int colon = line.indexOf(':');
             if (colon > 0) {
                 headers.put(
                         line.substring(0, colon).strip(),
                         line.substring(colon + 1).strip());
             } else if (!line.isBlank()) {
-                return pages.failure(400, "Write each header as 'name: value'. This line is wrong: '" + line + "'.");
+                return list(
+                        topic,
+                        Map.of(),
+                        form.refused(
+                                "headers", "Write each header as 'name: value'. This line is wrong: '" + line + "'."));
             }
         }
         record.put("headers", headers);
-        record.put("key", form.getOrDefault("key", "").isEmpty() ? null : form.get("key"));
-        record.put("value", form.containsKey("tombstone") ? null : form.getOrDefault("value", ""));
+        record.put("key", form.value("key").isEmpty() ? null : form.value("key"));
+        record.put("value", form.has("tombstone") ? null : form.value("value"));
         return api.post(Api.uri(List.of("topics", topic, "messages"), Map.of()), record)
                 .thenCompose(answer -> answer.isOk()
-                        ? CompletableFuture.completedFuture(Pages.seeOther("/topics/" + TextFilters.segment(topic)
+                        ? Pages.seeOther("/topics/" + TextFilters.segment(topic)
                                 + "/messages/" + answer.body().get("partition") + "/"
-                                + answer.body().get("offset")))
-                        : pages.failure(answer));
+                                + answer.body().get("offset"))
+                        : list(topic, Map.of(), form.refused(answer)));
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
+import barnabas.management.http.Api;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -8,32 +9,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the console has for share groups only: notices on their problems, and the form that sends dead letters back. */
-record QueuePages(Api api, Pages pages) {
-    private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,8}");
-
+record QueuePages(Api api, Pages pages, ClusterPages cluster) {
     /**
      * Shows how many dead letters would be sent back, or sends them (rule Q31).
      *
      * @param form {@code max} may limit their number. {@code step} is {@code redeliver} once the user has seen it
      */
-    CompletionStage<HttpResponse> redeliver(String group, Map<String, String> form) {
-        boolean dryRun = !form.getOrDefault("step", "").equals("redeliver");
-        String max = form.getOrDefault("max", "").strip();
-        if (!max.isEmpty() && !COUNT.matcher(max).matches()) {
-            return pages.failure(400, "max=" + max + ": it must be a whole number from 1 on, or empty.");
+    CompletionStage<HttpResponse> redeliver(String group, Form form) {
+        boolean dryRun = !form.value("step").equals("redeliver");
+        String max = form.text("max");
+        Integer count = form.number("max", 1);
+        if (!max.isEmpty() && count == null) {
+            return cluster.group(
+                    group, form.refused("max", "max=" + max + ": it must be a whole number from 1 on, or empty."));
         }
-        Map<String, Object> request =
-                max.isEmpty() ? Map.of("dryRun", dryRun) : Map.of("dryRun", dryRun, "max", Integer.parseInt(max));
+        Map<String, Object> request = count == null ? Map.of("dryRun", dryRun) : Map.of("dryRun", dryRun, "max", count);
         return api.post(Api.uri(List.of("groups", group, "redeliver"), Map.of()), request)
                 .thenCompose(answer -> answer.isOk()
                         ? pages.page(
                                 "redeliver",
                                 Map.of("group", group, "dryRun", dryRun, "max", max, "result", answer.body()))
-                        : pages.failure(answer));
+                        : cluster.group(group, form.refused(answer)));
     }
 
     /** The partitions in a response of {@code /api/groups/GROUP}. Empty for other kinds of groups. */

@@ -1,24 +1,21 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
+import barnabas.management.http.Api;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the offsets of a consumer group. The first form says where the group is to continue. The next page shows the
  * consequences, and its button applies them.
  */
-record SeekPages(Api api, Pages pages) {
+record SeekPages(Api api, Pages pages, ClusterPages cluster) {
     /** How many partitions the page with the consequences shows. */
     static final int ROWS_MAX = 200;
-
-    private static final Pattern PARTITION = Pattern.compile("\\d{1,9}");
 
     /**
      * Shows the consequences of a form, or applies it.
@@ -27,41 +24,52 @@ record SeekPages(Api api, Pages pages) {
      *     {@code topic} and {@code partition} restrict the change. {@code step} is {@code seek} once the user has seen
      *     the consequences.
      */
-    CompletionStage<HttpResponse> seek(String group, Map<String, String> form) {
+    CompletionStage<HttpResponse> seek(String group, Form form) {
         Map<String, Object> request = new HashMap<>();
-        String refusal = fillRequest(form, request);
-        if (refusal != null) {
-            return pages.failure(400, refusal);
+        Form refused = fillRequest(form, request);
+        if (refused != null) {
+            return cluster.group(group, refused);
         }
-        boolean dryRun = !form.getOrDefault("step", "").equals("seek");
+        boolean dryRun = !form.value("step").equals("seek");
         request.put("dryRun", dryRun);
         return api.post(Api.uri(List.of("groups", group, "offsets"), Map.of()), request)
                 .thenCompose(answer -> {
                     if (!answer.isOk()) {
-                        return pages.failure(answer);
+                        return cluster.group(group, form.refused(answer.status(), field(answer), answer.error()));
                     }
                     return dryRun
                             ? plan(group, form, answer)
-                            : CompletableFuture.completedFuture(
-                                    Pages.seeOther("/groups/" + TextFilters.segment(group) + "#lag"));
+                            : Pages.seeOther("/groups/" + TextFilters.segment(group) + "#lag");
                 });
     }
 
+    /** The field of the form from which the wrong field of the request was made. */
+    private static String field(Api.Answer answer) {
+        return switch (answer.field()) {
+            case "to" -> "at";
+            case "topics" -> "topic";
+            case "partitions" -> "partition";
+            default -> "";
+        };
+    }
+
     /**
-     * Translates the form into a request for {@code /api}. Returns an error message if the form is incomplete or wrong.
+     * Translates the form into a request for {@code /api}. Returns the refused form if it is incomplete or wrong.
      */
-    private static @Nullable String fillRequest(Map<String, String> form, Map<String, Object> request) {
-        String at = form.getOrDefault("at", "").strip();
-        String topic = form.getOrDefault("topic", "").strip();
-        String partition = form.getOrDefault("partition", "").strip();
-        switch (form.getOrDefault("to", "")) {
+    private static @Nullable Form fillRequest(Form form, Map<String, Object> request) {
+        String at = form.text("at");
+        String topic = form.text("topic");
+        String partition = form.text("partition");
+        switch (form.value("to")) {
             case "start" -> request.put("to", "start");
             case "end" -> request.put("to", "end");
             case "offset" -> request.put("to", at);
             case "time" -> request.put("to", "@" + at);
             case "group" -> request.put("toGroup", at);
             default -> {
-                return "Select the new position: the start, the end, an offset, a time, or another group's offsets.";
+                return form.refused(
+                        "to",
+                        "Select the new position: the start, the end, an offset, a time, or another group's offsets.");
             }
         }
         if (partition.isEmpty()) {
@@ -71,16 +79,17 @@ record SeekPages(Api api, Pages pages) {
             return null;
         }
         if (topic.isEmpty()) {
-            return "Enter the partition's topic as well.";
+            return form.refused("topic", "Enter the partition's topic as well.");
         }
-        if (!PARTITION.matcher(partition).matches()) {
-            return "partition=" + partition + ": it must be a whole number, or empty.";
+        Integer number = form.number("partition", 0);
+        if (number == null) {
+            return form.refused("partition", "partition=" + partition + ": it must be a whole number, or empty.");
         }
-        request.put("partitions", List.of(Map.of("topic", topic, "partition", Integer.parseInt(partition))));
+        request.put("partitions", List.of(Map.of("topic", topic, "partition", number)));
         return null;
     }
 
-    private CompletionStage<HttpResponse> plan(String group, Map<String, String> form, Api.Answer planned) {
+    private CompletionStage<HttpResponse> plan(String group, Form form, Api.Answer planned) {
         return api.get(Api.uri(List.of("groups", group), Map.of())).thenCompose(described -> {
             List<?> moves = (List<?>) planned.body().getOrDefault("partitions", List.of());
             Map<String, @Nullable Object> model = new HashMap<>();
@@ -89,7 +98,7 @@ record SeekPages(Api api, Pages pages) {
             model.put("more", Math.max(0, moves.size() - ROWS_MAX));
             model.put("members", ((List<?>) described.body().getOrDefault("members", List.of())).size());
             for (String field : List.of("to", "at", "topic", "partition")) {
-                model.put(field, form.getOrDefault(field, "").strip());
+                model.put(field, form.text(field));
             }
             return pages.page("seek", model);
         });

@@ -1,12 +1,12 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
+import barnabas.management.http.Api;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,7 +66,7 @@ record TransactionPages(Api api, Pages pages, InstantSource clock) {
     CompletionStage<HttpResponse> abort(String id) {
         return api.post(Api.uri(List.of("transactions", id, "abort"), Map.of()), Map.of())
                 .thenCompose(answer -> answer.isOk()
-                        ? CompletableFuture.completedFuture(Pages.seeOther("/transactions/" + TextFilters.segment(id)))
+                        ? Pages.seeOther("/transactions/" + TextFilters.segment(id))
                         : pages.failure(answer));
     }
 

@@ -155,14 +155,14 @@ final class GroupSeeks {
         for (String name : seek.topics()) {
             TopicImage topic = cluster.image().topic(name);
             if (topic == null) {
-                throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+                throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.", "topics");
             }
             topic.partitions().forEach(partition -> named.add(new TopicPartition(name, partition.partition())));
         }
         for (TopicPartition at : seek.partitions()) {
             TopicImage topic = cluster.image().topic(at.topic());
             if (topic == null || topic.partition(at.partition()) == null) {
-                throw new Refusal(StatusCodes.NOT_FOUND, "There is no partition '" + at + "'.");
+                throw new Refusal(StatusCodes.NOT_FOUND, "There is no partition '" + at + "'.", "partitions");
             }
             named.add(at);
         }

@@ -97,14 +97,8 @@ public final class GroupsApi implements Subject {
 
     /** With {@code {"to":"start"}}, for example, as {@code barnabas group seek} sends it. */
     private Route seek(HttpRequest request, String group) {
-        return new JsonPost(SeekRequest.FIELDS).route(request, body -> {
-            SeekRequest seek;
-            try {
-                seek = SeekRequest.parse(body);
-            } catch (IllegalArgumentException e) {
-                return Json.refuse(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
-            }
-            return seeks.seek(request, group, seek).thenApply(Json::ok);
-        });
+        return new JsonPost(SeekRequest.FIELDS)
+                .route(request, body -> seeks.seek(request, group, SeekRequest.parse(body))
+                        .thenApply(Json::ok));
     }
 }

@@ -1,5 +1,6 @@
 package barnabas.management.groups;
 
+import barnabas.management.http.Refusal;
 import barnabas.model.StartPosition;
 import barnabas.model.TopicPartition;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,7 +36,7 @@ record SeekRequest(
     /**
      * Parses the body of a request.
      *
-     * @throws IllegalArgumentException if the body is wrong; the message is for the user
+     * @throws Refusal if the body is wrong
      */
     static SeekRequest parse(JsonNode body) {
         body.fieldNames().forEachRemaining(field -> require(FIELDS.contains(field)));
@@ -61,7 +62,7 @@ record SeekRequest(
         try {
             return StartPosition.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("to: " + e.getMessage() + ".", e);
+            throw Refusal.badField(TO, "to: " + e.getMessage() + ".");
         }
     }
 
@@ -96,7 +97,7 @@ record SeekRequest(
 
     private static void require(boolean understood) {
         if (!understood) {
-            throw new IllegalArgumentException(
+            throw Refusal.badRequest(
                     "The body must contain the new position: {\"to\":\"start\"}, {\"to\":\"end\"}, {\"to\":1200},"
                             + " {\"to\":\"@TIMESTAMP\"} or {\"toGroup\":\"billing\"}. Optional:"
                             + " \"topics\":[\"orders\"], \"partitions\":[{\"topic\":\"orders\",\"partition\":0}],"

@@ -8,6 +8,7 @@ import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,13 +17,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Creates responses in JSON. */
 public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** {@code error} is a message for people. */
-    record Failure(String error) {}
+    /** {@code error} is a message for people. {@code field} is what the request has to correct, if that is known. */
+    record Failure(String error, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String field) {}
 
     private Json() {}
 
@@ -41,7 +43,7 @@ public final class Json {
 
     /** An error response with a message for people. */
     public static HttpResponse failure(StatusCode status, String sentence) {
-        return response(status, new Failure(sentence));
+        return response(status, new Failure(sentence, null));
     }
 
     /** An error response for a handler that returns a stage. */

@@ -21,14 +21,14 @@ public final class Parameters {
             return Long.parseLong(text);
         }
         String bounds = most == Long.MAX_VALUE ? "of at least " + least : "from " + least + " to " + most;
-        throw Refusal.badRequest(name + "=" + text + ": it must be a whole number " + bounds + ".");
+        throw Refusal.badField(name, name + "=" + text + ": it must be a whole number " + bounds + ".");
     }
 
     /** False if it is missing. Anything but true and false is a {@link Refusal}. */
     public static boolean isTrue(Map<String, String> parameters, String name) {
         String text = parameters.getOrDefault(name, "false");
         if (!text.equals("true") && !text.equals("false")) {
-            throw Refusal.badRequest(name + "=" + text + ": it must be true or false.");
+            throw Refusal.badField(name, name + "=" + text + ": it must be true or false.");
         }
         return text.equals("true");
     }

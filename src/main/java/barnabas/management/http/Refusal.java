@@ -5,6 +5,7 @@ import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.ExceptionHandler;
+import org.jspecify.annotations.Nullable;
 
 /** Ends a request with an error response. The exception's message becomes the response's error message. */
 public final class Refusal extends RuntimeException {
@@ -16,17 +17,28 @@ public final class Refusal extends RuntimeException {
             .build();
 
     private final transient StatusCode status;
+    private final @Nullable String field;
 
     public Refusal(StatusCode status, String sentence) {
+        this(status, sentence, null);
+    }
+
+    /** @param field the field, parameter or setting that is wrong, so that a form can mark it */
+    public Refusal(StatusCode status, String sentence, @Nullable String field) {
         super(sentence, null, false, false);
         this.status = status;
+        this.field = field;
     }
 
     public static Refusal badRequest(String sentence) {
         return new Refusal(StatusCodes.BAD_REQUEST, sentence);
     }
 
+    public static Refusal badField(String field, String sentence) {
+        return new Refusal(StatusCodes.BAD_REQUEST, sentence, field);
+    }
+
     HttpResponse response() {
-        return Json.failure(status, String.valueOf(getMessage()));
+        return Json.response(status, new Json.Failure(String.valueOf(getMessage()), field));
     }
 }

@@ -8,7 +8,7 @@ public final class RequestLimits {
     /** The number of items on a page without {@code ?limit=}, and the largest limit. */
     private static final int PAGE_DEFAULT = 1000;
 
-    static final int PAGE_MAX = 10_000;
+    public static final int PAGE_MAX = 10_000;
 
     /** A batch of some kilobytes can expand to any size. Several requests read at the same time. */
     public static final int DECOMPRESSED_MAX =

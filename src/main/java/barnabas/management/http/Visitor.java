@@ -8,6 +8,7 @@ import barnabas.access.Permissions.Wanted;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who has sent a request to the management port. The {@code AccessFilter} notes it on the request.
@@ -15,6 +16,10 @@ import org.apache.kafka.common.resource.ResourceType;
  * @param authenticated whether the password, token or certificate is still valid; does not block
  */
 public record Visitor(Permissions permissions, BooleanSupplier authenticated) {
+    /** Why nobody may change anything. */
+    public static final String CHANGES_DISABLED =
+            "Changes are disabled: barnabas.management.writable is false on this broker.";
+
     private static final AttributeKey<Visitor> KEY = AttributeKey.create("barnabas-visitor", Visitor.class);
 
     public static Visitor of(HttpRequest request) {
@@ -50,7 +55,11 @@ public record Visitor(Permissions permissions, BooleanSupplier authenticated) {
         }
     }
 
-    /** The message of a refusal. */
+    /** Why the visitor would be refused. Null if it would not. Reports nothing. */
+    public @Nullable String refusal(AclOperation operation, ResourceType type, String name) {
+        return permissions.mayKnowOf(operation, type, name) ? null : refusalMessage(new Wanted(operation, type, name));
+    }
+
     private String refusalMessage(Wanted wanted) {
         return permissions.client().principal().getName() + " needs an ACL for " + wanted.operation() + " on "
                 + (wanted.type() == ResourceType.CLUSTER ? "the cluster" : wanted.type() + " '" + wanted.name() + "'")

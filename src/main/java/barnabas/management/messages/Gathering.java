@@ -3,6 +3,7 @@ package barnabas.management.messages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the messages for one response, and decides what is read for it. Its caller reads, and limits the time. Used
@@ -19,8 +20,12 @@ interface Gathering {
             .thenComparingInt(MessageViews.Message::partition)
             .thenComparingLong(MessageViews.Message::offset);
 
-    /** The start and end offsets of a partition's log. */
-    record Log(long start, long end) {
+    /**
+     * The start and end offsets of a partition's log.
+     *
+     * @param atTime the first offset at or after the time of the query; null if there is none, or no such time
+     */
+    record Log(long start, long end, @Nullable Long atTime) {
         long clamp(long offset) {
             return Math.min(Math.max(offset, start), end);
         }

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the records of topics for {@code /api}, whichever brokers lead the partitions. Errors are reported as
@@ -61,19 +62,24 @@ final class MessageReader {
 
     CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query) {
         Chosen chosen = chosen(topic, query.partition());
-        return extents(topic, chosen.led(), deadlineAfter(OFFSETS_WITHIN)).thenCompose(extents -> {
-            Map<Integer, Gathering.Log> logs = new HashMap<>();
-            extents.forEach(
-                    (partition, extent) -> logs.put(partition, new Gathering.Log(extent.start(), extent.end())));
-            Gathering gathering = Gathering.of(query, logs);
-            return gather(topic, gathering.nextRound(), gathering, deadlineAfter(READ_WITHIN))
-                    .thenCompose(done -> {
-                        MessageViews.Messages found = gathering.result(chosen.leaderless());
-                        return withOutcomes(topic, found.messages())
-                                .thenApply(all -> new MessageViews.Messages(
-                                        all, found.reached(), found.leaderless(), found.scanned(), found.ended()));
-                    });
-        });
+        return extents(topic, chosen.led(), query.timeMs(), deadlineAfter(OFFSETS_WITHIN))
+                .thenCompose(extents -> {
+                    Map<Integer, Gathering.Log> logs = new HashMap<>();
+                    extents.forEach((partition, extent) ->
+                            logs.put(partition, new Gathering.Log(extent.start(), extent.end(), extent.atTimestamp())));
+                    Gathering gathering = Gathering.of(query, logs);
+                    return gather(topic, gathering.nextRound(), gathering, deadlineAfter(READ_WITHIN))
+                            .thenCompose(done -> {
+                                MessageViews.Messages found = gathering.result(chosen.leaderless());
+                                return withOutcomes(topic, found.messages())
+                                        .thenApply(all -> new MessageViews.Messages(
+                                                all,
+                                                found.reached(),
+                                                found.leaderless(),
+                                                found.scanned(),
+                                                found.ended()));
+                            });
+                });
     }
 
     /** Adds to each message of a transaction how that has ended. */
@@ -97,11 +103,12 @@ final class MessageReader {
     }
 
     /** The start and end offsets of partitions. A leader that was just elected does not know them at once. */
-    private CompletionStage<Map<Integer, Extent>> extents(TopicImage topic, List<Integer> partitions, long untilNanos) {
+    private CompletionStage<Map<Integer, Extent>> extents(
+            TopicImage topic, List<Integer> partitions, @Nullable Long timeMs, long untilNanos) {
         List<TopicPartition> asked = partitions.stream()
                 .map(partition -> new TopicPartition(topic.name(), partition))
                 .toList();
-        return offsets.extents(asked, null).thenCompose(answered -> {
+        return offsets.extents(asked, timeMs).thenCompose(answered -> {
             Map<Integer, Extent> known = new HashMap<>();
             answered.forEach((partition, extent) -> known.put(partition.partition(), extent));
             List<Integer> left = partitions.stream()
@@ -113,10 +120,11 @@ final class MessageReader {
             if (isOver(untilNanos)) {
                 throw unreadable(topic, left.get(0));
             }
-            return after(RETRY_BACKOFF, () -> extents(topic, left, untilNanos)).thenApply(more -> {
-                known.putAll(more);
-                return known;
-            });
+            return after(RETRY_BACKOFF, () -> extents(topic, left, timeMs, untilNanos))
+                    .thenApply(more -> {
+                        known.putAll(more);
+                        return known;
+                    });
         });
     }
 
@@ -169,7 +177,7 @@ final class MessageReader {
     /** New records, from now on. The stream ends when it is cancelled or the topic is deleted. */
     Source<ReadRecord, NotUsed> follow(TopicImage topic, int partition) {
         return Source.completionStageSource(
-                        extents(topic, chosen(topic, partition).led(), deadlineAfter(OFFSETS_WITHIN))
+                        extents(topic, chosen(topic, partition).led(), null, deadlineAfter(OFFSETS_WITHIN))
                                 .thenApply(extents -> {
                                     Map<Integer, Long> ends = new LinkedHashMap<>();
                                     extents.forEach((number, extent) -> ends.put(number, extent.end()));

@@ -29,6 +29,7 @@ import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
 import barnabas.management.http.Parameters;
+import barnabas.management.http.Refusal;
 import barnabas.management.http.StreamSlots;
 import barnabas.management.http.Subject;
 import barnabas.metadata.TopicImage;
@@ -110,19 +111,20 @@ public final class MessagesApi implements Subject {
 
     private Route query(HttpRequest request, String name, BiFunction<TopicImage, MessagesQuery, Route> answer) {
         MessagesQuery query = MessagesQuery.parse(Parameters.of(request));
-        TopicImage topic = cluster.image().topic(name);
-        HttpResponse missing = missing(topic, name, query.partition());
-        return topic == null || missing != null ? complete(missing) : answer.apply(topic, query);
+        return answer.apply(existing(name, query.partition()), query);
     }
 
-    /** An error response, or null if topic and partition exist. */
-    private static @Nullable HttpResponse missing(@Nullable TopicImage topic, String name, int partition) {
+    /** Throws a {@link Refusal} unless the topic has this partition. -1 stands for any. */
+    private TopicImage existing(String name, int partition) {
+        TopicImage topic = cluster.image().topic(name);
         if (topic == null) {
-            return Json.failure(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
         }
-        return partition >= 0 && topic.partition(partition) == null
-                ? Json.failure(StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.")
-                : null;
+        if (partition >= 0 && topic.partition(partition) == null) {
+            throw new Refusal(
+                    StatusCodes.NOT_FOUND, "There is no partition '" + name + "-" + partition + "'.", "partition");
+        }
+        return topic;
     }
 
     // reading
@@ -196,11 +198,7 @@ public final class MessagesApi implements Subject {
                 || !areHeaders(body.path("headers"))) {
             return Json.refuse(StatusCodes.BAD_REQUEST, BAD_BODY_MESSAGE);
         }
-        TopicImage topic = cluster.image().topic(name);
-        HttpResponse missing = missing(topic, name, anywhere ? -1 : partition.asInt());
-        if (topic == null || missing != null) {
-            return CompletableFuture.completedFuture(missing);
-        }
+        TopicImage topic = existing(name, anywhere ? -1 : partition.asInt());
         List<Header> headers = new ArrayList<>();
         body.path("headers")
                 .properties()

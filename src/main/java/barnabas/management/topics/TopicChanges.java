@@ -1,43 +1,38 @@
 package barnabas.management.topics;
 
+import static barnabas.management.http.ControllerRequests.TIMEOUT;
+import static barnabas.management.http.ControllerRequests.requireDone;
+
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import barnabas.access.Permissions;
 import barnabas.broker.MetadataCache;
-import barnabas.controller.ControllerApi;
+import barnabas.config.TopicConfigs;
+import barnabas.management.configs.GivenConfigs;
+import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
 import barnabas.management.http.Refusal;
 import barnabas.management.http.Visitor;
-import barnabas.metadata.CreatedTopic;
+import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.Reassignment;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes topics. {@code POST /api/topics} with {@code {"name":"orders","partitions":3}} creates one, and
- * {@code DELETE /api/topics/TOPIC} deletes it. {@code POST /api/topics/TOPIC/partitions/N/replicas} with
- * {@code {"replicas":[1,2,3]}} moves a partition.
- */
-record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> controllerApi) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+/** Creates and deletes topics, adds partitions, and moves their replicas. */
+record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
     private static final String NAME = "name";
     private static final String PARTITIONS = "partitions";
     private static final String REPLICATION_FACTOR = "replicationFactor";
@@ -77,38 +72,51 @@ record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> co
                 .rulesAllow(AclOperation.CREATE, ResourceType.CLUSTER, Permissions.CLUSTER)) {
             Visitor.require(request, AclOperation.CREATE, ResourceType.TOPIC, name);
         }
-        NewTopic topic =
-                new NewTopic(name, partitions.asInt(-1), factor.asInt(-1), Map.of(), configs(body.path(CONFIGS)));
-        return askController(controller ->
-                controller.createTopics(List.of(topic), false, TIMEOUT).thenApply(created -> created(created.get(0))));
+        GivenConfigs configs = GivenConfigs.parse(body.path(CONFIGS), TopicConfigs::key);
+        NewTopic topic = new NewTopic(name, partitions.asInt(-1), factor.asInt(-1), Map.of(), configs.set());
+        return controller
+                .ask(api -> api.createTopics(List.of(topic), false, TIMEOUT))
+                .thenApply(created -> {
+                    requireDone(created.outcome(), wrongField(created.outcome(), configs));
+                    return Json.response(
+                            StatusCodes.CREATED,
+                            new TopicViews.TopicSummary(
+                                    created.name(),
+                                    created.topicId().toString(),
+                                    created.partitions(),
+                                    created.replicationFactor()));
+                });
     }
 
-    private static Map<String, String> configs(JsonNode given) {
-        Map<String, String> configs = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> config : given.properties()) {
-            if (config.getValue().isContainerNode()) {
-                throw Refusal.badRequest("The value of " + config.getKey()
-                        + " must be a text or a number. Write a list as one text with commas.");
-            }
-            configs.put(config.getKey(), config.getValue().asText());
-        }
-        return configs;
+    private static @Nullable String wrongField(Outcome outcome, GivenConfigs configs) {
+        return switch (outcome.error()) {
+            case INVALID_TOPIC_EXCEPTION, TOPIC_ALREADY_EXISTS, INVALID_REQUEST -> NAME;
+            case INVALID_PARTITIONS, POLICY_VIOLATION -> PARTITIONS;
+            case INVALID_REPLICATION_FACTOR -> REPLICATION_FACTOR;
+            default -> configs.namedIn(outcome);
+        };
     }
 
     private static boolean isCount(JsonNode count) {
         return count.isMissingNode() || (count.isInt() && count.asInt() > 0);
     }
 
-    private static HttpResponse created(CreatedTopic topic) {
-        return topic.outcome().succeeded()
-                ? Json.response(
-                        StatusCodes.CREATED,
-                        new TopicViews.TopicSummary(
-                                topic.name(),
-                                topic.topicId().toString(),
-                                topic.partitions(),
-                                topic.replicationFactor()))
-                : refusal(topic.outcome());
+    Route addPartitions(HttpRequest request, String topic) {
+        return new JsonPost(PARTITIONS).route(request, body -> {
+            JsonNode total = body.path(PARTITIONS);
+            if (!total.isInt()) {
+                throw Refusal.badField(
+                        PARTITIONS,
+                        "The body must have the new number of partitions, for example {\"partitions\":12}.");
+            }
+            List<MorePartitions> more = List.of(new MorePartitions(topic, total.asInt(), List.of()));
+            return controller
+                    .ask(api -> api.createPartitions(more, false, TIMEOUT))
+                    .thenApply(outcome -> {
+                        requireDone(outcome, PARTITIONS);
+                        return Json.ok(new TopicViews.PartitionCount(topic, total.asInt()));
+                    });
+        });
     }
 
     CompletionStage<HttpResponse> delete(String name) {
@@ -116,9 +124,9 @@ record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> co
         if (topic == null) {
             return Json.refuse(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
         }
-        return askController(controller -> controller
-                .deleteTopics(List.of(topic.id()), TIMEOUT)
-                .thenApply(outcomes -> done(outcomes.get(0), new TopicViews.Deleted(name))));
+        return controller
+                .ask(api -> api.deleteTopics(List.of(topic.id()), TIMEOUT))
+                .thenApply(outcome -> done(outcome, new TopicViews.Deleted(name)));
     }
 
     private CompletionStage<HttpResponse> move(String name, int partition, JsonNode body) {
@@ -135,32 +143,13 @@ record TopicChanges(MetadataCache metadata, Supplier<@Nullable ControllerApi> co
                     StatusCodes.BAD_REQUEST,
                     "The body must list the brokers for the replicas, for example {\"replicas\":[1,2,3]}.");
         }
-        return askController(controller -> controller
-                .alterReassignments(List.of(new Reassignment(name, partition, replicas)), true, TIMEOUT)
-                .thenApply(outcomes -> done(outcomes.get(0), new TopicViews.Moving(BrokerId.numbers(replicas)))));
-    }
-
-    private CompletionStage<HttpResponse> askController(Function<ControllerApi, CompletionStage<HttpResponse>> what) {
-        ControllerApi controller = controllerApi.get();
-        return controller == null
-                ? Json.refuse(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.")
-                : what.apply(controller);
+        return controller
+                .ask(api -> api.alterReassignments(List.of(new Reassignment(name, partition, replicas)), true, TIMEOUT))
+                .thenApply(outcome -> done(outcome, new TopicViews.Moving(BrokerId.numbers(replicas))));
     }
 
     private static HttpResponse done(Outcome outcome, Object view) {
-        return outcome.succeeded() ? Json.ok(view) : refusal(outcome);
-    }
-
-    private static HttpResponse refusal(Outcome outcome) {
-        String message = outcome.message() == null ? outcome.error().message() : outcome.message();
-        StatusCode status =
-                switch (outcome.error()) {
-                    case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> StatusCodes.NOT_FOUND;
-                    case TOPIC_ALREADY_EXISTS, REASSIGNMENT_IN_PROGRESS -> StatusCodes.CONFLICT;
-                    case REQUEST_TIMED_OUT, NOT_CONTROLLER, UNKNOWN_SERVER_ERROR, KAFKA_STORAGE_ERROR -> StatusCodes
-                            .SERVICE_UNAVAILABLE;
-                    default -> StatusCodes.BAD_REQUEST;
-                };
-        return Json.failure(status, message);
+        requireDone(outcome);
+        return Json.ok(view);
     }
 }

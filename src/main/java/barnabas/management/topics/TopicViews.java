@@ -50,7 +50,7 @@ final class TopicViews {
     /**
      * {@code configs} contains only the settings that were made for the topic. It is empty if {@code configsHidden},
      * because the visitor may not see them. {@code next} and {@code silent} are as in {@link Topics}.
-     * {@code usage} is that of the whole topic, not of the page.
+     * {@code usage} and {@code partitionCount} are those of the whole topic, not of the page.
      */
     record Topic(
             String name,
@@ -60,9 +60,10 @@ final class TopicViews {
             List<Partition> partitions,
             @Nullable Integer next,
             @Nullable TopicUsage usage,
-            @Nullable List<Integer> silent) {
+            @Nullable List<Integer> silent,
+            int partitionCount) {
         Topic withoutConfigs() {
-            return new Topic(name, id, Map.of(), true, partitions, next, usage, silent);
+            return new Topic(name, id, Map.of(), true, partitions, next, usage, silent, partitionCount);
         }
     }
 
@@ -91,6 +92,8 @@ final class TopicViews {
 
     /** The partition's new leader. */
     record Moved(int leader) {}
+
+    record PartitionCount(String topic, int partitions) {}
 
     record Deleted(String topic) {}
 

@@ -27,6 +27,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
 import barnabas.controller.ControllerApi;
+import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Parameters;
 import barnabas.management.http.Refusal;
@@ -38,6 +39,7 @@ import barnabas.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /api/topics}: lists, describes, creates and deletes topics, and moves the leaders and replicas of partitions. */
@@ -59,7 +61,7 @@ public final class TopicsApi implements Subject {
         this.reader = new TopicsReader(cluster, replicas);
         this.metadata = cluster.metadata();
         this.usage = usage;
-        this.changes = new TopicChanges(cluster.metadata(), controller);
+        this.changes = new TopicChanges(cluster.metadata(), new ControllerRequests(controller));
         this.leader = new LeaderRoute(cluster.metadata(), transfers);
     }
 
@@ -73,6 +75,9 @@ public final class TopicsApi implements Subject {
                         TOPIC_PATH,
                         name -> requires(DELETE, TOPIC, name, request -> completeWithFuture(changes.delete(name)))),
                 post(
+                        TOPIC_PATH.slash("partitions"),
+                        name -> requires(ALTER, TOPIC, name, request -> changes.addPartitions(request, name))),
+                post(
                         PARTITION_PATH.slash("leader"),
                         (topic, partition) ->
                                 requiresOnCluster(ALTER, request -> leader.transfer(request, topic, partition))),
@@ -85,11 +90,14 @@ public final class TopicsApi implements Subject {
     private Route list(HttpRequest request) {
         Map<String, String> parameters = Parameters.of(request);
         String part = parameters.getOrDefault("contains", "");
+        boolean hidesInternal = Parameters.isTrue(parameters, "hideInternal");
         Visitor visitor = Visitor.of(request);
         TopicsReader.Page page = reader.page(
                 RequestLimits.pageSize(parameters),
                 parameters.getOrDefault("after", ""),
-                name -> name.contains(part) && visitor.mayDescribe(TOPIC, name));
+                name -> name.contains(part)
+                        && !(hidesInternal && Topic.isInternal(name))
+                        && visitor.mayDescribe(TOPIC, name));
         return onSuccess(
                 usage.of(TopicsReader.brokers(page.topics())), reports -> respond(reader.topics(page, reports)));
     }

@@ -117,7 +117,8 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 page,
                 more ? page.get(limit - 1).partition() : null,
                 usage(topic, topic.partitions(), reports),
-                reports.silent());
+                reports.silent(),
+                topic.partitions().size());
     }
 
     private TopicViews.Partition partition(

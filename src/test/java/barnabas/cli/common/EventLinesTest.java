@@ -2,6 +2,7 @@ package barnabas.cli.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.events.Durations;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.StoredEvent;
@@ -85,8 +86,8 @@ class EventLinesTest {
 
     @Test
     void durationsAreReadable() {
-        assertThat(EventLines.duration(999)).isEqualTo("999 ms");
-        assertThat(EventLines.duration(1_240)).isEqualTo("1.2 s");
-        assertThat(EventLines.duration(3_600_000)).isEqualTo("60 min");
+        assertThat(Durations.rounded(999)).isEqualTo("999 ms");
+        assertThat(Durations.rounded(1_240)).isEqualTo("1.2 s");
+        assertThat(Durations.rounded(3_600_000)).isEqualTo("60 min");
     }
 }

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.it.Browser;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.Keys;
 
-/**
- * The console of three brokers in a browser. {@code -Dconsole.screenshots=FOLDER} saves screenshots of each page in
- * light and dark colours, and for the width of a phone.
- */
+/** The console of three brokers in a browser. {@link Browser#photograph} can save its pages. */
 @Tag("system")
 @Timeout(400)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -43,7 +38,6 @@ class ConsoleIT {
     private static final Duration COUNT_SHOWN_WITHIN = Duration.ofSeconds(15);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final String SCREENSHOTS = System.getProperty("console.screenshots", "");
 
     private static final Map<String, String> SCREENS = Map.ofEntries(
             Map.entry("overview", "/"),
@@ -141,33 +135,7 @@ class ConsoleIT {
             assertThat(browser.complaints()).as(screen.getKey()).isEmpty();
             assertThat(browser.ask("document.querySelectorAll('main b').length"))
                     .isEqualTo(0L);
-            photograph(screen.getKey());
-        }
-    }
-
-    /** Checks that the page is not wider than the screen, and saves screenshots if requested. */
-    private static void photograph(String name) throws Exception {
-        for (boolean dark : List.of(false, true)) {
-            browser.desk(dark);
-            assertFits(name);
-            save(dark ? name + "-dark" : name);
-        }
-        browser.phone(false);
-        assertFits(name);
-        save(name + "-phone");
-        browser.desk(false);
-    }
-
-    private static void assertFits(String name) {
-        assertThat((Long) browser.ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-                .as("pixels that %s is too wide", name)
-                .isLessThanOrEqualTo(0);
-    }
-
-    private static void save(String name) throws Exception {
-        if (!SCREENSHOTS.isEmpty()) {
-            Files.createDirectories(Path.of(SCREENSHOTS));
-            Files.write(Path.of(SCREENSHOTS, name + ".png"), browser.screenshot());
+            browser.photograph(screen.getKey());
         }
     }
 
@@ -196,7 +164,7 @@ class ConsoleIT {
             return browser.texts("h1").contains("kitchen");
         });
         browser.complaints();
-        focus("details.seek summary");
+        focus("#seek summary");
         browser.type(Keys.ENTER);
         browser.type(Keys.TAB, "an", Keys.TAB, "3", Keys.ENTER);
         soon("the plan is shown")
@@ -284,7 +252,7 @@ class ConsoleIT {
         assertThat(eventMs).as("milliseconds until the event is shown").isLessThan(EVENT_SHOWN_WITHIN.toMillis());
         assertThat(countMs).as("milliseconds until the number changes").isLessThan(COUNT_SHOWN_WITHIN.toMillis());
         assertThat(browser.complaints()).isEmpty();
-        photograph("failover");
+        browser.photograph("failover");
     }
 
     private static long millisSince(long nanoTime) {

@@ -3,6 +3,7 @@ package barnabas.management.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.management.http.Refusal;
 import barnabas.model.StartPosition;
 import barnabas.model.TopicPartition;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -63,8 +64,6 @@ class SeekRequestTest {
                 "{\"to\":0,\"dryRun\":\"true\"}"
             })
     void anInvalidBodyIsRefusedWithAMessage(String body) {
-        assertThatThrownBy(() -> parse(body))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageEndingWith(".");
+        assertThatThrownBy(() -> parse(body)).isInstanceOf(Refusal.class).hasMessageEndingWith(".");
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.management.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,8 +53,10 @@ class GatheringTest {
         Map<String, String> asked = new HashMap<>();
         Stream.of(parameters.split("&", -1)).forEach(each -> asked.put(each.split("=", 2)[0], each.split("=", 2)[1]));
         Map<Integer, Gathering.Log> ends = new HashMap<>();
-        logs.forEach((partition, log) -> ends.put(partition, new Gathering.Log(0, log.size())));
-        Gathering gathering = Gathering.of(MessagesQuery.parse(asked), ends);
+        MessagesQuery query = MessagesQuery.parse(asked);
+        logs.forEach((partition, log) ->
+                ends.put(partition, new Gathering.Log(0, log.size(), firstAt(log, query.timeMs()))));
+        Gathering gathering = Gathering.of(query, ends);
         for (Map<Integer, Long> round = gathering.nextRound(); !round.isEmpty(); round = gathering.nextRound()) {
             for (Map.Entry<Integer, Long> from : round.entrySet()) {
                 long offset = from.getValue();
@@ -66,6 +69,14 @@ class GatheringTest {
             }
         }
         return gathering.result(List.of());
+    }
+
+    private static Long firstAt(List<ReadRecord> log, Long timeMs) {
+        return log.stream()
+                .filter(read -> timeMs != null && read.record().timestamp() >= timeMs)
+                .map(read -> read.record().offset())
+                .findFirst()
+                .orElse(null);
     }
 
     private static List<String> values(MessageViews.Messages found) {
@@ -105,6 +116,47 @@ class GatheringTest {
         }
         assertThat(values(read("limit=100")))
                 .isEqualTo(IntStream.range(1_900, 2_000).mapToObj(i -> "v" + i).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void fromATimeOnTheOldestOfAllPartitionsComeFirst(int seed) {
+        Random random = new Random(seed);
+        for (int i = 0; i < 2_000; i++) {
+            write(random.nextInt(1 + random.nextInt(20)), 1, "v" + i);
+        }
+        MessageViews.Messages found = read("time=700&limit=100");
+
+        assertThat(values(found))
+                .isEqualTo(IntStream.range(700, 800).mapToObj(i -> "v" + i).toList());
+        assertThat(found.ended()).isEqualTo("limit");
+        assertThat(found.reached().stream()
+                        .mapToLong(reach -> reach.next() - reach.from())
+                        .sum())
+                .isEqualTo(100);
+        assertThat(read("time=1990").messages()).hasSize(10);
+        assertThat(read("time=2000").ended()).isEqualTo("end");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2026-01-31 12:00",
+                "2026-01-31 12:00:00.000",
+                "2026-01-31T12:00:00Z",
+                "2026-01-31T13:00+01:00",
+                "1769860800",
+                "1769860800000"
+            })
+    void aTimeMayBeWrittenInSeveralWays(String time) {
+        assertThat(MessagesQuery.parse(Map.of("time", time)).timeMs()).isEqualTo(1_769_860_800_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yesterday", "2026-02-30", "31.01.2026", "12:00", "-1", "99999999999999999999"})
+    void anythingElseIsNoTime(String time) {
+        assertThatThrownBy(() -> MessagesQuery.parse(Map.of("time", time)))
+                .hasMessageStartingWith("time=" + time + ": write ");
     }
 
     @Test

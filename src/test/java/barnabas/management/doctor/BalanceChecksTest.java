@@ -1,4 +1,4 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
 import static barnabas.management.balance.SamplePlans.broker;
 import static barnabas.management.balance.SamplePlans.idle;

@@ -1,4 +1,4 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;

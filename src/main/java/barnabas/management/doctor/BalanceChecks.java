@@ -1,12 +1,9 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
 import barnabas.balance.BrokerStatus;
-import barnabas.cli.common.BalanceQuery;
-import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ErrorMessages;
-import barnabas.cli.common.ManagementAddress;
 import barnabas.config.BalanceMode;
 import barnabas.events.Printable;
+import barnabas.management.balance.BalanceAnswers;
 import barnabas.management.balance.BalanceViews.Balance;
 import barnabas.management.balance.BalanceViews.BalanceTotals;
 import barnabas.management.balance.BalanceViews.BalancedBroker;
@@ -25,22 +22,20 @@ record BalanceChecks(DoctorReport findings) {
     private static final int ASKED_MAX = 100;
     private static final int NAMED_MAX = 3;
 
-    void run(ManagementAddress management) throws InterruptedException {
+    void run(ApiReader api) throws InterruptedException {
         String step = "balance";
         try {
-            ManagementAddress.Answer answer = BalanceQuery.ask(management, ASKED_MAX);
-            if (BalanceQuery.isUnsupported(answer)) {
-                return;
-            }
-            Balance plan = BalanceQuery.plan(answer);
+            Balance plan = api.get("/api/balance?limit=" + ASKED_MAX, Balance.class);
             checkPlan(plan);
             step = "seeds";
             // A seed that does not answer may belong to a broker that is only restarting.
             if (hasGoneBroker(plan) || plan.brokers().stream().allMatch(broker -> broker.has(BrokerStatus.UP))) {
-                checkSeeds(management.get("/api/cluster/seeds").as(Seeds.class), hasGoneBroker(plan));
+                checkSeeds(api.get("/api/cluster/seeds", Seeds.class), hasGoneBroker(plan));
             }
-        } catch (CommandFailure unavailable) {
-            findings.addUnchecked(step, ErrorMessages.sentence(unavailable));
+        } catch (ApiReader.Unanswered unavailable) {
+            if (!BalanceAnswers.isUnsupported(unavailable.status())) {
+                findings.addUnchecked(step, unavailable.sentence());
+            }
         }
     }
 
@@ -95,7 +90,7 @@ record BalanceChecks(DoctorReport findings) {
         String named = plan.moves().stream()
                 .filter(move -> reasons.contains(move.reason()))
                 .limit(NAMED_MAX)
-                .map(move -> "; " + BalanceQuery.name(move.topic(), move.partition()) + ": " + move.detail())
+                .map(move -> "; " + BalanceAnswers.name(move.topic(), move.partition()) + ": " + move.detail())
                 .collect(Collectors.joining());
         if (!named.isEmpty()) {
             findings.addProblem(
@@ -116,7 +111,7 @@ record BalanceChecks(DoctorReport findings) {
     }
 
     private static String describe(Stuck stuck) {
-        return "; " + Printable.of((BalanceQuery.name(stuck) + " " + stuck.reason()).strip() + ": " + stuck.detail());
+        return "; " + Printable.of((BalanceAnswers.name(stuck) + " " + stuck.reason()).strip() + ": " + stuck.detail());
     }
 
     private void checkBroker(BalancedBroker broker, String mode) {

@@ -1,7 +1,5 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
-import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ManagementAddress;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,13 +20,13 @@ final class MemberChecks {
         this.findings = findings;
     }
 
-    void run(ManagementAddress management) throws InterruptedException {
+    void run(ApiReader api) throws InterruptedException {
         try {
-            JsonNode members = management.get("/cluster/members").body();
+            JsonNode members = api.get("/cluster/members");
             if (!members.path("unreachable").isEmpty()) {
-                check(members, management.get("/api/cluster").body());
+                check(members, api.get("/api/cluster"));
             }
-        } catch (CommandFailure unreachable) {
+        } catch (ApiReader.Unanswered unreachable) {
             // The checks before this one have reported that the management port does not answer.
         }
     }

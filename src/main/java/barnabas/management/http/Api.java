@@ -1,4 +1,4 @@
-package barnabas.management.console;
+package barnabas.management.http;
 
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.ContentTypes;
@@ -11,6 +11,7 @@ import akka.japi.Pair;
 import akka.japi.function.Function;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,26 +21,35 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Calls {@code /api} within the process. Thread-safe. */
-record Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, ActorSystem<?> system) {
+/** Calls the routes of the management port within the process, as one visitor. Thread-safe. */
+public record Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, ActorSystem<?> system) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
     private static final long ANSWERED_WITHIN_MS = 20_000;
 
     /** A JSON object, as maps, lists, strings, numbers and nulls. */
-    record Answer(int status, Map<String, Object> body) {
-        boolean isOk() {
+    public record Answer(int status, Map<String, Object> body) {
+        public boolean isOk() {
             return status / 100 == 2;
         }
 
         /** The message of an answer that reports an error. */
-        String error() {
+        public String error() {
             return String.valueOf(body.getOrDefault("error", "The request failed."));
+        }
+
+        /** The field of the request that the error is about. Empty if there is none. */
+        public String field() {
+            return String.valueOf(body.getOrDefault("field", ""));
+        }
+
+        public JsonNode tree() {
+            return MAPPER.valueToTree(body);
         }
     }
 
     /** The address of {@code segments} below {@code /api}. Parameters that are null or empty are left out. */
-    static Uri uri(List<String> segments, Map<String, ? extends @Nullable Object> parameters) {
+    public static Uri uri(List<String> segments, Map<String, ? extends @Nullable Object> parameters) {
         Uri uri = Uri.create("/api");
         for (String segment : segments) {
             uri = uri.addPathSegment(segment);
@@ -52,11 +62,11 @@ record Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, ActorSy
         return given.isEmpty() ? uri : uri.query(Query.create(given));
     }
 
-    CompletionStage<Answer> get(Uri uri) {
+    public CompletionStage<Answer> get(Uri uri) {
         return raw(HttpRequest.create().withUri(uri)).thenCompose(this::read);
     }
 
-    CompletionStage<Answer> post(Uri uri, Object body) {
+    public CompletionStage<Answer> post(Uri uri, Object body) {
         try {
             return raw(HttpRequest.create()
                             .withMethod(HttpMethods.POST)
@@ -68,8 +78,13 @@ record Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, ActorSy
         }
     }
 
+    public CompletionStage<Answer> delete(Uri uri) {
+        return raw(HttpRequest.create().withMethod(HttpMethods.DELETE).withUri(uri))
+                .thenCompose(this::read);
+    }
+
     /** The unprocessed response, for streams. */
-    CompletionStage<HttpResponse> raw(HttpRequest request) {
+    public CompletionStage<HttpResponse> raw(HttpRequest request) {
         try {
             return handler.apply(request);
         } catch (Exception e) {
@@ -87,7 +102,7 @@ record Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, ActorSy
         });
     }
 
-    static Map<String, Object> object(byte[] json) {
+    public static Map<String, Object> object(byte[] json) {
         try {
             return json.length == 0 ? Map.of() : MAPPER.readValue(json, OBJECT);
         } catch (IOException e) {

@@ -1,26 +1,18 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
-import barnabas.cli.common.BootstrapAddress;
-import barnabas.cli.common.Topics;
+import barnabas.management.doctor.DoctorViews.Finding;
 import barnabas.metadata.BrokerRemoval;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The results of {@code barnabas doctor} so far, in the order of the checks. */
-final class DoctorReport {
+public final class DoctorReport {
     /** A disk with a smaller free share is reported. */
     private static final double FREE_MIN = 0.1;
 
@@ -33,14 +25,27 @@ final class DoctorReport {
     private static final int NAMED_MAX = 5;
 
     /**
-     * The result of one check. One that could not be made is not {@code ok}, and has no {@code advice}. A note is
-     * {@code ok}, and has one.
+     * Partitions with the same fault.
+     *
+     * @param first the names of the first ones, or of all
      */
-    record Finding(String what, boolean ok, boolean checked, String found, @Nullable String advice) {}
+    public record Affected(int count, SortedSet<String> first) {
+        public static Affected all(SortedSet<String> names) {
+            return new Affected(names.size(), names);
+        }
+
+        /** The first few names. */
+        public String abbreviated() {
+            return Stream.concat(
+                            first.stream().limit(NAMED_MAX),
+                            count > Math.min(first.size(), NAMED_MAX) ? Stream.of("...") : Stream.empty())
+                    .collect(Collectors.joining(", "));
+        }
+    }
 
     private final List<Finding> findings = new ArrayList<>();
 
-    void addOk(String what, String found) {
+    public void addOk(String what, String found) {
         findings.add(new Finding(what, true, true, found, null));
     }
 
@@ -49,23 +54,23 @@ final class DoctorReport {
         findings.add(new Finding(what, true, true, found, advice));
     }
 
-    void addProblem(String what, String found, String advice) {
+    public void addProblem(String what, String found, String advice) {
         findings.add(new Finding(what, false, true, found, advice));
     }
 
-    void addUnchecked(String what, String why) {
+    public void addUnchecked(String what, String why) {
         findings.add(new Finding(what, false, false, "not checked: " + why, null));
     }
 
-    List<Finding> all() {
+    public List<Finding> all() {
         return findings;
     }
 
-    boolean isHealthy() {
+    public boolean isHealthy() {
         return findings.stream().allMatch(finding -> finding.ok() || !finding.checked());
     }
 
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder();
         for (Finding finding : findings) {
             text.append(verdict(finding))
@@ -96,22 +101,6 @@ final class DoctorReport {
         return finding.checked() ? "BAD  " : "?    ";
     }
 
-    /** Whether the address accepts connections. Blocks. */
-    boolean checkConnection(String what, BootstrapAddress address, String advice) {
-        long began = System.nanoTime();
-        try {
-            address.connect();
-            long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-            addOk(what, address + " answers in " + ms + " ms");
-            return true;
-        } catch (UnknownHostException e) {
-            addProblem(what, address + " is an unknown host name", advice);
-        } catch (IOException e) {
-            addProblem(what, address + " cannot be reached: " + e.getMessage(), advice);
-        }
-        return false;
-    }
-
     /** @param security the {@code /api/security} response */
     void checkSecurity(JsonNode security) {
         if (security.path("warnings").isEmpty()) {
@@ -139,8 +128,8 @@ final class DoctorReport {
         }
     }
 
-    /** @param total bytes of the disk; -1 if unknown, as for {@code usable} */
-    void checkDisk(String what, String path, long total, long usable) {
+    /** Takes the bytes of a disk. Each number is -1 if it is unknown. */
+    public void checkDisk(String what, String path, long total, long usable) {
         if (total <= 0 || usable < 0) {
             addUnchecked(what, "the free space of " + path + " is unknown");
             return;
@@ -153,15 +142,17 @@ final class DoctorReport {
         }
     }
 
-    void checkClocks(Clocks clocks) {
+    /** @param ours whose clock the others are compared with, such as {@code this machine's} */
+    void checkClocks(Clocks clocks, String ours) {
         clocks.brokers().forEach((broker, skew) -> {
             String name = "clock of broker " + broker;
             double seconds = skew.aheadMs() / MS_PER_SECOND;
             String found = String.format(
                     Locale.ROOT,
-                    "%.3f s %s this machine's, give or take %.3f s",
+                    "%.3f s %s %s, give or take %.3f s",
                     Math.abs(seconds),
                     seconds < 0 ? "behind" : "ahead of",
+                    ours,
                     skew.withinMs() / MS_PER_SECOND);
             if (Math.abs(skew.aheadMs()) - skew.withinMs() > SKEW_MAX_MS) {
                 addProblem(
@@ -180,53 +171,34 @@ final class DoctorReport {
                         "correct the clocks: until then, only retention.bytes limits how large topics grow"));
     }
 
-    void checkPartitions(Collection<TopicDescription> topics) {
-        TreeSet<String> leaderless = new TreeSet<>();
-        TreeSet<String> missing = new TreeSet<>();
-        int count = 0;
-        for (TopicDescription topic : topics) {
-            for (TopicPartitionInfo partition : topic.partitions()) {
-                count++;
-                String name = topic.name() + "-" + partition.partition();
-                if (partition.leader() == null || partition.leader().isEmpty()) {
-                    leaderless.add(name);
-                } else if (partition.isr().size() < partition.replicas().size()) {
-                    missing.add(name);
-                }
-            }
+    /** Takes the id of the controller, or null if there is none. */
+    public void checkController(@Nullable Integer controller) {
+        if (controller == null) {
+            addProblem(
+                    "controller",
+                    "there is none",
+                    "start a majority of the metadata's voters: see barnabas cluster status");
+        } else {
+            addOk("controller", "broker " + controller);
         }
-        if (!leaderless.isEmpty()) {
+    }
+
+    /** Those that are {@code outOfSync} have a leader, and a replica that is not in sync. */
+    public void checkPartitions(int count, Affected leaderless, Affected outOfSync) {
+        if (leaderless.count() > 0) {
             addProblem(
                     "leaders",
-                    leaderless.size() + " partitions have none: " + abbreviate(leaderless),
+                    leaderless.count() + " partitions have none: " + leaderless.abbreviated(),
                     "each lacks a majority: " + BrokerRemoval.WITHOUT_MAJORITY + "; `barnabas why` shows details");
         }
-        if (!missing.isEmpty()) {
+        if (outOfSync.count() > 0) {
             addProblem(
                     "replicas",
-                    missing.size() + " partitions have a replica that is not in sync: " + abbreviate(missing),
+                    outOfSync.count() + " partitions have a replica that is not in sync: " + outOfSync.abbreviated(),
                     "a broker is offline or slow: `barnabas cluster status`, `barnabas why`");
         }
-        if (leaderless.isEmpty() && missing.isEmpty()) {
+        if (leaderless.count() == 0 && outOfSync.count() == 0) {
             addOk("partitions", "all " + count + " have a leader and all their replicas in sync");
         }
-    }
-
-    /** @param open the replicas that the broker has open */
-    void checkOfflineReplicas(int broker, Collection<TopicDescription> topics, Set<TopicPartition> open) {
-        TreeSet<String> offline = new TreeSet<>();
-        Topics.offline(broker, topics, open).forEach(replica -> offline.add(replica.toString()));
-        if (!offline.isEmpty()) {
-            addProblem(
-                    "replicas of broker " + broker,
-                    offline.size() + " are offline although the broker runs: " + abbreviate(offline),
-                    "`barnabas why " + offline.first() + "` shows the reason: a full or damaged disk, or a leader"
-                            + " with other committed records, for which `barnabas cluster recover` is made");
-        }
-    }
-
-    private static String abbreviate(SortedSet<String> names) {
-        String first = String.join(", ", names.stream().limit(NAMED_MAX).toList());
-        return names.size() <= NAMED_MAX ? first : first + ", ...";
     }
 }

@@ -1,14 +1,16 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
-import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ManagementAddress;
-import barnabas.cli.monitor.StuckQueue.Obstacle;
 import barnabas.events.Event;
+import barnabas.events.EventJson;
 import barnabas.events.EventKind;
 import barnabas.events.Printable;
 import barnabas.events.StoredEvent;
+import barnabas.management.doctor.StuckQueue.Obstacle;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What share groups have lost within the last hour. It leaves no trace in their state, so only events show it. */
-final class QueueLosses {
+public final class QueueLosses {
     private static final Duration RECENT = Duration.ofHours(1);
     private static final int EVENTS_MAX = 1000;
 
@@ -57,11 +59,11 @@ final class QueueLosses {
      *
      * @param group null for all groups
      */
-    static void find(ManagementAddress management, @Nullable String group, BiConsumer<String, Obstacle> report)
+    public static void find(ApiReader api, @Nullable String group, BiConsumer<String, Obstacle> report)
             throws InterruptedException {
         // One query for each kind, so that a frequent one hides no other.
         for (Loss loss : Loss.values()) {
-            recentEvents(management, group, loss.kind).stream()
+            recentEvents(api, group, loss.kind).stream()
                     .map(StoredEvent::event)
                     .collect(Collectors.groupingBy(
                             event -> String.valueOf(event.group()), TreeMap::new, Collectors.toList()))
@@ -69,22 +71,21 @@ final class QueueLosses {
         }
     }
 
-    private static List<StoredEvent> recentEvents(ManagementAddress management, @Nullable String group, EventKind kind)
+    private static List<StoredEvent> recentEvents(ApiReader api, @Nullable String group, EventKind kind)
             throws InterruptedException {
+        String path =
+                "/api/events?kind=" + kind.label() + "&since=" + Instant.now().minus(RECENT) + "&limit=" + EVENTS_MAX
+                        + (group == null ? "" : "&group=" + URLEncoder.encode(group, StandardCharsets.UTF_8));
+        List<StoredEvent> events = new ArrayList<>();
         try {
-            return new EventQuery()
-                    .with("group", group)
-                    .with("kind", kind.label())
-                    .with("since", Instant.now().minus(RECENT))
-                    .with("limit", EVENTS_MAX)
-                    .ask(management)
-                    .events();
-        } catch (CommandFailure refused) {
-            if (String.valueOf(refused.getMessage()).startsWith("kind=")) {
-                return List.of(); // a broker of an older version does not know this kind
+            api.get(path).path("events").forEach(event -> EventJson.decode(event.toString())
+                    .ifPresent(events::add));
+        } catch (ApiReader.Unanswered refused) {
+            if (!refused.sentence().startsWith("kind=")) { // a broker of an older version does not know this kind
+                throw refused;
             }
-            throw refused;
         }
+        return events;
     }
 
     private static Obstacle describe(Loss loss, List<Event> events) {

@@ -1,4 +1,4 @@
-package barnabas.cli.common;
+package barnabas.management.doctor;
 
 import barnabas.model.ShareWait;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -56,15 +56,18 @@ public record QueueState(String group, int members, List<Partition> partitions) 
     /**
      * Asks the management port. Null if there is no share group of this name.
      *
-     * @throws CommandFailure if the port cannot be reached, or refuses
+     * @throws ApiReader.Unanswered if the port cannot be reached, or refuses
      */
-    public static @Nullable QueueState read(ManagementAddress management, String group) throws InterruptedException {
-        ManagementAddress.Answer answer = management.get("/api/groups/"
-                + URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20"));
-        if (answer.error() != null && !answer.error().startsWith("There is no group")) {
-            throw CommandFailure.failed(answer.error());
+    public static @Nullable QueueState read(ApiReader api, String group) throws InterruptedException {
+        try {
+            return of(api.get("/api/groups/"
+                    + URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20")));
+        } catch (ApiReader.Unanswered refused) {
+            if (refused.sentence().startsWith("There is no group")) {
+                return null;
+            }
+            throw refused;
         }
-        return of(answer.body());
     }
 
     /** From the response of {@code /api/groups/GROUP}. Null for another kind of group. */

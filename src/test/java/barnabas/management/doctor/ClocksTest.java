@@ -1,4 +1,4 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,6 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
-import barnabas.cli.common.EventLines;
-import barnabas.cli.common.QueueState;
+import barnabas.events.Durations;
 import barnabas.events.Printable;
 import barnabas.model.ShareWait;
 import java.util.ArrayList;
@@ -13,15 +12,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Says why the records of a share group wait, for {@code barnabas why} and {@code barnabas doctor}. */
-final class StuckQueue {
+public final class StuckQueue {
     /** As for the alert BarnabasQueueLag. */
     private static final double OLD_SECONDS = 300;
 
     private static final String NO_MEMBERS = "the group has no members: start a consumer, or delete the group";
 
     /** What is wrong, and what helps. */
-    record Obstacle(String found, String advice) {
-        String lines(String heading) {
+    public record Obstacle(String found, String advice) {
+        public String lines(String heading) {
             return heading + ": " + found + "\n  -> " + advice + "\n";
         }
     }
@@ -70,7 +69,7 @@ final class StuckQueue {
         return seconds == null || seconds <= OLD_SECONDS
                 ? null
                 : new Obstacle(
-                        "a record of " + name + " has been due for " + EventLines.duration(Math.round(seconds * 1000)),
+                        "a record of " + name + " has been due for " + Durations.rounded(Math.round(seconds * 1000)),
                         adviceOnOldRecord(queue.members(), partition));
     }
 
@@ -132,7 +131,7 @@ final class StuckQueue {
     }
 
     /** The state of the group in one line, then its obstacles, and then what records wait for. */
-    static String text(QueueState queue) {
+    public static String text(QueueState queue) {
         StringBuilder text = new StringBuilder(
                 "Share group " + Printable.of(queue.group()) + " has " + queue.members() + " members, and "
                         + describeLag(queue) + " in " + queue.partitions().size() + " partitions.\n");

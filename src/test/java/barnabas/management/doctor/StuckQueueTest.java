@@ -1,10 +1,9 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.cli.common.QueueState;
-import barnabas.cli.common.QueueState.Partition;
-import barnabas.cli.common.QueueState.Records;
+import barnabas.management.doctor.QueueState.Partition;
+import barnabas.management.doctor.QueueState.Records;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

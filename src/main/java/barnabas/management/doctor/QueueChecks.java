@@ -1,51 +1,32 @@
-package barnabas.cli.monitor;
+package barnabas.management.doctor;
 
-import barnabas.cli.common.CommandFailure;
-import barnabas.cli.common.ErrorMessages;
-import barnabas.cli.common.ManagementAddress;
-import barnabas.cli.common.QueueState;
 import barnabas.events.Printable;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListGroupsOptions;
-import org.apache.kafka.common.GroupType;
 
 /** The checks of {@code barnabas doctor} for share groups. A cluster without them gets no line. */
-record QueueChecks(ManagementAddress management, DoctorReport findings) {
+record QueueChecks(ApiReader api, DoctorReport findings) {
     /** Each takes a request. */
     private static final int GROUPS_MAX = 200;
 
-    /** The list waits for all brokers, and the doctor has reported those that cannot be reached. */
-    private static final int LIST_MAX_MS = 5000;
-
-    void run(Admin admin) throws InterruptedException {
+    /** @param groups the names of all share groups, sorted */
+    void run(List<String> groups) throws InterruptedException {
         String step = "queues";
         try {
-            List<String> groups =
-                    admin.listGroups(new ListGroupsOptions().timeoutMs(LIST_MAX_MS)).valid().get().stream()
-                            .filter(group -> group.type().orElse(null) == GroupType.SHARE)
-                            .map(GroupListing::groupId)
-                            .sorted()
-                            .toList();
             if (!groups.isEmpty()) {
                 checkGroups(groups);
                 step = "records that queues have lost";
                 QueueLosses.find(
-                        management,
-                        null,
-                        (group, loss) -> findings.addProblem(name(group), loss.found(), loss.advice()));
+                        api, null, (group, loss) -> findings.addProblem(name(group), loss.found(), loss.advice()));
             }
-        } catch (ExecutionException | CommandFailure unavailable) {
-            findings.addUnchecked(step, ErrorMessages.sentence(unavailable));
+        } catch (ApiReader.Unanswered unavailable) {
+            findings.addUnchecked(step, unavailable.sentence());
         }
     }
 
     private void checkGroups(List<String> groups) throws InterruptedException {
         int healthy = 0;
         for (String group : groups.subList(0, Math.min(groups.size(), GROUPS_MAX))) {
-            QueueState queue = QueueState.read(management, group);
+            QueueState queue = QueueState.read(api, group);
             if (queue == null) {
                 findings.addUnchecked(name(group), "the management port does not know this group");
                 continue;

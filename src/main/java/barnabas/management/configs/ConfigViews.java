@@ -1,0 +1,27 @@
+package barnabas.management.configs;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The responses on settings. Renaming a component renames a JSON field, and breaks clients. */
+final class ConfigViews {
+
+    private ConfigViews() {}
+
+    /** All settings of a topic or group, in order of their names. */
+    record Configs(List<Config> configs) {}
+
+    /**
+     * {@code value} is what is set for the topic or group, and null if {@code defaultValue} applies. That is the default
+     * of the broker that answers. Both are written as in Kafka's tools.
+     */
+    record Config(
+            String name, @Nullable String value, @Nullable String defaultValue, String meaning, boolean hasEffect) {
+        Config withoutDefault() {
+            return new Config(name, value, null, meaning, hasEffect);
+        }
+    }
+
+    /** What a new topic gets. All defaults are null if the visitor may not see the settings of brokers. */
+    record NewTopicDefaults(@Nullable Integer partitions, @Nullable Integer replicationFactor, List<Config> configs) {}
+}

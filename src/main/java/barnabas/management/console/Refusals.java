@@ -1,0 +1,68 @@
+package barnabas.management.console;
+
+import static org.apache.kafka.common.acl.AclOperation.ALTER;
+import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
+import static org.apache.kafka.common.acl.AclOperation.DELETE;
+import static org.apache.kafka.common.acl.AclOperation.READ;
+import static org.apache.kafka.common.acl.AclOperation.WRITE;
+import static org.apache.kafka.common.resource.ResourceType.GROUP;
+import static org.apache.kafka.common.resource.ResourceType.TOPIC;
+import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
+
+import barnabas.management.http.Visitor;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a visitor may not make a change, so that a page can say it in place of the form. Each method returns null if
+ * nothing is against it. This protects nothing: the access filter and the routes decide. Public for the templates.
+ */
+public record Refusals(boolean writable, Visitor visitor) {
+
+    /** The ACL depends on the name, which is not known yet. */
+    public @Nullable String createTopic() {
+        return writable ? null : Visitor.CHANGES_DISABLED;
+    }
+
+    public @Nullable String configureTopic(String topic) {
+        return refusal(ALTER_CONFIGS, TOPIC, topic);
+    }
+
+    public @Nullable String addPartitions(String topic) {
+        return Topic.isInternal(topic) ? internal(topic) : refusal(ALTER, TOPIC, topic);
+    }
+
+    public @Nullable String deleteTopic(String topic) {
+        return Topic.isInternal(topic) ? internal(topic) : refusal(DELETE, TOPIC, topic);
+    }
+
+    public @Nullable String produce(String topic) {
+        return Topic.isInternal(topic) ? internal(topic) : refusal(WRITE, TOPIC, topic);
+    }
+
+    public @Nullable String configureGroup(String group) {
+        return refusal(ALTER_CONFIGS, GROUP, group);
+    }
+
+    public @Nullable String moveGroup(String group) {
+        return refusal(READ, GROUP, group);
+    }
+
+    public @Nullable String deleteGroup(String group) {
+        return refusal(DELETE, GROUP, group);
+    }
+
+    public @Nullable String abort(String transactionalId) {
+        return refusal(WRITE, TRANSACTIONAL_ID, transactionalId);
+    }
+
+    private static String internal(String topic) {
+        return "The brokers keep their own state in " + topic + ", so the console does not offer this.";
+    }
+
+    private @Nullable String refusal(AclOperation operation, ResourceType type, String name) {
+        return writable ? visitor.refusal(operation, type, name) : Visitor.CHANGES_DISABLED;
+    }
+}
