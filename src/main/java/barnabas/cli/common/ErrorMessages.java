@@ -121,7 +121,7 @@ public final class ErrorMessages {
 
     /** The reason as a sentence of its own. */
     public static String sentence(Throwable failure) {
-        if (failure instanceof CommandFailure || failure instanceof ApiReader.Unanswered) {
+        if (failure instanceof CommandFailure || failure instanceof ApiReader.RequestFailed) {
             return String.valueOf(failure.getMessage());
         }
         String reason = of(failure);

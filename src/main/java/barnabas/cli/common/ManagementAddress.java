@@ -104,11 +104,11 @@ public class ManagementAddress {
             try {
                 Answer answer = get(path);
                 if (answer.error() != null) {
-                    throw new ApiReader.Unanswered(answer.status(), answer.error());
+                    throw new ApiReader.RequestFailed(answer.status(), answer.error());
                 }
                 return answer.body();
             } catch (CommandFailure unreachable) {
-                throw new ApiReader.Unanswered(ApiReader.Unanswered.NO_RESPONSE, ErrorMessages.sentence(unreachable));
+                throw new ApiReader.RequestFailed(ApiReader.RequestFailed.NO_RESPONSE, ErrorMessages.sentence(unreachable));
             }
         };
     }

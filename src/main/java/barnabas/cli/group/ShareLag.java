@@ -79,7 +79,7 @@ record ShareLag(List<Entry> entries, @Nullable String note) {
         String note = null;
         try {
             details = details(admin, QueueState.read(management.reader(), group), offsets.keySet());
-        } catch (CommandFailure | ApiReader.Unanswered unavailable) {
+        } catch (CommandFailure | ApiReader.RequestFailed unavailable) {
             note = unavailable.getMessage();
         }
         List<Entry> entries = new ArrayList<>();

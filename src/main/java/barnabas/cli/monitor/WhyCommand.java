@@ -74,13 +74,13 @@ public final class WhyCommand extends Subcommand {
 
     /** The state comes first, because it needs only DESCRIBE on the group. The events are of use without it too. */
     private int explainGroup() throws IOException, InterruptedException {
-        ApiReader.Unanswered unavailable = null;
+        RuntimeException unavailable = null;
         try {
             QueueState queue = QueueState.read(management.reader(), group);
             if (queue != null) {
                 explainQueue(queue);
             }
-        } catch (ApiReader.Unanswered e) {
+        } catch (CommandFailure | ApiReader.RequestFailed e) {
             unavailable = e;
         }
         EventQuery.Answer history =

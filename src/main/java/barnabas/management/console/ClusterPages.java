@@ -107,7 +107,7 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
         String part = parameters.getOrDefault("contains", "");
         String after = parameters.getOrDefault("after", "");
         boolean internal = !parameters.getOrDefault("internal", "").isEmpty();
-        String deleted = parameters.getOrDefault("deleted", "");
+        boolean deleted = parameters.containsKey("deleted");
         return api.get(Api.uri(
                         List.of("topics"),
                         Map.of("limit", PAGE_SIZE, "contains", part, "after", after, "hideInternal", !internal)))
@@ -142,7 +142,7 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                 .thenCompose(answer -> answer.isOk()
                         ? pages.page(
                                 "groups",
-                                with(answer.body(), "after", after, "deleted", parameters.getOrDefault("deleted", "")))
+                                with(answer.body(), "after", after, "deleted", parameters.containsKey("deleted")))
                         : pages.failure(answer));
     }
 

@@ -70,7 +70,7 @@ public final class Console implements Function<HttpRequest, CompletionStage<Http
 
     @Override
     public CompletionStage<HttpResponse> apply(HttpRequest request) throws Exception {
-        Pages pages = new Pages(templates, new Refusals(writable, Visitor.of(request)), rendering);
+        Pages pages = new Pages(templates, new WhyNot(writable, Visitor.of(request)), rendering);
         return new ConsoleRoutes(apiOfVisitor.apply(request), pages, system)
                 .all()
                 .function(system)

@@ -41,7 +41,7 @@ record GroupForms(Api api, Pages pages, ClusterPages cluster) {
         }
         return api.delete(Api.uri(List.of("groups", group), Map.of()))
                 .thenCompose(answer -> answer.isOk()
-                        ? Pages.seeOther("/groups?deleted=" + TextFilters.segment(group))
+                        ? Pages.seeOther("/groups?deleted")
                         : cluster.group(group, form.refused(answer)));
     }
 }

@@ -82,27 +82,34 @@ record MessagePages(Api api, Pages pages) {
             model.put("messages", rows(answer.body(), backwards));
             boolean isCutShort = Set.of("bytes", "time")
                     .contains(String.valueOf(answer.body().get("ended")));
-            List<Map<String, Object>> left =
-                    filter.isEmpty() && !isCutShort ? List.of() : unsearched(answer.body(), backwards);
+            boolean pagesByTime = !backwards && partition.isEmpty();
+            String later = pagesByTime ? laterTime(answer.tree()) : null;
+            model.put("later", later);
+            boolean lacksNextPage = pagesByTime && later == null;
+            List<Map<String, Object>> left = filter.isEmpty() && !isCutShort && !lacksNextPage ? List.of() : unsearched(answer.body(), backwards);
             model.put("unsearched", left.stream().limit(UNSEARCHED_MAX).toList());
             model.put("unsearchedPartitions", left.size());
             model.put("result", answer.body());
-            model.put("later", backwards || !partition.isEmpty() ? null : laterTime(answer.tree()));
             return pages.page("messages", addPagingLinks(model, partition), written);
         });
     }
 
     /**
-     * The time from which the next page of all partitions shows. Null if there is none, or if it would begin with the
-     * same messages.
+     * The time from which the next page of all partitions shows. Null if there is none, or if it might not get further,
+     * because the timestamps are equal or out of order.
      */
     private static @Nullable String laterTime(JsonNode result) {
+        Map<Integer, Long> lastOffsets = new HashMap<>();
+        for (JsonNode message : result.path("messages")) { // in order of time
+            long offset = message.path("offset").asLong();
+            if (lastOffsets.merge(message.path("partition").asInt(), offset, Math::max) != offset) {
+                return null;
+            }
+        }
         JsonNode messages = result.path("messages");
         long lastMs = messages.path(messages.size() - 1).path("timestampMs").asLong();
         boolean advances = lastMs > messages.path(0).path("timestampMs").asLong();
-        return advances && result.path("ended").asText().equals("limit")
-                ? Instant.ofEpochMilli(lastMs).toString()
-                : null;
+        return advances && result.path("ended").asText().equals("limit") ? Instant.ofEpochMilli(lastMs).toString() : null;
     }
 
     /** The offsets that a search has left out, each with the parameter that goes on there. The longest come first. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders templates into responses. This happens on threads of its own, because it would hold up actors. Thread-safe.
  */
-record Pages(Templates templates, Refusals refusals, Executor rendering) {
+record Pages(Templates templates, WhyNot whyNot, Executor rendering) {
     /** The entry of the menu that is highlighted for a template that is not an entry itself. */
     private static final Map<String, String> MENU_ENTRY_BY_TEMPLATE = Map.ofEntries(
             Map.entry("broker", "overview"),
@@ -94,7 +94,8 @@ record Pages(Templates templates, Refusals refusals, Executor rendering) {
     /** Renders a part of a page. */
     String html(String template, Map<String, ? extends @Nullable Object> model) {
         Map<String, @Nullable Object> all = new HashMap<>(model);
-        all.put("refusals", refusals);
+        all.put("whyNot", whyNot);
+        all.put("writable", whyNot.writable());
         all.putIfAbsent("form", Form.EMPTY);
         all.put("menu", ConsoleRoutes.MENU);
         all.put("here", MENU_ENTRY_BY_TEMPLATE.getOrDefault(template, template));

@@ -102,7 +102,7 @@ record TopicForms(Api api, Pages pages) {
                     name, form.refused(CONFIRM, "The name is not that of this topic. Nothing was deleted."), false);
         }
         return api.delete(Api.uri(List.of("topics", name), Map.of()))
-                .thenCompose(answer -> then(answer, "/topics?deleted=" + TextFilters.segment(name), name, form));
+                .thenCompose(answer -> then(answer, "/topics?deleted", name, form));
     }
 
     private CompletionStage<HttpResponse> then(Api.Answer answer, String result, String name, Form form) {

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** Sends GET requests to a management port, and waits for their responses. */
 public interface ApiReader {
     /** A request has failed. The message is a sentence for the user. */
-    final class Unanswered extends RuntimeException {
+    final class RequestFailed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         /** Stands for the status if there was no response. */
@@ -15,7 +15,7 @@ public interface ApiReader {
 
         private final int status;
 
-        public Unanswered(int status, String sentence) {
+        public RequestFailed(int status, String sentence) {
             super(sentence, null, false, false);
             this.status = status;
         }
@@ -29,7 +29,7 @@ public interface ApiReader {
         }
     }
 
-    /** Returns the body of the response. Throws {@link Unanswered} if that is an error, or if there is none. */
+    /** Returns the body of the response. Throws {@link RequestFailed} if that is an error, or if there is none. */
     JsonNode get(String path) throws InterruptedException;
 
     /** The same as one of the records in which the management port defines its responses. */
@@ -37,7 +37,7 @@ public interface ApiReader {
         try {
             return ViewReader.read(get(path), view);
         } catch (JsonProcessingException e) {
-            throw new Unanswered(Unanswered.NO_RESPONSE, "The response to " + path + " is not that of a broker.");
+            throw new RequestFailed(RequestFailed.NO_RESPONSE, "The response to " + path + " is not that of a broker.");
         }
     }
 }

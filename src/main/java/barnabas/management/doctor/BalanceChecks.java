@@ -32,8 +32,8 @@ record BalanceChecks(DoctorReport findings) {
             if (hasGoneBroker(plan) || plan.brokers().stream().allMatch(broker -> broker.has(BrokerStatus.UP))) {
                 checkSeeds(api.get("/api/cluster/seeds", Seeds.class), hasGoneBroker(plan));
             }
-        } catch (ApiReader.Unanswered unavailable) {
-            if (!BalanceAnswers.isUnsupported(unavailable.status())) {
+        } catch (ApiReader.RequestFailed unavailable) {
+            if (!(step.equals("balance") && BalanceAnswers.isUnsupported(unavailable.status()))) {
                 findings.addUnchecked(step, unavailable.sentence());
             }
         }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  */
 record ClusterChecks(ApiReader api, DoctorReport findings) {
 
-    /** Blocks. Throws {@link ApiReader.Unanswered} only if no check is possible. */
+    /** Blocks. Throws {@link ApiReader.RequestFailed} only if no check is possible. */
     DoctorViews.Findings run() throws InterruptedException {
         JsonNode cluster = api.get("/api/cluster");
         int self = cluster.path("self").asInt();
@@ -57,7 +57,7 @@ record ClusterChecks(ApiReader api, DoctorReport findings) {
                         size,
                         size - broker.at("/disk/usedBytes").asLong());
             }
-        } catch (ApiReader.Unanswered unavailable) {
+        } catch (ApiReader.RequestFailed unavailable) {
             findings.addUnchecked("disks", unavailable.sentence());
         }
     }
@@ -74,7 +74,7 @@ record ClusterChecks(ApiReader api, DoctorReport findings) {
             if (page.hasNonNull("next") || page.path("incomplete").asBoolean()) {
                 findings.addUnchecked("queues", "the list of groups is incomplete");
             }
-        } catch (ApiReader.Unanswered unavailable) {
+        } catch (ApiReader.RequestFailed unavailable) {
             findings.addUnchecked("queues", unavailable.sentence());
         }
         return names;

@@ -69,7 +69,7 @@ public final class DoctorApi implements Subject {
     private static HttpResponse check(ApiReader reader) {
         try {
             return Json.ok(new ClusterChecks(reader, new DoctorReport()).run());
-        } catch (ApiReader.Unanswered unavailable) {
+        } catch (ApiReader.RequestFailed unavailable) {
             return Json.failure(StatusCodes.SERVICE_UNAVAILABLE, unavailable.sentence());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -87,15 +87,15 @@ public final class DoctorApi implements Subject {
                 Api.Answer answer =
                         api.get(Uri.create(path)).toCompletableFuture().get(leftNanos, TimeUnit.NANOSECONDS);
                 if (!answer.isOk()) {
-                    throw new ApiReader.Unanswered(answer.status(), answer.error());
+                    throw new ApiReader.RequestFailed(answer.status(), answer.error());
                 }
                 return answer.tree();
             } catch (TimeoutException late) {
-                throw new ApiReader.Unanswered(
-                        ApiReader.Unanswered.NO_RESPONSE, "The checks may take " + TIME_MAX.toSeconds() + " seconds.");
+                throw new ApiReader.RequestFailed(
+                        ApiReader.RequestFailed.NO_RESPONSE, "The checks did not finish within " + TIME_MAX.toSeconds() + " seconds.");
             } catch (ExecutionException failed) {
-                throw new ApiReader.Unanswered(
-                        ApiReader.Unanswered.NO_RESPONSE, path + " has failed: " + failed.getCause());
+                throw new ApiReader.RequestFailed(
+                        ApiReader.RequestFailed.NO_RESPONSE, path + " has failed: " + failed.getCause());
             }
         };
     }

@@ -31,7 +31,7 @@ public record ManagementChecks(ApiReader api, DoctorReport findings) {
     public void checkStartup() throws InterruptedException {
         try {
             findings.checkStartup(api.get("/api/cluster"));
-        } catch (ApiReader.Unanswered unreachable) {
+        } catch (ApiReader.RequestFailed unreachable) {
             findings.addUnchecked("start", unreachable.sentence());
         }
     }
@@ -43,7 +43,7 @@ public record ManagementChecks(ApiReader api, DoctorReport findings) {
                 best = best.orBetter(readClocks());
             }
             findings.checkClocks(best, ours);
-        } catch (ApiReader.Unanswered unreachable) {
+        } catch (ApiReader.RequestFailed unreachable) {
             findings.addUnchecked("clocks", unreachable.sentence());
         }
     }
@@ -57,7 +57,7 @@ public record ManagementChecks(ApiReader api, DoctorReport findings) {
     private void checkSecurity() throws InterruptedException {
         try {
             findings.checkSecurity(api.get("/api/security"));
-        } catch (ApiReader.Unanswered unreachable) {
+        } catch (ApiReader.RequestFailed unreachable) {
             findings.addUnchecked("security", unreachable.sentence());
         }
     }

@@ -26,7 +26,7 @@ final class MemberChecks {
             if (!members.path("unreachable").isEmpty()) {
                 check(members, api.get("/api/cluster"));
             }
-        } catch (ApiReader.Unanswered unreachable) {
+        } catch (ApiReader.RequestFailed unreachable) {
             // The checks before this one have reported that the management port does not answer.
         }
     }

@@ -18,7 +18,7 @@ record QueueChecks(ApiReader api, DoctorReport findings) {
                 QueueLosses.find(
                         api, null, (group, loss) -> findings.addProblem(name(group), loss.found(), loss.advice()));
             }
-        } catch (ApiReader.Unanswered unavailable) {
+        } catch (ApiReader.RequestFailed unavailable) {
             findings.addUnchecked(step, unavailable.sentence());
         }
     }

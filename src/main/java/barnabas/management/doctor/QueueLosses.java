@@ -80,7 +80,7 @@ public final class QueueLosses {
         try {
             api.get(path).path("events").forEach(event -> EventJson.decode(event.toString())
                     .ifPresent(events::add));
-        } catch (ApiReader.Unanswered refused) {
+        } catch (ApiReader.RequestFailed refused) {
             if (!refused.sentence().startsWith("kind=")) { // a broker of an older version does not know this kind
                 throw refused;
             }

@@ -56,13 +56,13 @@ public record QueueState(String group, int members, List<Partition> partitions) 
     /**
      * Asks the management port. Null if there is no share group of this name.
      *
-     * @throws ApiReader.Unanswered if the port cannot be reached, or refuses
+     * @throws ApiReader.RequestFailed if the port cannot be reached, or refuses
      */
     public static @Nullable QueueState read(ApiReader api, String group) throws InterruptedException {
         try {
             return of(api.get("/api/groups/"
                     + URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20")));
-        } catch (ApiReader.Unanswered refused) {
+        } catch (ApiReader.RequestFailed refused) {
             if (refused.sentence().startsWith("There is no group")) {
                 return null;
             }

@@ -96,10 +96,10 @@ record MessagesQuery(
         };
     }
 
-    /** Reads what the console shows, what ISO 8601 allows, and seconds or milliseconds since 1970. */
+    /** Reads a date with an optional time, or seconds or milliseconds since 1970. A shorter number may be meant as a date. */
     private static long timeMs(String text) {
         try {
-            long ms = text.matches("\\d+")
+            long ms = text.matches("0|\\d{10,}")
                     ? ((StartPosition.AtTimestamp) StartPosition.parse("@" + text)).epochMs()
                     : OffsetDateTime.parse(text.replaceFirst(" ", "T"), TIME)
                             .toInstant()

@@ -1,5 +1,6 @@
 package barnabas.management.topics;
 
+import org.apache.kafka.common.internals.Topic;
 import static barnabas.management.http.ControllerRequests.TIMEOUT;
 import static barnabas.management.http.ControllerRequests.requireDone;
 
@@ -108,6 +109,9 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
                 throw Refusal.badField(
                         PARTITIONS,
                         "The body must have the new number of partitions, for example {\"partitions\":12}.");
+            }
+            if (Topic.isInternal(topic)) {
+                throw Refusal.badRequest("With more partitions in " + topic + ", coordinators would not find what they have stored.");
             }
             List<MorePartitions> more = List.of(new MorePartitions(topic, total.asInt(), List.of()));
             return controller

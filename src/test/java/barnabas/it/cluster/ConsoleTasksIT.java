@@ -316,7 +316,7 @@ class ConsoleTasksIT {
             assertThat(browser.texts("#fault")).singleElement().asString().endsWith("has members: stop them first.");
         }
         browser.follow("#delete button");
-        assertThat(browser.texts(".notice")).containsExactly("✓ The group '" + group + "' was deleted.");
+        assertThat(browser.texts(".notice")).containsExactly("✓ The group was deleted.");
         assertThat(admin.listGroups().all().get())
                 .extracting(GroupListing::groupId)
                 .containsExactly("mailers");
@@ -394,7 +394,7 @@ class ConsoleTasksIT {
 
         browser.fill("#confirm", "orders");
         browser.follow("#delete button");
-        assertThat(browser.texts(".notice.good")).containsExactly("✓ The topic 'orders' was deleted.");
+        assertThat(browser.texts(".notice.good")).containsExactly("✓ The topic was deleted.");
         assertThat(admin.listTopics().names().get()).hasSize(999).doesNotContain("orders");
     }
 }

@@ -25,7 +25,7 @@ class GatheringTest {
     /** A log that begins at offset 0. Null stands for an offset without a record, such as that of a marker. */
     private final Map<Integer, List<ReadRecord>> logs = new TreeMap<>();
 
-    private long nowMs;
+    private long nowMs = 1_769_860_800_000L;
 
     private void write(int partition, int count, String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
@@ -125,7 +125,7 @@ class GatheringTest {
         for (int i = 0; i < 2_000; i++) {
             write(random.nextInt(1 + random.nextInt(20)), 1, "v" + i);
         }
-        MessageViews.Messages found = read("time=700&limit=100");
+        MessageViews.Messages found = read("time=1769860800700&limit=100");
 
         assertThat(values(found))
                 .isEqualTo(IntStream.range(700, 800).mapToObj(i -> "v" + i).toList());
@@ -134,8 +134,8 @@ class GatheringTest {
                         .mapToLong(reach -> reach.next() - reach.from())
                         .sum())
                 .isEqualTo(100);
-        assertThat(read("time=1990").messages()).hasSize(10);
-        assertThat(read("time=2000").ended()).isEqualTo("end");
+        assertThat(read("time=1769860801990").messages()).hasSize(10);
+        assertThat(read("time=1769860802000").ended()).isEqualTo("end");
     }
 
     @ParameterizedTest
@@ -153,7 +153,7 @@ class GatheringTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yesterday", "2026-02-30", "31.01.2026", "12:00", "-1", "99999999999999999999"})
+    @ValueSource(strings = {"yesterday", "2026-02-30", "31.01.2026", "12:00", "20260131", "-1", "99999999999999999999"})
     void anythingElseIsNoTime(String time) {
         assertThatThrownBy(() -> MessagesQuery.parse(Map.of("time", time)))
                 .hasMessageStartingWith("time=" + time + ": write ");

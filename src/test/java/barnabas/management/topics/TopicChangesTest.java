@@ -1,5 +1,6 @@
 package barnabas.management.topics;
 
+import barnabas.metadata.MorePartitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.controller.ControllerApi;
@@ -69,6 +70,15 @@ class TopicChangesTest extends ManagementTestBase {
         assertThat(asked).containsExactly(ORDERS);
         assertThat(node.send(server, "DELETE", "/api/topics/other").statusCode())
                 .isEqualTo(404);
+    }
+
+    @Test
+    void partitionsAreAddedButNotToAnInternalTopic() {
+        assertThat(node.post(server, "/api/topics/orders/partitions", JSON, "{\"partitions\":4}").body())
+                .isEqualTo("{\"topic\":\"orders\",\"partitions\":4}");
+        assertThat(node.post(server, "/api/topics/__consumer_offsets/partitions", JSON, "{\"partitions\":51}").statusCode())
+                .isEqualTo(400);
+        assertThat(asked).containsExactly(new MorePartitions("orders", 4, List.of()));
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Why a visitor may not make a change, so that a page can say it in place of the form. Each method returns null if
  * nothing is against it. This protects nothing: the access filter and the routes decide. Public for the templates.
  */
-public record Refusals(boolean writable, Visitor visitor) {
+public record WhyNot(boolean writable, Visitor visitor) {
 
     /** The ACL depends on the name, which is not known yet. */
     public @Nullable String createTopic() {
