@@ -23,8 +23,9 @@ class RulesTest {
             Path.of("docs/internals/replication.md"),
             Path.of("docs/internals/transactions.md"),
             Path.of("docs/internals/queues.md"),
-            Path.of("docs/internals/balancing.md"));
-    private static final String RULE = "\\b[LBVATMCFXQW][1-9][0-9]?\\b";
+            Path.of("docs/internals/balancing.md"),
+            Path.of("docs/internals/tiered-storage.md"));
+    private static final String RULE = "\\b[LBVATMCFXQWU][1-9][0-9]?\\b";
     private static final Pattern NUMBER = Pattern.compile(RULE);
     private static final Pattern DEFINITION = Pattern.compile("(?m)^### (" + RULE + ") ");
     private static final Pattern CLASS_NAME = Pattern.compile("`((?:[a-z]+\\.)+[A-Z]\\w+)`");

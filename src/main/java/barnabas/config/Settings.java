@@ -25,6 +25,7 @@ public final class Settings {
                     ShareRows.all(),
                     TransactionRows.all(),
                     BalanceRows.all(),
+                    TieringRows.all(),
                     StoredRows.all())
             .flatMap(Collection::stream)
             .toList();

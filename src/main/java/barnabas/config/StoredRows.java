@@ -83,8 +83,6 @@ final class StoredRows {
                 null,
                 UNCLEAN_LEADER_ELECTION_ENABLE_DOC);
         declareForTopic(
-                REMOTE_LOG_STORAGE_ENABLE_CONFIG, null, ValueType.BOOLEAN, false, null, REMOTE_LOG_STORAGE_ENABLE_DOC);
-        declareForTopic(
                 REMOTE_LOG_COPY_DISABLE_CONFIG, null, ValueType.BOOLEAN, false, null, REMOTE_LOG_COPY_DISABLE_DOC);
         declareForTopic(
                 REMOTE_LOG_DELETE_ON_DISABLE_CONFIG,

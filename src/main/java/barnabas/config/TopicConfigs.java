@@ -93,22 +93,6 @@ public final class TopicConfigs {
         return validateCompactionLags(values);
     }
 
-    /**
-     * Validates new values. A value is refused if it needs a feature that Barnabas does not have, and users would rely
-     * on it. If a topic has such a value from an older version, its other keys can still be changed.
-     *
-     * @param changes a null value removes a setting
-     */
-    public static Outcome validateNew(Map<String, ? extends @Nullable String> changes) {
-        String remote = changes.get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG);
-        return remote != null && Boolean.parseBoolean(remote.trim())
-                ? Outcome.refused(
-                        Errors.INVALID_CONFIG,
-                        "Barnabas does not support tiered storage: " + TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG
-                                + " cannot be true.")
-                : Outcome.DONE;
-    }
-
     /** If the name is that of a broker's setting, this says what the setting of a topic is called. */
     private static String hintForBrokerKey(String name) {
         return Settings.OF_TOPIC.entrySet().stream()
@@ -171,7 +155,8 @@ public final class TopicConfigs {
                         topic.value(LogRows.MIN_COMPACTION_LAG_MS),
                         topic.value(LogRows.MAX_COMPACTION_LAG_MS),
                         topic.value(LogRows.DELETE_RETENTION_MS)),
-                compression(topic));
+                compression(topic),
+                new TopicSettings.Tiering(topic.value(TieringRows.ENABLED)));
     }
 
     /** What is set for a topic, and the layers below. */

@@ -21,7 +21,13 @@ public record TopicSettings(
         long retentionBytes,
         long retentionMs,
         Compaction compaction,
-        Compression compression) {
+        Compression compression,
+        Tiering tiering) {
+    /** Whether the topic is tiered. */
+    public record Tiering(boolean enabled) {
+        public static final Tiering OFF = new Tiering(false);
+    }
+
     /**
      * How batches are compressed in the log.
      *

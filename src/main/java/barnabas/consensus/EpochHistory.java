@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.LeaderEpochs;
 import barnabas.model.Position;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -77,6 +78,15 @@ final class EpochHistory {
         if (first != null) {
             starts.put(offset, first.getValue());
         }
+    }
+
+    /** A copy for a leader, whose own batches begin at the end of the log if it has written none. */
+    LeaderEpochs ofLeader(int epoch, long logEnd) {
+        NavigableMap<Long, Integer> all = new TreeMap<>(starts);
+        if (lastEpoch() < epoch) {
+            all.put(logEnd, epoch);
+        }
+        return new LeaderEpochs(base, all, epoch);
     }
 
     Position base() {

@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.LeaderEpochs;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -297,6 +298,11 @@ public final class RaftNode {
     public int epochAtStart() {
         long start = state.log.start();
         return start < state.log.end() ? state.log.epochs().epochBefore(start + 1) : leaderEpoch();
+    }
+
+    /** Only for a replica that leads. */
+    public LeaderEpochs leaderEpochs() {
+        return state.log.epochs().ofLeader(state.term(), state.log.end());
     }
 
     /** The replica's epoch, which can be that of an election under way. */

@@ -47,7 +47,7 @@ final class Decider {
     Decision<ControllerAnswer> decide(MetadataImage image, ControllerRequest request) {
         if (request instanceof ControllerRequest.CreateTopics create) {
             return mapAnswer(
-                    new TopicCreation(image, defaults, Uuid::randomUuid, placement)
+                    new TopicCreation(image, defaults, Uuid::randomUuid, placement, nodeConfigs)
                             .decide(create.topics(), create.validateOnly()),
                     ControllerAnswer.CreatedTopics::new);
         }

@@ -64,6 +64,10 @@ public enum EventKind {
     /** The flush log cannot be written (rule B9), or the replay of a partition has failed (rule B6). */
     FLUSH_LOG_FAILED(true),
 
+    /** This broker cannot read or write the store of tiered topics (rule U23). */
+    STORE_UNAVAILABLE,
+    /** The store works again. The duration is how long it did not. */
+    STORE_AVAILABLE,
     TOPIC_CREATED,
     TOPIC_DELETED,
     PARTITIONS_ADDED,

@@ -414,7 +414,7 @@ public final class LogView {
         return search(() -> TimeSearch.newest(this, maxOffset));
     }
 
-    private interface Search<T> {
+    interface Search<T> {
         T run() throws IOException;
     }
 
@@ -422,7 +422,7 @@ public final class LogView {
      * Reports a missing segment as damage, unless it was deleted meanwhile. If the log was truncated meanwhile, nothing
      * counts as damage: the view expects batches that are gone.
      */
-    private <T> T search(Search<T> search) throws IOException {
+    <T> T search(Search<T> search) throws IOException {
         try {
             return search.run();
         } catch (DamagedLogException damaged) {

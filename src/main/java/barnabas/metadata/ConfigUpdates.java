@@ -112,7 +112,9 @@ public final class ConfigUpdates {
         Result result = apply(changes, topic.configs(), TopicConfigs::key);
         Outcome outcome = result.fault().succeeded() ? TopicConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(topic.configs(), result.after());
-        outcome = outcome.succeeded() ? TopicConfigs.validateNew(difference) : outcome;
+        outcome = outcome.succeeded()
+                ? TieringConfigs.validateTopic(image, topic.name(), topic.configs(), result.after(), node)
+                : outcome;
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
         outcome = outcome.succeeded() ? BalancerConfigs.validateOfTopic(image, difference) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
@@ -145,6 +147,7 @@ public final class ConfigUpdates {
         Outcome outcome = result.fault().succeeded() ? BrokerConfigs.validate(checked) : result.fault();
         outcome = outcome.succeeded() ? validateForOlderBrokers(difference) : outcome;
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
+        outcome = outcome.succeeded() ? TieringConfigs.validateBroker(image, result.after()) : outcome;
         outcome = outcome.succeeded() ? BalancerConfigs.validateOfBroker(image, broker, difference) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new BrokerConfigChanged(broker, difference));

@@ -58,6 +58,7 @@ public final class FeatureLevelChange {
         List<MetadataRecord> records = new ArrayList<>(List.of(new FeatureLevelRaised(level)));
         records.addAll(InternalTopics.changesAt(level, image));
         records.addAll(withoutBalancerKeys(image));
+        records.addAll(TieringConfigs.changesAt(level, image));
         return new Decision<>(records, Outcome.DONE);
     }
 

@@ -27,6 +27,7 @@ public final class TopicCreation {
 
     private final MetadataImage image;
     private final TopicDefaults defaults;
+    private final Map<String, String> node;
     private final Supplier<Uuid> ids;
     private final ReplicaPlacer placer;
     private final Assignments assignments;
@@ -38,8 +39,15 @@ public final class TopicCreation {
     /**
      * @param ids creates the ids of new topics
      * @param placement how brokers are chosen for new replicas
+     * @param node the node's configuration file, by broker key
      */
-    public TopicCreation(MetadataImage image, TopicDefaults defaults, Supplier<Uuid> ids, Placement placement) {
+    public TopicCreation(
+            MetadataImage image,
+            TopicDefaults defaults,
+            Supplier<Uuid> ids,
+            Placement placement,
+            Map<String, String> node) {
+        this.node = node;
         this.image = image;
         this.defaults = defaults;
         this.ids = ids;
@@ -75,7 +83,9 @@ public final class TopicCreation {
             return refused(topic, Errors.TOPIC_ALREADY_EXISTS, "Topic '" + topic.name() + "' already exists.");
         }
         Outcome configs = TopicConfigs.validate(topic.configs());
-        configs = configs.succeeded() ? TopicConfigs.validateNew(topic.configs()) : configs;
+        configs = configs.succeeded()
+                ? TieringConfigs.validateTopic(image, topic.name(), Map.of(), topic.configs(), node)
+                : configs;
         configs = configs.succeeded() ? ConfigUpdates.validateLevel(image, topic.configs()) : configs;
         configs = configs.succeeded() ? BalancerConfigs.validateOfTopic(image, topic.configs()) : configs;
         if (!configs.succeeded()) {

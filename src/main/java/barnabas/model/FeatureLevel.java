@@ -45,6 +45,9 @@ public final class FeatureLevel {
     /** From this level on, brokers use the write cache, so each crash needs the replay of the flush log (rule V7). */
     public static final int WRITE_CACHE = 4;
 
+    /** From this level on, topics can be tiered. */
+    public static final int TIERING = 4;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 4;
 

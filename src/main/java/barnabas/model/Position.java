@@ -8,6 +8,12 @@ public record Position(int epoch, long endOffset) implements Comparable<Position
     /** The epoch of an empty log. */
     public static final int NO_EPOCH = -1;
 
+    /**
+     * A forced recovery raises the epoch by so much. The lost brokers may have used the next epochs, and two histories
+     * must not share a position (rule U4).
+     */
+    public static final int EPOCHS_PER_RECOVERY = 10_000;
+
     public static final Position START = new Position(NO_EPOCH, 0);
 
     @Override

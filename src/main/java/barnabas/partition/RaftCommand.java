@@ -5,6 +5,7 @@ import barnabas.consensus.Message;
 import barnabas.consensus.Output;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
+import barnabas.tier.RemotePartition;
 import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
@@ -52,6 +53,8 @@ sealed interface RaftCommand extends ReplicaCommand {
         CHECK_IN_SYNC,
         SUCCESSOR,
         HELD,
+        /** The pause after a failed request to the store is over. */
+        STORE,
         EXPIRY
     }
 
@@ -73,6 +76,19 @@ sealed interface RaftCommand extends ReplicaCommand {
 
     /** What is below the log start has been deleted. */
     record StartMoved(@Nullable Throwable failure) implements RaftCommand {}
+
+    /** A request to the store has ended. */
+    sealed interface OfStore extends RaftCommand {
+        /** The leadership that has sent the request. */
+        RemotePartition of();
+    }
+
+    /** The store has all segments that end at or below {@code nextOffset}. */
+    record Uploaded(RemotePartition of, long nextOffset) implements OfStore {}
+
+    record RemoteDeleted(RemotePartition of) implements OfStore {}
+
+    record StoreFailed(RemotePartition of, Throwable cause) implements OfStore {}
 
     /** Answers a command that will not be carried out. */
     static void refuse(RaftCommand command, Errors error) {

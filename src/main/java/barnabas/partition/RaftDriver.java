@@ -46,6 +46,7 @@ final class RaftDriver {
     private final Proposer proposer;
     private final LeadershipTransfers transfers;
     private final FlushChanges flushChanges;
+    private final Tiering tiering;
     /** This replica will get {@link RaftCommand.Tick#PROPOSE}. */
     private boolean proposalScheduled;
 
@@ -73,6 +74,7 @@ final class RaftDriver {
         this.proposer = new Proposer(storage, mailbox, node, loop, outputs, appender, requests, leaderBatches);
         this.transfers = new LeadershipTransfers(shared.brokerId(), node, outputs, requests);
         this.flushChanges = new FlushChanges(storage, mailbox, appender);
+        this.tiering = new Tiering(shared, id, mailbox, node, appender, outputs.readers());
     }
 
     /** From here on, readers see each change. */
@@ -109,6 +111,7 @@ final class RaftDriver {
         }
         proposer.proposeWaiting();
         outputs.checkInSyncIfDue();
+        tiering.afterStep();
     }
 
     // what the actor asks
@@ -177,6 +180,7 @@ final class RaftDriver {
         requests.refuseAll(error, message);
         requests.completeTransfer(Errors.NOT_LEADER_OR_FOLLOWER);
         appender.abandon();
+        tiering.end();
         outputs.end();
     }
 
@@ -201,6 +205,9 @@ final class RaftDriver {
             flushChanges.finish(changing, outputs.readers().settings().flush()).forEach(this::input);
         } else if (command instanceof RaftCommand.StartMoved moved) {
             startMoved(moved);
+        } else if (command instanceof RaftCommand.OfStore result) {
+            tiering.on(result);
+            processPending();
         } else if (command instanceof RaftCommand.DeleteRecords delete) {
             deleteRecords(delete);
         } else if (command instanceof RaftCommand.Transfer transfer) {
@@ -267,6 +274,10 @@ final class RaftDriver {
             case HELD -> outputs.reads()
                     .takeHeld(outputs.status())
                     .forEach(feed -> inputIfAny(outputs.sendBatches(feed)));
+            case STORE -> {
+                tiering.onPauseOver();
+                processPending();
+            }
             case EXPIRY -> {
                 // What requests wait for may have changed without any input, for example a link.
                 if (!requests.isEmpty() || requests.hasDeletions()) {
@@ -387,6 +398,7 @@ final class RaftDriver {
         } else if (event instanceof ReplicaEvent.Flushed flushed) {
             appender.flushed(flushed.endOffset()).forEach(this::input);
         } else if (event instanceof ReplicaEvent.StartDue due && leads()) {
+            tiering.onRetention();
             input(new Input.DeleteRecords(due.offset()));
         } else if (event instanceof ReplicaEvent.Cleaned cleaned) {
             upkeep.compacted(cleaned);

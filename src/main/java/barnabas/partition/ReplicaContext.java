@@ -15,6 +15,7 @@ import barnabas.log.producer.ProducerLimits;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
+import barnabas.tier.TieredStorage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -28,6 +29,7 @@ import java.util.function.Function;
  * @param feeds limits the memory for batches that followers do not have yet
  * @param producers limits how many idempotent producers are remembered
  * @param transactions reaches the coordinators of transactions
+ * @param tiering the store of tiered topics
  */
 public record ReplicaContext(
         ActorSystem<?> system,
@@ -48,7 +50,8 @@ public record ReplicaContext(
         Events events,
         WallClock clock,
         ProducerLimits producers,
-        TransactionCoordination transactions) {
+        TransactionCoordination transactions,
+        TieredStorage tiering) {
     /** The id of this broker's replicas, which contains that of the data directory with their votes (rule M1). */
     ReplicaId self() {
         return ReplicaId.of(brokerId, directory.meta().directoryId());

@@ -4,6 +4,7 @@ import barnabas.config.BrokerConfigs;
 import barnabas.config.LogRows;
 import barnabas.config.NodeRows;
 import barnabas.config.Settings;
+import barnabas.config.TieringRows;
 import barnabas.log.CleanerSettings;
 import barnabas.server.config.NodeConfig;
 import com.typesafe.config.Config;
@@ -25,6 +26,9 @@ final class BrokerKeys {
         String protocol = node.protection().protocol() + "://";
         keys.put("listeners", protocol + node.kafka());
         keys.put("advertised.listeners", protocol + node.advertised());
+        keys.put(
+                TieringRows.HAS_STORE.requiredBrokerName(),
+                Boolean.toString(node.tiering().store() != null));
         if (!node.readsByRack()) {
             keys.keySet().removeAll(NodeRows.REPLICA_SELECTOR.brokerKeys().keySet());
         }

@@ -4,6 +4,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.config.TopicConfigs;
 import barnabas.config.TopicSettings;
+import barnabas.metadata.TieringConfigs;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
@@ -41,7 +42,8 @@ final class EffectiveTopicSettings {
         return layered(topic.configs());
     }
 
-    private TopicSettings layered(Map<String, String> topic) {
+    private TopicSettings layered(Map<String, String> configs) {
+        Map<String, String> topic = TieringConfigs.inForce(cache.image(), configs);
         BrokerConfigLayers broker = cache.image().configLayers(self, brokerKeys);
         Layered known = newest;
         if (known == null || !known.topic().equals(topic) || !known.broker().equals(broker)) {

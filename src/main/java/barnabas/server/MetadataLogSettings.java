@@ -29,7 +29,8 @@ final class MetadataLogSettings {
             -1,
             -1,
             TopicSettings.Compaction.DEFAULT,
-            TopicSettings.Compression.PRODUCER);
+            TopicSettings.Compression.PRODUCER,
+            TopicSettings.Tiering.OFF);
 
     private MetadataLogSettings() {}
 }

@@ -182,7 +182,8 @@ final class NodeParts {
                         config.limits().producersPerPartition(),
                         runTimeSettings::producerAge,
                         new ProducerMemory(config.limits().producerBytes())),
-                coordinators.forPartitions());
+                coordinators.forPartitions(),
+                NodeTiering.create(config, storage, clockWatch));
         this.management = new NodeManagement(
                 system,
                 config,

@@ -346,7 +346,7 @@ public final class Recovery implements AutoCloseable {
     private void recover(PartitionId id) throws IOException {
         try (PartitionLog log = openLog(id)) {
             ReplicaRecord before = storage.stateLog().state(id.topicIdPartition());
-            int epoch = Math.max(before.term(), log.position().epoch()) + 1;
+            int epoch = Math.max(before.term(), log.position().epoch()) + Position.EPOCHS_PER_RECOVERY;
             // The vote comes first. Even if this is interrupted, the replica votes for no other broker in that epoch.
             Vote vote = new Vote(self.broker(), self.directoryId());
             storage.stateLog()

@@ -35,6 +35,7 @@ class ClientCommandsTest {
                         "group",
                         "transaction",
                         "cluster",
+                        "remote",
                         "produce",
                         "consume",
                         "verify",

@@ -69,7 +69,7 @@ class ConfigDescriptionsTest {
 
     @Test
     void theDescriptionOfAnUnusedSettingSaysSo() {
-        assertThat(find(ConfigDescriptions.topic(Map.of(), BROKER), "remote.storage.enable")
+        assertThat(find(ConfigDescriptions.topic(Map.of(), BROKER), "preallocate")
                         .documentation())
                 .startsWith("Stored, not used.");
     }

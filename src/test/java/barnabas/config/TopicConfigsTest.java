@@ -51,7 +51,8 @@ class TopicConfigsTest {
                         -1,
                         604_800_000,
                         TopicSettings.Compaction.DEFAULT,
-                        TopicSettings.Compression.PRODUCER));
+                        TopicSettings.Compression.PRODUCER,
+                        TopicSettings.Tiering.OFF));
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Batches for tests. The timestamps of their records rise by one. */
-final class Batches {
+public final class Batches {
     private Batches() {}
 
     static ByteBuffer batch(long baseOffset, int epoch, int records, int valueBytes) {
@@ -35,7 +35,7 @@ final class Batches {
         return headers;
     }
 
-    static ByteBuffer[] one(long baseOffset, int epoch, int records, int valueBytes) {
+    public static ByteBuffer[] one(long baseOffset, int epoch, int records, int valueBytes) {
         return new ByteBuffer[] {batch(baseOffset, epoch, records, valueBytes)};
     }
 }

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 
 /** Opens logs for tests. */
-final class Logs {
+public final class Logs {
     private Logs() {}
 
     /** Opens a log that does not share its open files with others. */
-    static PartitionLog open(Path directory, LogOptions options, long flushedOffset) throws IOException {
+    public static PartitionLog open(Path directory, LogOptions options, long flushedOffset) throws IOException {
         return PartitionLog.open(
                 directory,
                 options,

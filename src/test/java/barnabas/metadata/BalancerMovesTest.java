@@ -283,7 +283,8 @@ class BalancerMovesTest {
     }
 
     private TopicImage createdByHand() {
-        apply(new TopicCreation(image, new TopicDefaults(1, 1, 1), () -> new Uuid(2, 2), Clusters.placement(1))
+        apply(new TopicCreation(
+                        image, new TopicDefaults(1, 1, 1), () -> new Uuid(2, 2), Clusters.placement(1), Map.of())
                 .decide(List.of(new NewTopic("own", -1, -1, Map.of(0, brokers(5)), Map.of())), false));
         apply(new PartitionAddition(image, Clusters.placement(1))
                 .decide(List.of(new MorePartitions("own", 2, List.of(brokers(6)))), false));

@@ -79,7 +79,7 @@ final class Clusters {
     static TopicCreation creation(MetadataImage image) {
         int[] next = {1};
         Supplier<Uuid> ids = () -> new Uuid(1, next[0]++);
-        return new TopicCreation(image, new TopicDefaults(4, 3, 1), ids, placement(1));
+        return new TopicCreation(image, new TopicDefaults(4, 3, 1), ids, placement(1), Map.of());
     }
 
     static <A> MetadataImage after(MetadataImage image, Decision<A> decision) {

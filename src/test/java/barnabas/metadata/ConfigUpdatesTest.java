@@ -69,17 +69,6 @@ class ConfigUpdatesTest {
     }
 
     @Test
-    void tieredStorageCannotBeEnabledButSuchTopicsCanChangeOtherKeys() {
-        Change on = new Change("remote.storage.enable", SET, "true");
-        assertThat(decide(incremental(on)).answer().get(0).message()).contains("does not support tiered storage");
-        MetadataImage before = Clusters.withTopic(Clusters.of(1), "orders", 1, Map.of("remote.storage.enable", "true"));
-        assertThat(new ConfigUpdates(before, Map.of(), ALL_NEW)
-                        .decide(List.of(incremental(new Change("retention.ms", SET, "8"))), false)
-                        .answer())
-                .containsExactly(Outcome.DONE);
-    }
-
-    @Test
     void validateOnlyWritesNoRecord() {
         assertThat(new ConfigUpdates(IMAGE, Map.of(), ALL_NEW)
                         .decide(List.of(incremental(new Change("retention.ms", SET, "8"))), true))

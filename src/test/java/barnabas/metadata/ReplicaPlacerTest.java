@@ -93,7 +93,7 @@ class ReplicaPlacerTest {
             List<NewTopic> topics = List.of(NewTopic.withDefaults("a" + request), NewTopic.withDefaults("b" + request));
             image = Clusters.after(
                     image,
-                    new TopicCreation(image, new TopicDefaults(1, 3, 1), Uuid::randomUuid, placement)
+                    new TopicCreation(image, new TopicDefaults(1, 3, 1), Uuid::randomUuid, placement, Map.of())
                             .decide(topics, false));
         }
 

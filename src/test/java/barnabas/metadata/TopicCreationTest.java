@@ -52,7 +52,7 @@ class TopicCreationTest {
     void theDefaultReplicationFactorIsRefusedUntilTheClusterIsComplete() {
         TopicDefaults ofThree = new TopicDefaults(1, 3, 3);
         TopicCreation creation =
-                new TopicCreation(Clusters.of(1, 2), ofThree, () -> new Uuid(1, 1), Clusters.placement(1));
+                new TopicCreation(Clusters.of(1, 2), ofThree, () -> new Uuid(1, 1), Clusters.placement(1), Map.of());
 
         List<CreatedTopic> answer = creation.decide(
                         List.of(NewTopic.withDefaults("orders"), topic("said", 1, 1, Map.of())), false)
@@ -186,7 +186,9 @@ class TopicCreationTest {
                         topic("a", -1, -1, Map.of(1, Clusters.brokers(1))), INVALID_REPLICA_ASSIGNMENT, "without gaps"),
                 arguments(configured("retention.ms", "soon"), INVALID_CONFIG, "retention.ms"),
                 arguments(
-                        configured("remote.storage.enable", "true"), INVALID_CONFIG, "does not support tiered storage"),
+                        configured("remote.storage.enable", "true"),
+                        INVALID_CONFIG,
+                        "remote.storage.enable needs feature level 4"),
                 arguments(configured("flavour", "plum"), INVALID_CONFIG, "Topics have no setting flavour"));
     }
 

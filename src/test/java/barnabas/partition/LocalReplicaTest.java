@@ -162,7 +162,8 @@ class LocalReplicaTest {
                 of.retentionBytes(),
                 of.retentionMs(),
                 of.compaction(),
-                new TopicSettings.Compression("gzip", 6));
+                new TopicSettings.Compression("gzip", 6),
+                TopicSettings.Tiering.OFF);
     }
 
     @Test

@@ -32,6 +32,8 @@ import barnabas.log.producer.Producers;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
+import barnabas.store.NoStore;
+import barnabas.tier.TieredStorage;
 import com.typesafe.config.ConfigFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -118,7 +120,8 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 },
                 clock(),
                 Producers.limits(100, Duration.ofHours(1)),
-                request -> coordination.join(request));
+                request -> coordination.join(request),
+                new TieredStorage(new NoStore(), new TieredStorage.Broker(() -> "cluster", happened::add, clock())));
         storage = new ReplicaStorage(shared, ORDERS);
     }
 
@@ -186,7 +189,8 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 1,
                 -1,
                 TopicSettings.Compaction.DEFAULT,
-                TopicSettings.Compression.PRODUCER);
+                TopicSettings.Compression.PRODUCER,
+                TopicSettings.Tiering.OFF);
     }
 
     /** Segments of 100 bytes, which are deleted an hour after their newest record. */
@@ -206,7 +210,8 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 -1,
                 Duration.ofHours(1).toMillis(),
                 settings.compaction(),
-                settings.compression());
+                settings.compression(),
+                TopicSettings.Tiering.OFF);
     }
 
     /** A compacted topic for which a compaction is always due. Tombstones stay for one second. */
@@ -226,7 +231,8 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 settings.retentionBytes(),
                 settings.retentionMs(),
                 new TopicSettings.Compaction(0, 0, Long.MAX_VALUE, 1_000),
-                settings.compression());
+                settings.compression(),
+                TopicSettings.Tiering.OFF);
     }
 
     ActorRef<ReplicaCommand> start(TopicSettings settings) {

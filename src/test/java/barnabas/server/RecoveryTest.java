@@ -79,6 +79,6 @@ class RecoveryTest {
         ReplicaRecord state = recovered(Recovery.Verdict.RECOVER, new BrokerId(2), new BrokerId(3));
         assertThat(state.contradicted()).isFalse();
         assertThat(state.damaged()).isFalse();
-        assertThat(state.term()).isEqualTo(6);
+        assertThat(state.term()).as("rule U4").isEqualTo(10_005);
     }
 }

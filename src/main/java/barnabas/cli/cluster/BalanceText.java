@@ -1,6 +1,7 @@
 package barnabas.cli.cluster;
 
 import barnabas.balance.BrokerStatus;
+import barnabas.cli.common.Sizes;
 import barnabas.cli.common.Table;
 import barnabas.events.Printable;
 import barnabas.management.balance.BalanceAnswers;
@@ -14,14 +15,12 @@ import barnabas.management.balance.BalanceViews.Stuck;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The balancer's plan as text. */
 record BalanceText(Balance plan) {
-    private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
 
     String all() {
         StringBuilder text = new StringBuilder(summary()).append('\n');
@@ -69,7 +68,7 @@ record BalanceText(Balance plan) {
         if (totals.bytes() > 0) {
             parts.add(
                     totals.moving() == 0 && totals.copiedBytes() == 0
-                            ? size(totals.bytes())
+                            ? Sizes.rounded(totals.bytes())
                             : copied(totals.copiedBytes(), totals.copiedBytes() + totals.bytes()));
         }
         if (totals.seconds() > 1) {
@@ -122,7 +121,7 @@ record BalanceText(Balance plan) {
                     BalanceAnswers.name(move.topic(), move.partition()),
                     list(move.from()),
                     move.leader() == null ? list(move.to()) : "leader " + move.leader(),
-                    move.leader() == null ? size(move.bytes()) : "-",
+                    move.leader() == null ? Sizes.rounded(move.bytes()) : "-",
                     move.reason() + ": " + move.detail());
         }
         return table;
@@ -135,8 +134,8 @@ record BalanceText(Balance plan) {
                     BalanceAnswers.name(move.topic(), move.partition()),
                     list(move.from()),
                     list(move.to()),
-                    size(move.copiedBytes()),
-                    size(move.bytes()),
+                    Sizes.rounded(move.copiedBytes()),
+                    Sizes.rounded(move.bytes()),
                     Objects.requireNonNullElse(move.reason(), "an operator's reassignment") + throttle(move));
         }
         return table;
@@ -163,17 +162,7 @@ record BalanceText(Balance plan) {
     }
 
     static String copied(long bytes, long total) {
-        return size(bytes) + " of " + size(total) + " copied";
-    }
-
-    private static String size(long bytes) {
-        double size = bytes;
-        int unit = 0;
-        while (size >= 1024 && unit < UNITS.size() - 1) {
-            size /= 1024;
-            unit++;
-        }
-        return String.format(Locale.ROOT, unit > 0 && size < 10 ? "%.1f %s" : "%.0f %s", size, UNITS.get(unit));
+        return Sizes.rounded(bytes) + " of " + Sizes.rounded(total) + " copied";
     }
 
     static String time(long seconds) {

@@ -10,8 +10,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -115,6 +117,21 @@ public final class ConnectionOptions {
         all.remove(ConsumerConfig.GROUP_ID_CONFIG);
         all.putAll(ofCommand);
         return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /**
+     * Opens a producer of kafka-clients.
+     *
+     * @param defaults the command's settings, where the user has chosen none
+     * @throws CommandFailure if no broker can be reached
+     */
+    public KafkaProducer<byte[], byte[]> producer(Map<String, String> defaults) {
+        Map<String, String> all = new HashMap<>(defaults);
+        all.putAll(checkedSettings());
+        return new KafkaProducer<>(
+                new HashMap<>(ClientConfigs.producer(bootstrap(), all)),
+                new ByteArraySerializer(),
+                new ByteArraySerializer());
     }
 
     /** The brokers with their advertised addresses, also if none of these can be reached. Empty without an answer. */

@@ -108,7 +108,8 @@ public class ManagementAddress {
                 }
                 return answer.body();
             } catch (CommandFailure unreachable) {
-                throw new ApiReader.RequestFailed(ApiReader.RequestFailed.NO_RESPONSE, ErrorMessages.sentence(unreachable));
+                throw new ApiReader.RequestFailed(
+                        ApiReader.RequestFailed.NO_RESPONSE, ErrorMessages.sentence(unreachable));
             }
         };
     }

@@ -43,7 +43,13 @@ final class EventSummaries {
     static final List<String> MOVE_KINDS = List.of("replicas-moved", "leader-moved");
 
     private static final Set<String> GOOD = Set.of(
-            "broker-started", "broker-joined", "broker-back", "clock-trusted", "replica-online", "topic-created");
+            "broker-started",
+            "broker-joined",
+            "broker-back",
+            "clock-trusted",
+            "replica-online",
+            "store-available",
+            "topic-created");
     private static final Set<String> BAD = Set.of(
             "broker-doubted",
             "broker-left",
@@ -55,6 +61,7 @@ final class EventSummaries {
             "flush-log-damaged",
             "flush-log-failed",
             "data-at-risk",
+            "store-unavailable",
             "share-records-expired",
             "share-records-dropped",
             "dead-letters-blocked",

@@ -40,8 +40,7 @@ record GroupForms(Api api, Pages pages, ClusterPages cluster) {
                     group, form.refused(CONFIRM, "The name is not that of this group. Nothing was deleted."));
         }
         return api.delete(Api.uri(List.of("groups", group), Map.of()))
-                .thenCompose(answer -> answer.isOk()
-                        ? Pages.seeOther("/groups?deleted")
-                        : cluster.group(group, form.refused(answer)));
+                .thenCompose(answer ->
+                        answer.isOk() ? Pages.seeOther("/groups?deleted") : cluster.group(group, form.refused(answer)));
     }
 }

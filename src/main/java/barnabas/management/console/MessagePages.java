@@ -86,7 +86,9 @@ record MessagePages(Api api, Pages pages) {
             String later = pagesByTime ? laterTime(answer.tree()) : null;
             model.put("later", later);
             boolean lacksNextPage = pagesByTime && later == null;
-            List<Map<String, Object>> left = filter.isEmpty() && !isCutShort && !lacksNextPage ? List.of() : unsearched(answer.body(), backwards);
+            List<Map<String, Object>> left = filter.isEmpty() && !isCutShort && !lacksNextPage
+                    ? List.of()
+                    : unsearched(answer.body(), backwards);
             model.put("unsearched", left.stream().limit(UNSEARCHED_MAX).toList());
             model.put("unsearchedPartitions", left.size());
             model.put("result", answer.body());
@@ -109,7 +111,9 @@ record MessagePages(Api api, Pages pages) {
         JsonNode messages = result.path("messages");
         long lastMs = messages.path(messages.size() - 1).path("timestampMs").asLong();
         boolean advances = lastMs > messages.path(0).path("timestampMs").asLong();
-        return advances && result.path("ended").asText().equals("limit") ? Instant.ofEpochMilli(lastMs).toString() : null;
+        return advances && result.path("ended").asText().equals("limit")
+                ? Instant.ofEpochMilli(lastMs).toString()
+                : null;
     }
 
     /** The offsets that a search has left out, each with the parameter that goes on there. The longest come first. */

@@ -92,7 +92,8 @@ public final class DoctorApi implements Subject {
                 return answer.tree();
             } catch (TimeoutException late) {
                 throw new ApiReader.RequestFailed(
-                        ApiReader.RequestFailed.NO_RESPONSE, "The checks did not finish within " + TIME_MAX.toSeconds() + " seconds.");
+                        ApiReader.RequestFailed.NO_RESPONSE,
+                        "The checks did not finish within " + TIME_MAX.toSeconds() + " seconds.");
             } catch (ExecutionException failed) {
                 throw new ApiReader.RequestFailed(
                         ApiReader.RequestFailed.NO_RESPONSE, path + " has failed: " + failed.getCause());

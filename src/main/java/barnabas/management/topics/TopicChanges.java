@@ -1,6 +1,5 @@
 package barnabas.management.topics;
 
-import org.apache.kafka.common.internals.Topic;
 import static barnabas.management.http.ControllerRequests.TIMEOUT;
 import static barnabas.management.http.ControllerRequests.requireDone;
 
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +111,8 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
                         "The body must have the new number of partitions, for example {\"partitions\":12}.");
             }
             if (Topic.isInternal(topic)) {
-                throw Refusal.badRequest("With more partitions in " + topic + ", coordinators would not find what they have stored.");
+                throw Refusal.badRequest(
+                        "With more partitions in " + topic + ", coordinators would not find what they have stored.");
             }
             List<MorePartitions> more = List.of(new MorePartitions(topic, total.asInt(), List.of()));
             return controller

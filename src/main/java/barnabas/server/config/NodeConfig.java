@@ -9,6 +9,7 @@ import barnabas.broker.transaction.TransactionRepair;
 import barnabas.config.BalanceSettings;
 import barnabas.config.ConfigException;
 import barnabas.config.KnownKeys;
+import barnabas.config.TieringRows;
 import barnabas.config.TopicSettings.Flush;
 import barnabas.group.GroupSettings;
 import barnabas.log.CleanerSettings;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,7 @@ public record NodeConfig(
         Transactions transactions,
         BalanceSettings balance,
         LogDefaults log,
+        Tiering tiering,
         Limits limits,
         long eventsBytes,
         int threads,
@@ -152,6 +155,9 @@ public record NodeConfig(
             Scrubber.Settings scrubber,
             Flush flush) {}
 
+    /** The settings of tiered storage. {@code store} is null if this broker has none. */
+    public record Tiering(@Nullable Path store) {}
+
     /** The resources that compaction may use, and how often it looks for work. */
     public record Cleaner(CleanerSettings settings, Duration checkInterval) {}
 
@@ -189,9 +195,18 @@ public record NodeConfig(
         }
     }
 
-    /** The defaults, for experiments on one machine: everything may be changed over HTTP. */
+    /** The defaults, for experiments on one machine: everything may be changed over HTTP, and topics can be tiered. */
     public static NodeConfig development(Consumer<String> warn) {
-        return load(null, warn).with("barnabas.management.writable", true);
+        NodeConfig defaults = load(null, warn);
+        Path store = Objects.requireNonNullElse(defaults.tiering().store(), defaults.developmentStore());
+        return of(defaults.config()
+                .withValue("barnabas.management.writable", ConfigValueFactory.fromAnyRef(true))
+                .withValue("barnabas." + TieringRows.STORE.name(), ConfigValueFactory.fromAnyRef(store.toString())));
+    }
+
+    /** The store of {@code start --dev}. It is the only one that a broker creates (rule U24). */
+    public Path developmentStore() {
+        return dataDir.toAbsolutePath().normalize().resolve("remote");
     }
 
     /** Reads a parsed configuration that is not resolved yet. */

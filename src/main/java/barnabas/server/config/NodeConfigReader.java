@@ -17,6 +17,7 @@ import barnabas.config.ManagementRows;
 import barnabas.config.NodeRows;
 import barnabas.config.Setting;
 import barnabas.config.ShareRows;
+import barnabas.config.TieringRows;
 import barnabas.config.TlsRows;
 import barnabas.config.TopicRows;
 import barnabas.config.TopicSettings.Flush;
@@ -109,6 +110,7 @@ record NodeConfigReader(Config node) {
                 transactions(),
                 balance(),
                 log(),
+                tiering(),
                 limits(),
                 read(NodeRows.EVENTS_BYTES),
                 threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,
@@ -377,6 +379,10 @@ record NodeConfigReader(Config node) {
                         read(LogRows.CLEANER_CHECK_INTERVAL)),
                 new Scrubber.Settings(read(LogRows.SCRUBBER_BYTES_PER_SECOND), read(LogRows.SCRUBBER_INTERVAL)),
                 Flush.valueOf(read(LogRows.FLUSH).toUpperCase(Locale.ROOT)));
+    }
+
+    private NodeConfig.Tiering tiering() {
+        return new NodeConfig.Tiering(isGiven(TieringRows.STORE) ? Path.of(read(TieringRows.STORE)) : null);
     }
 
     private Limits limits() {

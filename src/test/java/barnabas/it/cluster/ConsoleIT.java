@@ -151,7 +151,7 @@ class ConsoleIT {
         browser.type("paym");
         soon("the search result is shown").until(() -> browser.texts("#found tbody th"), List.of("payments")::equals);
 
-        browser.type(Keys.TAB, Keys.TAB, Keys.ENTER);
+        browser.type(Keys.TAB, Keys.TAB, Keys.TAB, Keys.ENTER);
         soon("the page of the topic is shown").until(() -> browser.texts("h1"), List.of("payments")::equals);
         assertThat(browser.complaints()).isEmpty();
     }

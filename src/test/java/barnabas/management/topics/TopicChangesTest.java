@@ -1,6 +1,5 @@
 package barnabas.management.topics;
 
-import barnabas.metadata.MorePartitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.controller.ControllerApi;
@@ -9,6 +8,7 @@ import barnabas.management.TestNode;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.TopicCreated;
+import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.Reassignment;
@@ -74,9 +74,11 @@ class TopicChangesTest extends ManagementTestBase {
 
     @Test
     void partitionsAreAddedButNotToAnInternalTopic() {
-        assertThat(node.post(server, "/api/topics/orders/partitions", JSON, "{\"partitions\":4}").body())
+        assertThat(node.post(server, "/api/topics/orders/partitions", JSON, "{\"partitions\":4}")
+                        .body())
                 .isEqualTo("{\"topic\":\"orders\",\"partitions\":4}");
-        assertThat(node.post(server, "/api/topics/__consumer_offsets/partitions", JSON, "{\"partitions\":51}").statusCode())
+        assertThat(node.post(server, "/api/topics/__consumer_offsets/partitions", JSON, "{\"partitions\":51}")
+                        .statusCode())
                 .isEqualTo(400);
         assertThat(asked).containsExactly(new MorePartitions("orders", 4, List.of()));
     }

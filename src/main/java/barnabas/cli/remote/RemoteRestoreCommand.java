@@ -1,0 +1,140 @@
+package barnabas.cli.remote;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ErrorMessages;
+import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.KafkaCommand;
+import barnabas.cli.common.Table;
+import barnabas.cli.common.Terminal;
+import barnabas.events.Printable;
+import barnabas.tier.StoreCatalog;
+import barnabas.tier.StoredPartition;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code barnabas remote restore} (rules U28, U30). It only reads the store, so a drill cannot harm the source. */
+@Command(
+        name = "restore",
+        description = {
+            "Copy the committed records of a topic in the store into a new topic, with their partitions, keys, headers"
+                    + " and timestamps. The topic and its cluster may be gone.",
+            "The offsets are new, so move groups by time with `barnabas group seek`. The exit code is 1 if the store"
+                    + " lacks a part of the log or is damaged; all the rest is restored then."
+        },
+        footer = {"", "Examples:", "  barnabas remote restore orders --as orders-restored --config conf/node.conf"})
+final class RemoteRestoreCommand extends KafkaCommand {
+    /**
+     * A partition in JSON. The offsets are those of the source: nothing was uploaded from {@code end} on.
+     * {@code lastRecord} is the time of the last restored record, or null.
+     */
+    record Restored(
+            int partition,
+            long records,
+            long start,
+            long end,
+            @Nullable String lastRecord,
+            List<StoredPartition.Loss> lost) {}
+
+    @Parameters(paramLabel = "TOPIC", description = "The name of the topic in the store")
+    private String topic = "";
+
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            required = true,
+            description = "The name of the new topic, which must not exist")
+    private String name = "";
+
+    @Option(
+            names = "--topic-id",
+            paramLabel = "ID",
+            description = "Which one, if the store has several topics of this name")
+    private @Nullable String topicId;
+
+    @Mixin
+    private final StoreOptions store = new StoreOptions();
+
+    @Mixin
+    private final FormatOption format = new FormatOption();
+
+    RemoteRestoreCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        StoreCatalog.Topic source = choose(store.read());
+        List<Restored> restored = new ArrayList<>();
+        try (RestoredTopic target =
+                RestoredTopic.create(connection, name, source.partitions().size())) {
+            try {
+                for (StoredPartition partition : source.partitions()) {
+                    restored.add(restore(partition, target));
+                }
+                target.finish();
+            } catch (IOException | KafkaException failed) {
+                throw CommandFailure.failed(
+                        "The topic '" + name + "' is incomplete: " + ErrorMessages.of(failed)
+                                + ". Delete it, and restore again.",
+                        failed);
+            }
+        }
+        terminal.print(format.of(restored, () -> text(restored)));
+        return restored.stream().allMatch(each -> each.lost().isEmpty()) ? 0 : CommandFailure.FAILED;
+    }
+
+    private StoreCatalog.Topic choose(StoreCatalog catalog) {
+        List<StoreCatalog.Topic> found = catalog.topics().stream()
+                .filter(each -> each.name().equals(topic)
+                        && (topicId == null || each.id().toString().equals(topicId)))
+                .toList();
+        if (found.size() != 1) {
+            throw CommandFailure.failed(
+                    found.isEmpty()
+                            ? "The store has no topic '" + topic + "'" + (topicId == null ? "" : " with this id")
+                                    + ": see `barnabas remote list`."
+                            : "The store has " + found.size() + " topics '" + topic
+                                    + "': see `barnabas remote list`, and choose one with --topic-id.");
+        }
+        return found.get(0);
+    }
+
+    private static Restored restore(StoredPartition partition, RestoredTopic target) throws IOException {
+        RestoredTopic.Partition writer = target.partition(partition.number());
+        List<StoredPartition.Loss> lost = partition.forEachCommitted(writer::send);
+        return new Restored(
+                partition.number(),
+                writer.records(),
+                partition.logStart(),
+                partition.endOffset(),
+                writer.lastMs() < 0
+                        ? null
+                        : Instant.ofEpochMilli(writer.lastMs()).toString(),
+                lost);
+    }
+
+    private String text(List<Restored> restored) {
+        var table = new Table("PARTITION", "RECORDS", "START", "END", "LAST RECORD");
+        restored.forEach(each -> table.row(
+                each.partition(), each.records(), each.start(), each.end(), Objects.toString(each.lastRecord(), "-")));
+        StringBuilder text = new StringBuilder(table.toString());
+        restored.forEach(each -> each.lost().forEach(loss -> text.append("LOST in partition ")
+                .append(each.partition())
+                .append(": ")
+                .append(Printable.of(loss.cause()))
+                .append(".\n")));
+        return text + "Restored "
+                + restored.stream().mapToLong(Restored::records).sum() + " records into '" + name
+                + "', which has no retention.\n"
+                + "Records from END on were not uploaded. A transaction that reached beyond an END is incomplete.\n";
+    }
+}

@@ -1,0 +1,156 @@
+package barnabas.tier;
+
+import barnabas.model.LeaderEpochs;
+import barnabas.model.Position;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The segments in the store that make up a partition's log (rule U3). Replicas cut their segments differently, uploads
+ * of former leaders arrive late, and some are of a history that was lost. So this is a path through a listing: each
+ * segment begins at the position where the one before ends, or after a gap. Pure and immutable.
+ *
+ * @param segments in the order of their offsets
+ */
+public record RemoteLog(List<RemoteSegment> segments) {
+
+    /** The lost history may have used some of the epochs that a recovery has skipped. */
+    private static final int JUMP_MIN = Position.EPOCHS_PER_RECOVERY / 2;
+
+    /** Offsets that the store should have, and has not. */
+    public record Gap(long from, long to) {
+        @Override
+        public String toString() {
+            return from + "-" + (to - 1);
+        }
+    }
+
+    /** The best way to a position: its last segment, and the offset down to which it has no gap. */
+    private record Way(RemoteSegment last, long fromOffset) {
+        /** A later leader has uploaded the same again only if it could not use the earlier object. */
+        static final Comparator<Way> BEST_FIRST = Comparator.comparingLong(Way::fromOffset)
+                .thenComparing(way -> way.last().uploaderEpoch(), Comparator.reverseOrder());
+    }
+
+    /** The path that joins a leader's log, and reaches farthest into its committed part. */
+    static RemoteLog ofLeader(List<RemoteSegment> listed, LeaderEpochs epochs, LogOffsets log) {
+        NavigableMap<Position, Way> ways = ways(listed, log.logStart());
+        Position end = epochs.at(log.localStart());
+        for (Map.Entry<Position, Way> way : ways.entrySet()) {
+            long offset = way.getKey().endOffset();
+            boolean isCommitted =
+                    offset <= log.highWatermark() && epochs.at(offset).equals(way.getKey());
+            if (offset > end.endOffset() && isCommitted && way.getValue().fromOffset() <= log.localStart()) {
+                end = way.getKey();
+            }
+        }
+        return walkBack(ways, end, log.logStart());
+    }
+
+    /** The path to the highest position, for those who have no log to compare it with (rule U28). */
+    static RemoteLog withoutLeader(PartitionListing listing) {
+        NavigableMap<Position, Way> ways = ways(listing.segments(), listing.logStart());
+        return ways.isEmpty() ? new RemoteLog(List.of()) : walkBack(ways, ways.lastKey(), listing.logStart());
+    }
+
+    private static NavigableMap<Position, Way> ways(List<RemoteSegment> listed, long logStart) {
+        NavigableMap<Position, Way> ways = new TreeMap<>();
+        listed.stream()
+                .filter(segment -> segment.endOffset() > logStart)
+                .sorted(Comparator.comparingLong(RemoteSegment::endOffset))
+                .forEach(segment -> {
+                    Way before = ways.get(segment.base());
+                    long from = before == null ? Math.max(logStart, segment.baseOffset()) : before.fromOffset();
+                    ways.merge(segment.end(), new Way(segment, from), BinaryOperator.minBy(Way.BEST_FIRST));
+                });
+        return ways;
+    }
+
+    private static RemoteLog walkBack(NavigableMap<Position, Way> ways, Position end, long logStart) {
+        List<RemoteSegment> path = new ArrayList<>();
+        Position at = end;
+        while (at != null && at.endOffset() > logStart) {
+            Way way = ways.get(at);
+            if (way != null) {
+                path.add(way.last());
+            }
+            at = way == null ? beforeGap(ways, at) : way.last().base();
+        }
+        Collections.reverse(path);
+        return new RemoteLog(List.copyOf(path));
+    }
+
+    /** What lies before a gap with a forced recovery in it may be of the lost history, so it is left out (rule U4). */
+    private static @Nullable Position beforeGap(NavigableMap<Position, Way> ways, Position gapEnd) {
+        return ways.headMap(gapEnd, false).descendingKeySet().stream()
+                .filter(before -> before.endOffset() < gapEnd.endOffset())
+                .findFirst()
+                .filter(before -> gapEnd.epoch() - before.epoch() < JUMP_MIN)
+                .orElse(null);
+    }
+
+    /** With a segment that begins at {@link #nextUpload}. */
+    RemoteLog with(RemoteSegment uploaded) {
+        return new RemoteLog(
+                Stream.concat(segments.stream(), Stream.of(uploaded)).toList());
+    }
+
+    /** Without the segments that end at or below a new log start. */
+    RemoteLog from(long logStart) {
+        int first = firstEndingAbove(logStart);
+        return first == 0 ? this : new RemoteLog(List.copyOf(segments.subList(first, segments.size())));
+    }
+
+    private int firstEndingAbove(long offset) {
+        int low = 0;
+        int high = segments.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (segments.get(middle).endOffset() > offset) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** The offset after the last segment; 0 if there is none. */
+    public long endOffset() {
+        return segments.isEmpty() ? 0 : segments.get(segments.size() - 1).endOffset();
+    }
+
+    /** Where the next upload begins (rule U7). */
+    long nextUpload(long localStart) {
+        return Math.max(endOffset(), localStart);
+    }
+
+    /** The offsets between these two that no segment has. */
+    public List<Gap> gaps(long from, long to) {
+        List<Gap> gaps = new ArrayList<>();
+        long covered = from;
+        for (RemoteSegment segment : segments) {
+            if (segment.baseOffset() > covered && covered < to) {
+                gaps.add(new Gap(covered, Math.min(to, segment.baseOffset())));
+            }
+            covered = Math.max(covered, segment.endOffset());
+        }
+        if (covered < to) {
+            gaps.add(new Gap(covered, to));
+        }
+        return gaps;
+    }
+
+    /** The size of the batches. */
+    public long sizeBytes() {
+        return segments.stream().mapToLong(RemoteSegment::batchBytes).sum();
+    }
+}

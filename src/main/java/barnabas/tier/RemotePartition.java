@@ -1,0 +1,63 @@
+package barnabas.tier;
+
+import barnabas.log.LogView;
+import barnabas.model.LeaderEpochs;
+import barnabas.model.PartitionId;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The remote side of a partition, for one leadership. Nothing fences it when that ends: it uploads only committed
+ * batches, under names of its own, and deletes only below a log start that a majority has recorded.
+ *
+ * <p>No method blocks. The replica's actor asks for one piece of upkeep at a time.
+ */
+public final class RemotePartition {
+    private final TieredStorage shared;
+    private final LeaderEpochs epochs;
+    private final RemoteList list;
+    private final RemoteUpkeep upkeep;
+    private volatile boolean ended;
+
+    RemotePartition(TieredStorage shared, PartitionId id, LeaderEpochs epochs, LogOffsets offsets) {
+        this.shared = shared;
+        this.epochs = epochs;
+        RemoteReader reader = new RemoteReader(shared.store(), shared.keys(), id);
+        this.list = new RemoteList(reader, epochs, offsets);
+        this.upkeep = new RemoteUpkeep(shared, reader, list, epochs);
+    }
+
+    public int leaderEpoch() {
+        return epochs.own();
+    }
+
+    /** The leader's log has moved. */
+    public void follow(LogOffsets offsets) {
+        list.follow(offsets);
+    }
+
+    /** Uploads the next segment if one is due. Completes with the offset at which the next upload begins. */
+    public CompletionStage<Long> upload(LogView log, long lastStableOffset) {
+        return run(() -> upkeep.upload(log, lastStableOffset));
+    }
+
+    /** Deletes the objects below a log start that a majority has recorded (rule U16). Completes with that offset. */
+    public CompletionStage<Long> deleteBelow(long recordedLogStart) {
+        return run(() -> upkeep.deleteBelow(recordedLogStart));
+    }
+
+    private <T> CompletionStage<T> run(Callable<T> work) {
+        return shared.upkeep().call(() -> {
+            if (ended) {
+                throw new CancellationException("the leadership has ended");
+            }
+            return work.call();
+        });
+    }
+
+    /** Upkeep that has not begun is given up. */
+    public void end() {
+        ended = true;
+    }
+}

@@ -1,0 +1,81 @@
+package barnabas.tier;
+
+import barnabas.log.ClosedSegment;
+import barnabas.log.LogView;
+import barnabas.model.LeaderEpochs;
+import barnabas.model.PartitionId;
+import barnabas.store.ObjectStore;
+import java.io.IOException;
+import java.time.Duration;
+
+/** Uploads and deletes the segments of a partition. Each method blocks. Used by one thread at a time. */
+final class RemoteUpkeep {
+    /** An upload of a former leader can arrive after the objects around it were deleted. */
+    private static final Duration DELETES_AGAIN_AFTER = Duration.ofDays(1);
+
+    private final TieredStorage shared;
+    private final ObjectStore store;
+    private final StoreKeys keys;
+    private final PartitionId partition;
+    private final RemoteList list;
+    private final LeaderEpochs epochs;
+    private long deletedBelow;
+    private long deletedNanos;
+
+    RemoteUpkeep(TieredStorage shared, RemoteReader reader, RemoteList list, LeaderEpochs epochs) {
+        this.shared = shared;
+        this.store = reader.store();
+        this.keys = reader.keys();
+        this.partition = reader.partition();
+        this.list = list;
+        this.epochs = epochs;
+    }
+
+    /** Rule U7. Returns the offset at which the next upload begins. */
+    long upload(LogView log, long lastStableOffset) throws IOException {
+        RemoteLog remote = list.current();
+        LogOffsets offsets = list.offsets();
+        if (!list.hasStart()) {
+            // Also without a segment, because a restore learns the number of partitions from their folders.
+            store.put(keys.start(partition, offsets.logStart()), ObjectStore.Content.EMPTY);
+            list.changed(remote);
+        }
+        long from = remote.nextUpload(Math.max(offsets.localStart(), log.startOffset()));
+        ClosedSegment source = ClosedSegment.at(log, from);
+        if (source == null || source.endOffset() > lastStableOffset) {
+            return from;
+        }
+        Upload upload = Upload.prepare(
+                partition,
+                log,
+                from,
+                epochs,
+                shared.sizes(),
+                shared.broker().clock().millis());
+        store.put(keys.folder(partition) + upload.segment().name(), upload);
+        list.changed(remote.from(offsets.logStart()).with(upload.segment()));
+        return upload.segment().endOffset();
+    }
+
+    /** Rule U16: the start is written BEFORE objects are deleted, so that a restore does not take them for lost. */
+    long deleteBelow(long logStart) throws IOException {
+        if (logStart <= deletedBelow && System.nanoTime() - deletedNanos < DELETES_AGAIN_AFTER.toNanos()) {
+            return logStart;
+        }
+        PartitionListing listing = list.listFolder();
+        if (listing.logStart() < logStart) {
+            store.put(keys.start(partition, logStart), ObjectStore.Content.EMPTY);
+        }
+        for (RemoteSegment segment : listing.segments()) {
+            if (segment.endOffset() <= logStart) {
+                store.delete(keys.folder(partition) + segment.name());
+            }
+        }
+        for (long start : listing.starts().headSet(logStart)) {
+            store.delete(keys.start(partition, start));
+        }
+        deletedBelow = logStart;
+        deletedNanos = System.nanoTime();
+        return logStart;
+    }
+}

@@ -1,0 +1,90 @@
+package barnabas.tier;
+
+import barnabas.log.AbortedBatches;
+import barnabas.records.CorruptBatchException;
+import barnabas.records.LogRecord;
+import barnabas.records.RecordBatches;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A partition as the store alone shows it (rule U28). */
+public final class StoredPartition {
+    /** Offsets that cannot be read. {@code cause} is a sentence without its full stop, and names the object. */
+    public record Loss(long from, long to, String cause) {}
+
+    private final RemoteReader reader;
+    private final long logStart;
+    private final RemoteLog log;
+
+    StoredPartition(RemoteReader reader, PartitionListing listing) {
+        this.reader = reader;
+        this.logStart = listing.logStart();
+        this.log = RemoteLog.withoutLeader(listing);
+    }
+
+    public int number() {
+        return reader.partition().partition();
+    }
+
+    public long logStart() {
+        return logStart;
+    }
+
+    /** What the partition had from this offset on was not uploaded. */
+    public long endOffset() {
+        return Math.max(logStart, log.endOffset());
+    }
+
+    public RemoteLog log() {
+        return log;
+    }
+
+    /**
+     * Passes on the committed records in order, and continues behind whatever is lost. Blocks.
+     *
+     * @return the gaps and the damaged parts, in the order of their offsets (rule U30)
+     * @throws IOException if the store fails
+     */
+    public List<Loss> forEachCommitted(Consumer<LogRecord> visitor) throws IOException {
+        List<Loss> losses = new ArrayList<>();
+        for (RemoteLog.Gap gap : log.gaps(logStart, endOffset())) {
+            losses.add(new Loss(gap.from(), gap.to(), reader.describe(gap)));
+        }
+        for (RemoteSegment segment : log.segments()) {
+            try {
+                read(segment, visitor, losses);
+            } catch (RemoteDamageException damage) {
+                losses.add(new Loss(segment.baseOffset(), segment.endOffset(), String.valueOf(damage.getMessage())));
+            }
+        }
+        losses.sort(Comparator.comparingLong(Loss::from));
+        return losses;
+    }
+
+    private void read(RemoteSegment segment, Consumer<LogRecord> visitor, List<Loss> losses) throws IOException {
+        Footer footer = reader.footer(segment);
+        AbortedBatches aborted = new AbortedBatches(footer.aborted());
+        for (Footer.Block block : footer.blocks()) {
+            try {
+                if (block.endOffset() > logStart) {
+                    RecordBatches.visit(
+                            reader.block(segment, block), Math.max(logStart, block.firstOffset()), (batch, record) -> {
+                                if (!aborted.contains(batch)) {
+                                    visitor.accept(record);
+                                }
+                            });
+                }
+            } catch (RemoteDamageException damage) {
+                losses.add(new Loss(block.firstOffset(), block.endOffset(), String.valueOf(damage.getMessage())));
+            } catch (CorruptBatchException unreadable) {
+                losses.add(new Loss(
+                        block.firstOffset(),
+                        block.endOffset(),
+                        "the records of " + segment.name() + " cannot be read: " + unreadable.getMessage()));
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package barnabas.metadata;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import barnabas.model.FeatureLevel;
+import barnabas.model.Outcome;
+import java.util.Map;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+class TieringConfigsTest {
+    private static final String ENABLE = "remote.storage.enable";
+    private static final Map<String, String> TIERED = Map.of(ENABLE, "true");
+    private static final Map<String, String> WITH_STORE = Map.of("remote.log.storage.system.enable", "true");
+    private static final MetadataImage CLUSTER =
+            Clusters.of(1).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.TIERING));
+
+    private static Outcome change(MetadataImage image, Map<String, String> before, Map<String, String> after) {
+        return TieringConfigs.validateTopic(image, "orders", before, after, WITH_STORE);
+    }
+
+    private static void assertRefused(Outcome outcome, String cause) {
+        assertThat(outcome.error()).isEqualTo(Errors.INVALID_CONFIG);
+        assertThat(outcome.message()).contains(cause);
+    }
+
+    @Test
+    void aTopicCanBeTieredWhenTheClusterHasTheLevelAndAStore() {
+        assertThat(change(CLUSTER, Map.of(), TIERED)).isEqualTo(Outcome.DONE);
+        assertRefused(change(Clusters.balancing(1), Map.of(), TIERED), "needs feature level 4");
+        assertRefused(TieringConfigs.validateTopic(CLUSTER, "orders", Map.of(), TIERED, Map.of()), "set tiering.store");
+    }
+
+    @Test
+    void tieringAndCompactionExcludeEachOtherInEitherOrder() {
+        Map<String, String> both = Map.of(ENABLE, "true", "cleanup.policy", "compact,delete");
+
+        assertRefused(change(CLUSTER, TIERED, both), "cleanup.policy=compact");
+        assertRefused(change(CLUSTER, Map.of("cleanup.policy", "compact,delete"), both), "cleanup.policy=compact");
+    }
+
+    @Test
+    void theBrokersDefaultCannotCompactATieredTopic() {
+        Map<String, String> compacting = Map.of("log.cleanup.policy", "compact");
+        Map<String, String> withOwnPolicy = Map.of(ENABLE, "true", "cleanup.policy", "delete");
+
+        assertRefused(
+                change(Clusters.withSetting(CLUSTER, "log.cleanup.policy", "compact"), Map.of(), TIERED),
+                "the brokers' default");
+        assertRefused(
+                TieringConfigs.validateBroker(Clusters.withTopic(CLUSTER, "orders", 1, TIERED), compacting),
+                "'orders'");
+        assertThat(TieringConfigs.validateBroker(Clusters.withTopic(CLUSTER, "orders", 1, withOwnPolicy), compacting))
+                .isEqualTo(Outcome.DONE);
+    }
+
+    @Test
+    void tieringCannotBeSwitchedOff() {
+        assertRefused(change(CLUSTER, TIERED, Map.of()), "cannot be switched off");
+        assertRefused(change(CLUSTER, TIERED, Map.of(ENABLE, "false")), "cannot be switched off");
+    }
+
+    @Test
+    void aKeyThatAnOldVersionHasStoredGetsNoEffectByAnUpgrade() {
+        MetadataImage old = Clusters.withTopic(Clusters.balancing(1), "orders", 1, TIERED);
+        MetadataImage upgraded = old;
+        for (MetadataRecord record : TieringConfigs.changesAt(FeatureLevel.TIERING, old)) {
+            upgraded = upgraded.replay(record);
+        }
+
+        assertThat(TieringConfigs.inForce(old, TIERED)).isEmpty();
+        assertThat(change(old, TIERED, Map.of(ENABLE, "true", "retention.ms", "1")))
+                .isEqualTo(Outcome.DONE);
+        assertThat(upgraded.topic("orders").configs()).isEmpty();
+    }
+}

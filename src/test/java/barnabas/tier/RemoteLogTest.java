@@ -1,0 +1,176 @@
+package barnabas.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import barnabas.model.LeaderEpochs;
+import barnabas.model.Position;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** The path through a listing (rules U3, U4). */
+class RemoteLogTest {
+    private static final int HISTORIES = 2_000;
+
+    /** One version of a log: the epoch of each offset. */
+    private record History(List<Integer> epochs) {
+        Position at(long offset) {
+            return offset == 0 ? Position.START : new Position(epochs.get((int) offset - 1), offset);
+        }
+
+        int end() {
+            return epochs.size();
+        }
+
+        /** Keeps the first offsets, and continues with elections in between. */
+        History continued(int kept, int firstEpoch, Random random) {
+            List<Integer> all = new ArrayList<>(epochs.subList(0, kept));
+            int epoch = firstEpoch;
+            for (int left = 10 + random.nextInt(60); left > 0; left--) {
+                all.add(epoch);
+                epoch += random.nextInt(10) == 0 ? 1 : 0;
+            }
+            return new History(all);
+        }
+
+        /** Uploads from one offset to another, with a replica's own cuts. */
+        List<RemoteSegment> upload(long from, long to, Random random) {
+            List<RemoteSegment> segments = new ArrayList<>();
+            for (long base = from; base < to; ) {
+                long end = Math.min(to, base + 1 + random.nextInt(12));
+                segments.add(segment(at(base), at(end), at(end).epoch() + random.nextInt(3)));
+                base = end;
+            }
+            return segments;
+        }
+
+        boolean has(RemoteSegment segment) {
+            return segment.endOffset() <= end() && at(segment.endOffset()).equals(segment.end());
+        }
+
+        /** What a leader knows whose log begins at an offset. */
+        LeaderEpochs from(long localStart) {
+            NavigableMap<Long, Integer> starts = new TreeMap<>();
+            for (long offset = localStart; offset < end(); offset++) {
+                starts.put(offset, epochs.get((int) offset));
+            }
+            return new LeaderEpochs(at(localStart), starts, epochs.get(end() - 1));
+        }
+    }
+
+    /** A store after a forced recovery, with the objects of the lost history, and late uploads of both. */
+    private record Story(History surviving, List<RemoteSegment> path, List<RemoteSegment> listed) {
+        static Story draw(Random random) {
+            History lost = new History(List.of()).continued(0, 1, random);
+            int kept = random.nextInt(lost.end());
+            History surviving = lost.continued(kept, lost.at(kept).epoch() + 1 + Position.EPOCHS_PER_RECOVERY, random);
+            List<RemoteSegment> path = surviving.upload(0, kept + 1 + random.nextInt(surviving.end() - kept), random);
+            List<RemoteSegment> listed = new ArrayList<>(path);
+            listed.addAll(lost.upload(0, random.nextInt(lost.end() + 1), random));
+            for (int late = random.nextInt(4); late > 0; late--) {
+                long from = path.get(random.nextInt(path.size())).baseOffset();
+                listed.add(surviving.upload(from, surviving.end(), random).get(0));
+            }
+            Collections.shuffle(listed, random);
+            return new Story(surviving, path, listed);
+        }
+
+        long uploadedEnd() {
+            return path.get(path.size() - 1).endOffset();
+        }
+    }
+
+    private static RemoteSegment segment(Position base, Position end, int uploader) {
+        return new RemoteSegment(base, end, 0, 1, uploader, 1, 0);
+    }
+
+    private static RemoteSegment segment(long base, long end) {
+        return segment(base == 0 ? Position.START : new Position(1, base), new Position(1, end), 1);
+    }
+
+    private static RemoteLog ofLeader(LogOffsets offsets, RemoteSegment... listed) {
+        return RemoteLog.ofLeader(
+                List.of(listed), new History(Collections.nCopies(100, 1)).from(offsets.localStart()), offsets);
+    }
+
+    @Test
+    void aLeaderFindsAllThatWasUploadedAndNothingOfALostHistory() {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            Random random = new Random(seed);
+            Story story = Story.draw(random);
+            long localStart =
+                    story.path().get(random.nextInt(story.path().size())).endOffset();
+            long logStart = random.nextLong(localStart + 1);
+
+            RemoteLog log = RemoteLog.ofLeader(
+                    story.listed(),
+                    story.surviving().from(localStart),
+                    new LogOffsets(logStart, localStart, story.surviving().end()));
+
+            assertThat(log.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
+            assertThat(log.gaps(logStart, story.uploadedEnd()))
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void lostObjectsBecomeGapsAndAreNeverReplacedByALostHistory() {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            Random random = new Random(seed);
+            Story story = Story.draw(random);
+            List<RemoteSegment> left = story.listed().stream()
+                    .filter(each -> random.nextInt(5) > 0)
+                    .toList();
+            long localStart = story.uploadedEnd();
+
+            RemoteLog log = RemoteLog.ofLeader(
+                    left,
+                    story.surviving().from(localStart),
+                    new LogOffsets(0, localStart, story.surviving().end()));
+
+            assertThat(log.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
+        }
+    }
+
+    @Test
+    void aRestoreTakesTheSurvivingHistoryWithoutAGap() {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            Story story = Story.draw(new Random(seed));
+
+            RemoteLog log = RemoteLog.withoutLeader(new PartitionListing(story.listed(), new TreeSet<>()));
+
+            assertThat(log.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
+            assertThat(log.gaps(0, Math.max(log.endOffset(), story.uploadedEnd())))
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void segmentsBelowAGapStayReadable() {
+        RemoteLog log = ofLeader(new LogOffsets(0, 30, 50), segment(0, 10), segment(20, 30));
+
+        assertThat(log.segments()).hasSize(2);
+        assertThat(log.gaps(0, 30)).containsExactly(new RemoteLog.Gap(10, 20));
+    }
+
+    @Test
+    void whatTheStoreLacksAndTheLeaderHasIsUploadedAgain() {
+        RemoteLog log = ofLeader(new LogOffsets(0, 0, 50), segment(0, 10), segment(20, 30));
+
+        assertThat(log.nextUpload(0)).isEqualTo(10);
+    }
+
+    @Test
+    void aFormerLeaderIgnoresWhatItHasNotCommitted() {
+        assertThat(ofLeader(new LogOffsets(0, 0, 15), segment(0, 10), segment(10, 20))
+                        .endOffset())
+                .isEqualTo(10);
+    }
+}
