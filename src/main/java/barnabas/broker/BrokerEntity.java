@@ -189,7 +189,9 @@ public final class BrokerEntity {
                 .onMessage(ImageChanged.class, changed -> onImageChanged(changed.image()))
                 .onMessage(TopicDeleted.class, this::onTopicDeleted)
                 .onMessage(StartMissing.class, start -> onStartMissing())
-                .onMessage(CheckRetention.class, check -> tellAll(new ReplicaCommand.ApplyRetention()))
+                .onMessage(
+                        CheckRetention.class,
+                        check -> tellAll(new ReplicaCommand.ApplyRetention(assignment.isUpToDate())))
                 .onMessage(CheckCompaction.class, check -> onCheckCompaction())
                 .onMessage(Stop.class, stop -> onStop())
                 .build();

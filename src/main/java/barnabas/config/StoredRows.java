@@ -91,20 +91,6 @@ final class StoredRows {
                 false,
                 null,
                 REMOTE_LOG_DELETE_ON_DISABLE_DOC);
-        declareForTopic(
-                LOCAL_LOG_RETENTION_MS_CONFIG,
-                "log.local.retention.ms",
-                ValueType.LONG,
-                -2L,
-                Range.atLeast(-2),
-                LOCAL_LOG_RETENTION_MS_DOC);
-        declareForTopic(
-                LOCAL_LOG_RETENTION_BYTES_CONFIG,
-                "log.local.retention.bytes",
-                ValueType.LONG,
-                -2L,
-                Range.atLeast(-2),
-                LOCAL_LOG_RETENTION_BYTES_DOC);
     }
 
     private StoredRows() {}

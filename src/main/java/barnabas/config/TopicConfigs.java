@@ -156,7 +156,12 @@ public final class TopicConfigs {
                         topic.value(LogRows.MAX_COMPACTION_LAG_MS),
                         topic.value(LogRows.DELETE_RETENTION_MS)),
                 compression(topic),
-                new TopicSettings.Tiering(topic.value(TieringRows.ENABLED)));
+                topic.value(TieringRows.ENABLED)
+                        ? new TopicSettings.Tiering(
+                                true,
+                                topic.value(TieringRows.LOCAL_RETENTION_BYTES),
+                                topic.value(TieringRows.LOCAL_RETENTION_MS))
+                        : TopicSettings.Tiering.OFF);
     }
 
     /** What is set for a topic, and the layers below. */

@@ -23,9 +23,14 @@ public record TopicSettings(
         Compaction compaction,
         Compression compression,
         Tiering tiering) {
-    /** Whether the topic is tiered. */
-    public record Tiering(boolean enabled) {
-        public static final Tiering OFF = new Tiering(false);
+    /**
+     * Whether closed segments are copied into the store, and how much the brokers keep then.
+     *
+     * @param localRetentionBytes negative if only the topic's retention limits the size
+     * @param localRetentionMs negative if only the topic's retention limits the age
+     */
+    public record Tiering(boolean enabled, long localRetentionBytes, long localRetentionMs) {
+        public static final Tiering OFF = new Tiering(false, -1, -1);
     }
 
     /**

@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.Starts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Ballot {
     private int term;
     private @Nullable ReplicaId vote;
-    private long logStart;
+    private Starts starts;
     private long lastSequence;
     private long lastVoteSequence;
     private long storedSequence;
@@ -21,7 +22,7 @@ final class Ballot {
         boolean behind = lastEpochInLog > from.term();
         term = behind ? lastEpochInLog : from.term();
         vote = behind ? null : from.vote();
-        logStart = from.logStart();
+        starts = from.starts();
     }
 
     int term() {
@@ -52,8 +53,8 @@ final class Ballot {
         }
     }
 
-    void setLogStart(long offset) {
-        logStart = offset;
+    void setStarts(Starts moved) {
+        starts = moved;
         markDirty(false);
     }
 
@@ -73,7 +74,7 @@ final class Ballot {
             return null;
         }
         dirty = false;
-        return new Output.Store(lastSequence, new HardState(term, vote, logStart));
+        return new Output.Store(lastSequence, new HardState(term, vote, starts));
     }
 
     void onStored(long sequence) {

@@ -134,7 +134,7 @@ final class Candidate extends Role {
         if (tally.wonWithoutSoundMajority()) {
             state.notice(Output.Notice.DATA_MAY_BE_LOST);
         }
-        return Leader.elected(state, tally.highestStart());
+        return Leader.elected(state, tally.highestStarts());
     }
 
     /** The candidate's own vote counts only after it is flushed (rule T6). */

@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class Follower extends Role {
 
     private long leaderCommit;
     private long reportedAck = UNKNOWN;
-    private long reportedStart;
+    private Starts reportedStarts = Starts.ZERO;
     private long soundAtOffset = UNKNOWN;
     private long resetBelow;
     private long electionAtMs = NOT_SET;
@@ -87,7 +88,7 @@ final class Follower extends Role {
         verified = Math.max(verified, end);
         leaderCommit = Math.max(leaderCommit, append.commit());
         commit();
-        state.advanceLogStart(Math.min(append.logStart(), log.highWatermark()));
+        state.advanceStarts(append.starts());
         checkSoundAgain();
         if (missing.isEmpty()) {
             reply(append.previous().endOffset(), true, Position.START);
@@ -131,7 +132,7 @@ final class Follower extends Role {
         boolean behindTombstones = log.end() < reset.tombstonesBelow() && resetBelow < reset.tombstonesBelow();
         if (behindStart || behindTombstones) {
             resetBelow = reset.tombstonesBelow();
-            state.resetLog(reset.start(), reset.membership());
+            state.resetLog(reset);
             verified = 0;
         } else {
             reply(log.end(), false, log.position()); // the reset arrived late or twice
@@ -162,7 +163,7 @@ final class Follower extends Role {
         if (changed && state.leader() != null) {
             // The log is ready again. This reply lets the leader continue from the log's end at once.
             reply(state.log.end(), false, state.log.position());
-        } else if (acked() > reportedAck || state.recordedStart() > reportedStart) {
+        } else if (acked() > reportedAck || !reportedStarts.covers(state.recordedStarts())) {
             reply(verified, true, Position.START);
         }
         return this;
@@ -193,7 +194,7 @@ final class Follower extends Role {
             return;
         }
         reportedAck = acked();
-        reportedStart = state.recordedStart();
+        reportedStarts = state.recordedStarts();
         state.send(new Message.AppendReply(
                 state.self,
                 leader,
@@ -204,7 +205,7 @@ final class Follower extends Role {
                 hint,
                 state.rules.isSound(state.integrity()),
                 state.log.highWatermark(),
-                reportedStart));
+                reportedStarts));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.Starts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param term the latest epoch that it knows
  * @param vote the replica that it voted for in this epoch
- * @param logStart the offset below which records are deleted (rule M6)
+ * @param starts the offsets below which records are deleted (rules M6, U5)
  */
-public record HardState(int term, @Nullable ReplicaId vote, long logStart) {
-    public static final HardState NEW = new HardState(0, null, 0);
+public record HardState(int term, @Nullable ReplicaId vote, Starts starts) {
+    public static final HardState NEW = new HardState(0, null, Starts.ZERO);
 }

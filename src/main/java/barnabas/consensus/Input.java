@@ -87,8 +87,15 @@ public sealed interface Input {
     /** Asks the leader to hand over to another voter (rule C6). */
     record Transfer(ReplicaId to) implements Input {}
 
-    /** Asks the leader to delete everything below the offset (rule M6), but nothing above the high watermark. */
-    record DeleteRecords(long logStart) implements Input {}
+    /**
+     * Asks the leader to delete everything below the offset (rule M6), but nothing above the high watermark.
+     *
+     * @param explicitly whether the cluster's feature level allows to send and store two starts (rule U6)
+     */
+    record DeleteRecords(long logStart, boolean explicitly) implements Input {}
+
+    /** Asks the leader to raise only the local start, because the store has all that lies below it (rule U6). */
+    record DropLocal(long localStart) implements Input {}
 
     /** Compaction has removed tombstones below this offset (rule M7). */
     record TombstonesRemoved(long belowOffset) implements Input {}

@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -30,7 +31,7 @@ final class Leader extends Role {
      * Records below this offset were deleted before this epoch (rule M6). This replica may not have flushed its log
      * that far yet.
      */
-    private final long inheritedStart;
+    private final Starts inheritedStarts;
 
     /** The first offset of this epoch, or {@code UNKNOWN} while nothing has been written in it. */
     private long ownStart = UNKNOWN;
@@ -46,18 +47,19 @@ final class Leader extends Role {
 
     private @Nullable HandOver handOver;
 
-    private Leader(ReplicaState state, long highestStartOfVotes) {
+    private Leader(ReplicaState state, Starts highestOfVotes) {
         super(state);
         this.electedMs = state.nowMs();
         this.majorityMs = electedMs;
         this.electedEnd = state.log.end();
-        this.inheritedStart = Math.min(electedEnd, state.rules.inheritedStart(state.log.start(), highestStartOfVotes));
+        this.inheritedStarts =
+                state.rules.inheritedStarts(state.log.starts(), highestOfVotes).atMost(electedEnd);
         this.replication = new Replication(state);
         this.membershipChange = new MembershipChange(state);
     }
 
-    static Leader elected(ReplicaState state, long highestStartOfVotes) {
-        Leader leader = new Leader(state, highestStartOfVotes);
+    static Leader elected(ReplicaState state, Starts highestOfVotes) {
+        Leader leader = new Leader(state, highestOfVotes);
         state.log.cancelCut();
         state.follow(state.self);
         state.announce(true);
@@ -76,9 +78,9 @@ final class Leader extends Role {
      * watermark is at least there (rule M6).
      */
     private void inheritStart() {
-        if (inheritedStart > state.log.start() && inheritedStart <= state.log.flushed()) {
-            state.log.commitTo(inheritedStart);
-            state.advanceLogStart(inheritedStart);
+        if (!state.log.starts().covers(inheritedStarts) && inheritedStarts.localStart() <= state.log.flushed()) {
+            state.log.commitTo(inheritedStarts.localStart());
+            state.advanceStarts(inheritedStarts);
         }
     }
 
@@ -156,7 +158,17 @@ final class Leader extends Role {
 
     @Override
     Role onDeleteRecords(Input.DeleteRecords delete) {
-        state.advanceLogStart(delete.logStart());
+        state.advanceStarts(state.log
+                .starts()
+                .deletedBelow(Math.min(delete.logStart(), state.log.highWatermark()), delete.explicitly()));
+        return this;
+    }
+
+    @Override
+    Role onDropLocal(Input.DropLocal drop) {
+        if (state.log.starts().covers(inheritedStarts)) {
+            state.advanceStarts(state.rules.afterDrop(state.log.starts(), drop.localStart()));
+        }
         return this;
     }
 
@@ -221,7 +233,7 @@ final class Leader extends Role {
      * election is deleted here, too (rule M6).
      */
     boolean hasCommittedInheritedLog() {
-        return state.log.highWatermark() >= electedEnd && state.log.start() >= inheritedStart;
+        return state.log.highWatermark() >= electedEnd && state.log.starts().covers(inheritedStarts);
     }
 
     /** The number of voters that follow on a live link, plus this replica (rule A4). */
@@ -343,7 +355,8 @@ final class Leader extends Role {
             state.log.commitTo(flushedByMajority);
         }
         long[] starts = logStarts(membership);
-        state.advanceMajorityStart(state.rules.recordedStart(state.recordedStart(), Quorum.reachedByMajority(starts)));
+        state.advanceMajorityStart(
+                state.rules.recordedStart(logStart(state.recordedStarts()), Quorum.reachedByMajority(starts)));
     }
 
     private long[] matchOffsets(Membership membership) {
@@ -361,11 +374,17 @@ final class Leader extends Role {
         long[] starts = new long[membership.size()];
         int at = 0;
         for (ReplicaId voter : membership.voters()) {
-            starts[at++] = voter.equals(state.self)
-                    ? state.recordedStart()
-                    : progress(voter).recordedStart();
+            starts[at++] = logStart(
+                    voter.equals(state.self)
+                            ? state.recordedStarts()
+                            : progress(voter).recordedStarts());
         }
         return starts;
+    }
+
+    /** Rule U5: once the log start is explicit, a voter without it has recorded nothing that would survive an election. */
+    private long logStart(Starts recorded) {
+        return state.log.starts().isExplicit() ? recorded.explicitLogStart() : recorded.localStart();
     }
 
     private Progress progress(ReplicaId voter) {

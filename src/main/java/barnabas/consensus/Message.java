@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.List;
 
 /**
@@ -34,7 +35,7 @@ public sealed interface Message {
      * @param term the voter's epoch
      * @param requestedTerm the epoch for which the candidate asked
      * @param sound whether the vote counts in a majority (rule M5)
-     * @param logStart the voter's log start (rule M6)
+     * @param starts the voter's starts (rule M6)
      */
     record VoteReply(
             ReplicaId from,
@@ -44,7 +45,7 @@ public sealed interface Message {
             boolean preVote,
             boolean granted,
             boolean sound,
-            long logStart)
+            Starts starts)
             implements Message {}
 
     /**
@@ -54,7 +55,7 @@ public sealed interface Message {
      * @param previous the position before the first batch, in the leader's log
      * @param commit the leader's high watermark
      * @param leaderEnd the end of the leader's log when it sent this (rule M5)
-     * @param logStart the leader's log start (rule M6)
+     * @param starts the leader's starts (rule M6)
      */
     record Append(
             ReplicaId from,
@@ -64,7 +65,7 @@ public sealed interface Message {
             List<Batch> batches,
             long commit,
             long leaderEnd,
-            long logStart)
+            Starts starts)
             implements Message {
         public Append {
             batches = List.copyOf(batches);
@@ -72,7 +73,7 @@ public sealed interface Message {
 
         /** This append with the batches that the driver has read from the log. */
         public Append with(List<Batch> read) {
-            return new Append(from, to, term, previous, read, commit, leaderEnd, logStart);
+            return new Append(from, to, term, previous, read, commit, leaderEnd, starts);
         }
     }
 
@@ -85,7 +86,7 @@ public sealed interface Message {
      * @param hint if the position did not match: where the follower's log may agree
      * @param sound whether the follower is sound (rules L8, M5)
      * @param highWatermark the follower's high watermark
-     * @param logStart the log start that the follower has recorded (rule M6)
+     * @param starts the starts that the follower has recorded (rule M6)
      */
     record AppendReply(
             ReplicaId from,
@@ -97,19 +98,27 @@ public sealed interface Message {
             Position hint,
             boolean sound,
             long highWatermark,
-            long logStart)
+            Starts starts)
             implements Message {}
 
     /**
-     * Tells a follower to discard its log and to begin at the leader's log start, because the leader no longer has all
+     * Tells a follower to discard its log and to begin at the leader's local start, because the leader no longer has all
      * that the follower would need (rules M6, M7).
      *
      * @param start the position at which the leader's log begins
      * @param membership the voters at that position
      * @param tombstonesBelow the leader has removed tombstones below this offset, so a log that ends before it cannot
      *     continue (rule M7)
+     * @param explicitLogStart see {@link Starts}
      */
-    record Reset(ReplicaId from, ReplicaId to, int term, Position start, Membership membership, long tombstonesBelow)
+    record Reset(
+            ReplicaId from,
+            ReplicaId to,
+            int term,
+            Position start,
+            Membership membership,
+            long tombstonesBelow,
+            long explicitLogStart)
             implements Message {}
 
     /** Asks a follower that has the leader's whole log to become the leader (dissertation, section 3.10; rule C6). */

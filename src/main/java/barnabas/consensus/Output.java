@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param messages send these
  * @param highWatermark publish this to readers
  * @param ackThrough answer {@code acks=all} producers whose batches lie below this offset (rules A4, T2)
- * @param logStart hide everything below this offset
+ * @param starts hide everything below the log start, and delete the segments below the local start
  * @param recordedLogStart answer DeleteRecords requests up to this offset (rule M6)
  * @param notices report these to people, in the broker's log and as events
  * @param wakeAtMs tick the replica at this time at the latest; {@link #NO_WAKE} if it waits for nothing
@@ -38,7 +39,7 @@ public record Output(
         List<Message> messages,
         long highWatermark,
         long ackThrough,
-        long logStart,
+        Starts starts,
         long recordedLogStart,
         List<Notice> notices,
         long wakeAtMs) {
@@ -59,8 +60,8 @@ public record Output(
      */
     public record Cut(long generation, long endOffset) {}
 
-    /** Replaces the log by an empty one that begins at the leader's log start. */
-    public record NewLog(long generation, Position start, Membership membership) {}
+    /** Replaces the log by an empty one that begins at the leader's local start. */
+    public record NewLog(long generation, Position start, Membership membership, long explicitLogStart) {}
 
     /**
      * Batches for the journal. On a leader, they come from producers or from the leader itself. On a follower, they

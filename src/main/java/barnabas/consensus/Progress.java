@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.Starts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -39,8 +40,8 @@ final class Progress {
     private long session = NO_SESSION;
     private long followsSession = NO_SESSION;
     private long sentCommit = UNKNOWN;
-    private long recordedStart;
-    private long sentStart;
+    private Starts recordedStarts = Starts.ZERO;
+    private Starts sentStarts = Starts.ZERO;
     private long highWatermark;
     private long resetBelow;
 
@@ -82,11 +83,11 @@ final class Progress {
         probeAt(match == UNKNOWN ? next : match);
     }
 
-    void sentEmptyAppend(long nowMs, long commit, long logStart) {
+    void sentEmptyAppend(long nowMs, long commit, Starts starts) {
         awaitsReply = true;
         sentMs = nowMs;
         sentCommit = commit;
-        sentStart = logStart;
+        sentStarts = starts;
     }
 
     void sentReset(long nowMs, long tombstonesBelow) {
@@ -108,7 +109,7 @@ final class Progress {
 
     /** Whether the follower has reported that it holds any records, flushed or not. */
     boolean hasRecords() {
-        return Math.max(match, matchedUnflushed) > recordedStart;
+        return Math.max(match, matchedUnflushed) > recordedStarts.localStart();
     }
 
     /** An append matched at the requested position. The follower has flushed everything below {@code acked}. */
@@ -144,16 +145,16 @@ final class Progress {
     private void recordReply(Message.AppendReply reply, long ofSession) {
         followsSession = ofSession;
         sound = reply.sound();
-        recordedStart = Math.max(recordedStart, reply.logStart());
+        recordedStarts = recordedStarts.max(reply.starts());
         highWatermark = Math.max(highWatermark, reply.highWatermark());
     }
 
-    void beganReadingBatches(long nowMs, long commit, long logStart) {
+    void beganReadingBatches(long nowMs, long commit, Starts starts) {
         readingBatches = true;
         readBeganMs = nowMs;
         sentMs = nowMs;
         sentCommit = commit;
-        sentStart = logStart;
+        sentStarts = starts;
     }
 
     boolean sentBatches(long fromOffset, long nextOffset, int bytes) {
@@ -188,14 +189,14 @@ final class Progress {
         return followsSession == newestSession;
     }
 
-    /** Whether the leader has sent this high watermark and log start. They may not have arrived. */
-    boolean wasSentCommit(long commit, long logStart) {
-        return sentCommit >= commit && sentStart >= logStart;
+    /** Whether the leader has sent this high watermark and these starts. They may not have arrived. */
+    boolean wasSentCommit(long commit, Starts starts) {
+        return sentCommit >= commit && sentStarts.covers(starts);
     }
 
-    /** Whether the follower has confirmed that it has this high watermark and log start. */
-    boolean hasConfirmedCommit(long commit, long logStart) {
-        return highWatermark >= commit && recordedStart >= logStart;
+    /** Whether the follower has confirmed that it has this high watermark and these starts. */
+    boolean hasConfirmedCommit(long commit, Starts starts) {
+        return highWatermark >= commit && recordedStarts.covers(starts);
     }
 
     ReplicaId replica() {
@@ -233,7 +234,7 @@ final class Progress {
         return resetBelow;
     }
 
-    long recordedStart() {
-        return recordedStart;
+    Starts recordedStarts() {
+        return recordedStarts;
     }
 }

@@ -1,6 +1,8 @@
 package barnabas.consensus;
 
 import barnabas.model.LeaderEpochs;
+import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +71,7 @@ public final class RaftNode {
             int connectedVoters,
             Membership membership,
             LogIntegrity integrity,
-            long logStart,
+            Starts starts,
             long highWatermark,
             long logEnd) {}
 
@@ -155,6 +157,8 @@ public final class RaftNode {
             return role.onTransfer(transfer);
         } else if (input instanceof Input.DeleteRecords delete) {
             return role.onDeleteRecords(delete);
+        } else if (input instanceof Input.DropLocal drop) {
+            return role.onDropLocal(drop);
         } else if (input instanceof Input.TombstonesRemoved removed) {
             state.tombstonesRemoved(removed.belowOffset());
         }
@@ -289,7 +293,16 @@ public final class RaftNode {
         return state.log.membershipCommitted();
     }
 
-    /** The voters at the log start. */
+    public Starts starts() {
+        return state.log.starts();
+    }
+
+    /** The local start, with the epoch of the last batch before it. */
+    public Position positionAtStart() {
+        return state.log.epochs().positionAt(state.log.start());
+    }
+
+    /** The voters at the local start. */
     public Membership membershipAtStart() {
         return state.log.membershipBefore(state.log.start());
     }
@@ -337,7 +350,7 @@ public final class RaftNode {
                 leader == null ? 0 : leader.connectedVoters(),
                 state.membership(),
                 state.integrity(),
-                state.log.start(),
+                state.log.starts(),
                 state.log.highWatermark(),
                 state.log.end());
     }

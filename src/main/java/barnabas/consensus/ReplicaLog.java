@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class ReplicaLog {
     private EpochHistory epochs;
     private final NavigableMap<Long, Membership> memberships = new TreeMap<>();
     private Membership initialMembership;
-    private long start;
+    private Starts starts;
     private long end;
     private long written;
     private long flushed;
@@ -35,11 +36,12 @@ final class ReplicaLog {
         restored.epochs().forEach((offset, epoch) -> epochs.append(epoch, offset));
         initialMembership = restored.first();
         memberships.putAll(restored.memberships());
-        start = restored.base().endOffset();
+        starts = new Starts(
+                restored.base().endOffset(), restored.stored().starts().explicitLogStart());
         end = restored.endOffset();
         written = end;
         flushed = end; // L5: the driver has flushed the log before it opened the replica
-        highWatermark = Math.max(start, restored.commitPoint());
+        highWatermark = Math.max(start(), restored.commitPoint());
         if (highWatermark > end) {
             throw new IllegalArgumentException("commit-point=" + highWatermark + " beyond log-end=" + end);
         }
@@ -115,19 +117,19 @@ final class ReplicaLog {
         return new Output.Cut(generation, to);
     }
 
-    Output.NewLog reset(Position from, Membership membership) {
+    Output.NewLog reset(Position from, Membership membership, long explicitLogStart) {
         generation++;
         rebuilding = true;
         requestedCut = NO_CUT;
         epochs = new EpochHistory(from);
         memberships.clear();
         initialMembership = membership;
-        start = from.endOffset();
-        end = start;
-        written = start;
-        flushed = start;
-        highWatermark = start; // committed on the leader; only here can it move back
-        return new Output.NewLog(generation, from, membership);
+        starts = new Starts(from.endOffset(), Math.max(starts.explicitLogStart(), explicitLogStart));
+        end = start();
+        written = end;
+        flushed = end;
+        highWatermark = end; // committed on the leader; only here can it move back
+        return new Output.NewLog(generation, from, membership, starts.explicitLogStart());
     }
 
     void onRebuilt(long ofGeneration) {
@@ -145,16 +147,16 @@ final class ReplicaLog {
         return true;
     }
 
-    /** Moves the log start, but never back and never above the high watermark. */
-    boolean advanceStart(long offset) {
-        long to = Math.min(offset, highWatermark);
-        if (to <= start) {
+    /** Moves the starts, but never back and never above the high watermark. */
+    boolean advanceStarts(Starts wanted) {
+        Starts allowed = wanted.atMost(highWatermark);
+        if (starts.covers(allowed)) {
             return false;
         }
-        initialMembership = membershipBefore(to);
-        memberships.headMap(to, false).clear();
-        epochs.advanceStart(to);
-        start = to;
+        starts = starts.max(allowed);
+        initialMembership = membershipBefore(start());
+        memberships.headMap(start(), false).clear();
+        epochs.advanceStart(start());
         return true;
     }
 
@@ -211,7 +213,7 @@ final class ReplicaLog {
      * records up to any offset, also within a batch.
      */
     boolean spansLogStart(Batch batch) {
-        return end == start && batch.nextOffset() > end;
+        return end == start() && batch.nextOffset() > end;
     }
 
     boolean contains(Batch batch) {
@@ -219,7 +221,7 @@ final class ReplicaLog {
     }
 
     boolean matches(Position position) {
-        return position.endOffset() >= start
+        return position.endOffset() >= start()
                 && position.endOffset() <= end
                 && epochs.epochBefore(position.endOffset()) == position.epoch();
     }
@@ -230,14 +232,14 @@ final class ReplicaLog {
      * not for each batch.
      */
     Position hintFor(Position requested) {
-        if (requested.endOffset() < start) {
+        if (requested.endOffset() < start()) {
             return epochs.base();
         }
         if (requested.endOffset() > end) {
             return position();
         }
         Position hint = epochs.endOfEpoch(requested.epoch(), end);
-        long offset = Math.max(start, Math.min(hint.endOffset(), requested.endOffset()));
+        long offset = Math.max(start(), Math.min(hint.endOffset(), requested.endOffset()));
         return epochs.positionAt(offset);
     }
 
@@ -253,8 +255,13 @@ final class ReplicaLog {
         return generation;
     }
 
+    Starts starts() {
+        return starts;
+    }
+
+    /** The local start. */
     long start() {
-        return start;
+        return starts.localStart();
     }
 
     long end() {

@@ -1,6 +1,6 @@
 package barnabas.consensus;
 
-import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,7 @@ final class ReplicaState {
      */
     private int timedOutElections;
 
-    private long recordedStart;
+    private Starts recordedStarts;
     private long ackThrough;
     private long majorityStart;
 
@@ -57,7 +57,7 @@ final class ReplicaState {
         this.restarted = ballot.term() > 0;
         this.integrity = restored.integrity();
         this.disk = new DiskWatch(settings.hungDiskMs());
-        this.recordedStart = restored.stored().logStart();
+        this.recordedStarts = restored.stored().starts();
         this.ackThrough = log.highWatermark();
     }
 
@@ -240,8 +240,8 @@ final class ReplicaState {
         }
     }
 
-    void resetLog(Position from, Membership membership) {
-        reset = log.reset(from, membership);
+    void resetLog(Message.Reset to) {
+        reset = log.reset(to.start(), to.membership(), rules.logStartAfterReset(to.explicitLogStart()));
     }
 
     /**
@@ -250,7 +250,7 @@ final class ReplicaState {
     void onResetDone(long generation) {
         if (log.isRebuilding() && generation == log.generation()) {
             log.onRebuilt(generation);
-            ballot.setLogStart(log.start());
+            ballot.setStarts(log.starts());
         }
     }
 
@@ -269,22 +269,22 @@ final class ReplicaState {
         }
     }
 
-    /** Moves the log start, at most to the high watermark, and stores it. */
-    void advanceLogStart(long offset) {
-        if (log.advanceStart(offset)) {
-            ballot.setLogStart(log.start());
+    /** Moves the starts, at most to the high watermark, and stores them. */
+    void advanceStarts(Starts wanted) {
+        if (log.advanceStarts(wanted)) {
+            ballot.setStarts(log.starts());
         }
     }
 
     void onStored(long sequence) {
         ballot.onStored(sequence);
         if (ballot.isAllStored()) {
-            recordedStart = log.start();
+            recordedStarts = log.starts();
         }
     }
 
-    long recordedStart() {
-        return recordedStart;
+    Starts recordedStarts() {
+        return recordedStarts;
     }
 
     void advanceAckThrough(long offset) {
@@ -345,7 +345,7 @@ final class ReplicaState {
                 maySend ? List.copyOf(unsent) : List.of(),
                 log.highWatermark(),
                 ackThrough,
-                log.start(),
+                log.starts(),
                 majorityStart,
                 List.copyOf(notices),
                 wakeAtMs);

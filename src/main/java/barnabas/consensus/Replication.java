@@ -49,7 +49,7 @@ final class Replication {
         if (follower.next() < start.endOffset() || (divergesBelowStart && follower.next() == start.endOffset())) {
             return true; // it needs batches that are deleted here
         }
-        boolean hasRecords = reply.hint().endOffset() > reply.logStart();
+        boolean hasRecords = reply.hint().endOffset() > reply.starts().localStart();
         return !reply.matched() && hasRecords && missesTombstones(follower);
     }
 
@@ -71,7 +71,8 @@ final class Replication {
                 state.term(),
                 log.epochs().positionAt(log.start()),
                 log.membershipBefore(log.start()),
-                state.tombstonesRemovedBelow()));
+                state.tombstonesRemovedBelow(),
+                log.starts().explicitLogStart()));
     }
 
     void replicateTo(Collection<Progress> followers) {
@@ -108,7 +109,7 @@ final class Replication {
         } else if (follower.mode() == Progress.Mode.PROBING && !follower.hasPendingAppend()) {
             sendEmptyAppend(follower);
         } else if (follower.canSendBatches(state.log.written(), state.settings.windowBytes())) {
-            follower.beganReadingBatches(state.nowMs(), state.log.highWatermark(), state.log.start());
+            follower.beganReadingBatches(state.nowMs(), state.log.highWatermark(), state.log.starts());
             state.sendBatches(new Output.SendBatches(
                     emptyAppend(follower),
                     state.log.written(),
@@ -130,7 +131,7 @@ final class Replication {
         if (!state.rules.sendsCommitAlone() || hasConfirmedCommit(follower)) {
             return false;
         }
-        if (follower.wasSentCommit(state.log.highWatermark(), state.log.start())) {
+        if (follower.wasSentCommit(state.log.highWatermark(), state.log.starts())) {
             return state.nowMs() >= resendAt;
         }
         long sendAt = follower.sentMs() + state.settings.commitMs();
@@ -142,12 +143,12 @@ final class Replication {
     }
 
     private boolean hasConfirmedCommit(Progress follower) {
-        return follower.hasConfirmedCommit(state.log.highWatermark(), state.log.start());
+        return follower.hasConfirmedCommit(state.log.highWatermark(), state.log.starts());
     }
 
     /** Sends an append without batches. */
     private void sendEmptyAppend(Progress follower) {
-        follower.sentEmptyAppend(state.nowMs(), state.log.highWatermark(), state.log.start());
+        follower.sentEmptyAppend(state.nowMs(), state.log.highWatermark(), state.log.starts());
         state.send(emptyAppend(follower));
     }
 
@@ -161,6 +162,6 @@ final class Replication {
                 List.of(),
                 log.highWatermark(),
                 log.end(),
-                log.start());
+                log.starts());
     }
 }

@@ -42,6 +42,10 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
         return this;
     }
 
+    Role onDropLocal(Input.DropLocal drop) {
+        return this;
+    }
+
     Role onDeleteRecords(Input.DeleteRecords delete) {
         return this;
     }

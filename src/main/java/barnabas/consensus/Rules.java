@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.List;
 
 /**
@@ -189,8 +190,18 @@ public class Rules {
         return Math.min(own, onMajority);
     }
 
-    /** M6: a new leader takes over the highest log start that a voter has reported in its election. */
-    long inheritedStart(long own, long highestOfVotes) {
-        return Math.max(own, highestOfVotes);
+    /** M6: a new leader takes over the highest starts that voters have reported in its election. */
+    Starts inheritedStarts(Starts own, Starts highestOfVotes) {
+        return own.max(highestOfVotes);
+    }
+
+    /** U5: a follower that is reset takes the leader's log start together with its local start. */
+    long logStartAfterReset(long ofLeader) {
+        return ofLeader;
+    }
+
+    /** U6: records that are dropped from the disks stay in the log. */
+    Starts afterDrop(Starts before, long localStart) {
+        return before.droppedBelow(localStart);
     }
 }

@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.Starts;
 import java.util.Map;
 
 /**
@@ -11,9 +12,9 @@ import java.util.Map;
  * @param soundGranted how many of them are sound
  * @param refused how many refused
  * @param sound how many of those that answered are sound
- * @param highestStart the highest log start that a voter has reported (rule M6)
+ * @param highestStarts the highest starts that voters have reported (rule M6)
  */
-record Tally(int voters, int granted, int soundGranted, int refused, int sound, long highestStart) {
+record Tally(int voters, int granted, int soundGranted, int refused, int sound, Starts highestStarts) {
     static Tally of(
             Membership membership,
             ReplicaId self,
@@ -26,7 +27,7 @@ record Tally(int voters, int granted, int soundGranted, int refused, int sound, 
         int soundGranted = ownIsSound;
         int refused = 0;
         int sound = ownIsSound;
-        long start = 0;
+        Starts starts = Starts.ZERO;
         for (ReplicaId voter : membership.voters()) {
             Message.VoteReply reply = replies.get(voter);
             if (reply == null) {
@@ -36,9 +37,9 @@ record Tally(int voters, int granted, int soundGranted, int refused, int sound, 
             soundGranted += reply.granted() && reply.sound() ? 1 : 0;
             refused += reply.granted() ? 0 : 1;
             sound += reply.sound() ? 1 : 0;
-            start = Math.max(start, reply.logStart());
+            starts = starts.max(reply.starts());
         }
-        return new Tally(membership.size(), granted, soundGranted, refused, sound, start);
+        return new Tally(membership.size(), granted, soundGranted, refused, sound, starts);
     }
 
     boolean won() {

@@ -104,6 +104,6 @@ final class Voting {
                 request.preVote(),
                 granted,
                 state.rules.isSound(state.integrity()),
-                state.log.start()));
+                state.log.starts()));
     }
 }

@@ -68,6 +68,11 @@ public enum EventKind {
     STORE_UNAVAILABLE,
     /** The store works again. The duration is how long it did not. */
     STORE_AVAILABLE,
+    /** Another broker does not see this broker's store, so no local segment is deleted (rule U24). */
+    STORE_NOT_SHARED(true),
+    /** The store lacks a part of a log, or has something else in its place (rule U12). */
+    REMOTE_DAMAGED(true),
+
     TOPIC_CREATED,
     TOPIC_DELETED,
     PARTITIONS_ADDED,

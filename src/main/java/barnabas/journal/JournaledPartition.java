@@ -181,7 +181,7 @@ final class JournaledPartition {
     }
 
     @Nullable Void advanceStart(OpenLog.AdvanceStart advance) throws IOException {
-        checkpoints.advanceStart(advance.log().log(), advance.offset(), advance.voters(), advance.producers());
+        checkpoints.advanceStart(advance.log().log(), advance.origin(), advance.producers());
         return null;
     }
 

@@ -3,12 +3,10 @@ package barnabas.journal;
 import akka.actor.ActorRef;
 import barnabas.log.LogOrigin;
 import barnabas.log.PartitionLog;
-import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.producer.Checkpoint;
 import barnabas.log.producer.ProducerLimits;
 import barnabas.log.producer.ProducerStates;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -42,12 +40,7 @@ public final class OpenLog {
             OpenLog log, LogOrigin origin, ProducerStates.Snapshot producers, CompletableFuture<@Nullable Void> done)
             implements Request {}
 
-    record AdvanceStart(
-            OpenLog log,
-            long offset,
-            List<Vote> voters,
-            ProducerLimits producers,
-            CompletableFuture<@Nullable Void> done)
+    record AdvanceStart(OpenLog log, LogOrigin origin, ProducerLimits producers, CompletableFuture<@Nullable Void> done)
             implements Request {}
 
     record TakeCheckpoint(OpenLog log, Checkpoint checkpoint, CompletableFuture<@Nullable Void> done)
@@ -102,11 +95,9 @@ public final class OpenLog {
     /**
      * Raises the log's start to a committed offset, and deletes the segments below it. A recovery still knows their
      * producers (rule L9). Writes that arrive meanwhile wait for this.
-     *
-     * @param voters the voters at this offset
      */
-    public CompletionStage<@Nullable Void> advanceStart(long offset, List<Vote> voters, ProducerLimits producers) {
-        return ask(done -> new AdvanceStart(this, offset, voters, producers, done));
+    public CompletionStage<@Nullable Void> advanceStart(LogOrigin origin, ProducerLimits producers) {
+        return ask(done -> new AdvanceStart(this, origin, producers, done));
     }
 
     /**

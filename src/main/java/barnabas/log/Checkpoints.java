@@ -1,6 +1,5 @@
 package barnabas.log;
 
-import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.producer.Checkpoint;
 import barnabas.log.producer.CheckpointFile;
 import barnabas.log.producer.ProducerLimits;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,9 +117,9 @@ public final class Checkpoints {
      * Raises the log's start to a committed offset. A checkpoint at or above it is stored BEFORE segments are deleted.
      * Nothing may be appended meanwhile.
      */
-    public synchronized void advanceStart(PartitionLog log, long newStart, List<Vote> voters, ProducerLimits limits)
+    public synchronized void advanceStart(PartitionLog log, LogOrigin origin, ProducerLimits limits)
             throws IOException {
-        log.advanceStart(newStart, voters, () -> checkpointAt(log, newStart, limits));
+        log.advanceStart(origin, () -> checkpointAt(log, origin.position().endOffset(), limits));
     }
 
     /** Deleting is the way out of a full disk and of damaged segments, so it goes on without a checkpoint. */

@@ -1,6 +1,5 @@
 package barnabas.log;
 
-import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.SpareSpace;
 import barnabas.model.Position;
@@ -67,7 +66,8 @@ record LogEditor(
         DurableFiles.syncFolder(log.directory());
     }
 
-    void advanceStart(long newStart, List<Vote> voters, SpareSpace.Step beforeDeletion) throws IOException {
+    void advanceStart(LogOrigin origin, SpareSpace.Step beforeDeletion) throws IOException {
+        long newStart = origin.position().endOffset();
         flushes.requireUsable();
         LogView now = log.view();
         if (newStart > now.endOffset()) {
@@ -78,12 +78,12 @@ record LogEditor(
             drop++;
         }
         if (newStart > now.startOffset() || (newStart == now.startOffset() && drop > 0)) {
-            dropOldest(now, drop, newStart, voters, drop > 0 ? beforeDeletion : () -> {});
+            dropOldest(now, drop, origin, drop > 0 ? beforeDeletion : () -> {});
         }
     }
 
-    private void dropOldest(LogView now, int drop, long newStart, List<Vote> voters, SpareSpace.Step beforeDeletion)
-            throws IOException {
+    private void dropOldest(LogView now, int drop, LogOrigin start, SpareSpace.Step beforeDeletion) throws IOException {
+        long newStart = start.position().endOffset();
         synchronized (flushes) {
             if (drop > 0) {
                 flushes.leaveFlushLog();
@@ -95,7 +95,6 @@ record LogEditor(
                     flushes.flush();
                 }
                 DurableFiles.createFolders(log.directory());
-                LogOrigin start = new LogOrigin(new Position(now.epochBelow(newStart), newStart), voters);
                 log.files().runWithReserve(() -> StartFile.write(log.directory(), start));
                 beforeDeletion.run();
                 Segment[] rest = Arrays.copyOfRange(now.segments(), drop, now.segments().length);

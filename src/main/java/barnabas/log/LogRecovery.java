@@ -42,6 +42,7 @@ final class LogRecovery {
     private final SegmentFiles files;
     private final int indexIntervalBytes;
     private final long flushedOffset;
+    private final long recordedLogStart;
 
     private final List<Segment> segments = new ArrayList<>();
     private Position start;
@@ -56,7 +57,8 @@ final class LogRecovery {
         this.files = files;
         this.indexIntervalBytes = options.indexIntervalBytes();
         this.flushedOffset = recorded.flushedOffset();
-        this.start = new Position(Position.NO_EPOCH, recorded.startOffset());
+        this.recordedLogStart = recorded.starts().explicitLogStart();
+        this.start = new Position(Position.NO_EPOCH, recorded.starts().localStart());
     }
 
     /** Closes all files if it throws. */
@@ -123,7 +125,9 @@ final class LogRecovery {
                 endOffset,
                 start.endOffset());
         start = new Position(Math.max(start.epoch(), lastEpoch()), start.endOffset());
-        StartFile.write(directory, new LogOrigin(start, votersAtStart()));
+        StartFile.write(
+                directory,
+                new LogOrigin(start, votersAtStart(), Math.max(recordedLogStart, startFile.explicitLogStart())));
         // Delete the last segment first, so that an interruption leaves no gap between segments.
         for (int i = segments.size() - 1; i >= 0; i--) {
             segments.remove(i).delete();

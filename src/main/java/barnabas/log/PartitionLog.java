@@ -1,6 +1,5 @@
 package barnabas.log;
 
-import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.DamageFile;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.SpareSpace;
@@ -163,13 +162,14 @@ public final class PartitionLog implements AutoCloseable {
     public LogOrigin origin() throws IOException {
         LogView now = view();
         Position start = new Position(LogCut.epochBelow(now, now.startOffset(), directory()), now.startOffset());
-        return new LogOrigin(start, votersAtStart());
+        LogOrigin recorded = recordedOrigin();
+        return new LogOrigin(start, recorded.voters(), recorded.explicitLogStart());
     }
 
-    private List<Vote> votersAtStart() throws IOException {
+    private LogOrigin recordedOrigin() throws IOException {
         return DurableFiles.exists(directory().resolve(StartFile.NAME))
-                ? StartFile.read(directory()).voters()
-                : List.of();
+                ? StartFile.read(directory())
+                : new LogOrigin(Position.START, List.of());
     }
 
     /** The current state of the log, for reading. Thread-safe. */
@@ -300,18 +300,21 @@ public final class PartitionLog implements AutoCloseable {
      * new start is on disk. A lower start than the current one changes nothing.
      */
     public void advanceStart(long newStart) throws IOException {
-        advanceStart(newStart, votersAtStart(), () -> {});
+        LogView now = view();
+        boolean isInLog = newStart >= now.startOffset() && newStart <= now.endOffset();
+        Position start = new Position(isInLog ? now.epochBelow(newStart) : Position.NO_EPOCH, newStart);
+        advanceStart(new LogOrigin(start, recordedOrigin().voters()), () -> {});
     }
 
     /**
      * Like {@link #advanceStart(long)}.
      *
-     * @param voters the voters at the new start: see {@link LogOrigin}
+     * @param origin comes from consensus, which knows the epoch also if the batch before the start is damaged (rule U6)
      * @param beforeDeletion runs if segments are to be deleted, when the new start is on disk and the view still has
      *     them
      */
-    void advanceStart(long newStart, List<Vote> voters, SpareSpace.Step beforeDeletion) throws IOException {
-        editor.advanceStart(newStart, voters, beforeDeletion);
+    void advanceStart(LogOrigin origin, SpareSpace.Step beforeDeletion) throws IOException {
+        editor.advanceStart(origin, beforeDeletion);
     }
 
     /**
@@ -344,6 +347,19 @@ public final class PartitionLog implements AutoCloseable {
     /** The same, but only by size, while the time is unknown. */
     public long prepareSizeRetention(long highWatermark) throws IOException {
         return retention.prepareBySize(highWatermark);
+    }
+
+    /** The part of the last result of {@link #prepareRetention} that the size alone asks for. */
+    public long startDueBySize(long highWatermark) throws IOException {
+        return retention.dueBySize(highWatermark);
+    }
+
+    /**
+     * Returns where a tiered log should start on this disk, and closes the active segment if it is due too (rule U8).
+     * Negative limits do not apply. Call this after {@link #prepareRetention}.
+     */
+    public long prepareLocalRetention(long bytes, long ageMs, long nowMs, long highWatermark) throws IOException {
+        return retention.prepareLocal(bytes, ageMs, nowMs, highWatermark);
     }
 
     /** Offsets may be missing before a batch that begins at or below this offset (rule M7). Thread-safe. */

@@ -5,6 +5,7 @@ import barnabas.log.file.Crc;
 import barnabas.log.file.DurableFiles;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,11 +22,14 @@ import org.apache.kafka.common.Uuid;
  * <pre>
  * 0 "BLS2" 4 | 4 epoch 4 | 8 startOffset 8 | 16 voters 4 | { broker 4 | directory 16 } ... | CRC-32C of the above 4
  * </pre>
+ *
+ * <p>With an explicit log start, the file begins with "BLS3", and has those 8 bytes before the CRC (rule U5).
  */
 final class StartFile {
     static final String NAME = "log-start";
 
     private static final int MAGIC = 0x424c5332;
+    private static final int MAGIC_WITH_LOG_START = 0x424c5333;
     private static final int FIXED = 20;
     private static final int VOTER = 20;
     private static final int CRC = 4;
@@ -50,15 +54,16 @@ final class StartFile {
             BrokerId broker = new BrokerId(content.getInt());
             voters.add(new Vote(broker, new Uuid(content.getLong(), content.getLong())));
         }
-        return new LogOrigin(position, voters);
+        return new LogOrigin(position, voters, content.getInt(0) == MAGIC ? Starts.SAME : content.getLong());
     }
 
     private static boolean isWhole(ByteBuffer content) {
-        if (content.limit() < FIXED + CRC || content.getInt(0) != MAGIC) {
+        if (content.limit() < FIXED + CRC
+                || (content.getInt(0) != MAGIC && content.getInt(0) != MAGIC_WITH_LOG_START)) {
             return false;
         }
         int voters = content.getInt(16);
-        int length = FIXED + VOTER * voters;
+        int length = FIXED + VOTER * voters + (content.getInt(0) == MAGIC ? 0 : Long.BYTES);
         return voters >= 0
                 && voters <= VOTERS_MAX
                 && content.limit() == length + CRC
@@ -71,9 +76,10 @@ final class StartFile {
     }
 
     static void write(Path directory, String name, LogOrigin start) throws IOException {
-        int length = FIXED + VOTER * start.voters().size();
+        boolean hasLogStart = start.explicitLogStart() != Starts.SAME;
+        int length = FIXED + VOTER * start.voters().size() + (hasLogStart ? Long.BYTES : 0);
         ByteBuffer content = ByteBuffer.allocate(length + CRC);
-        content.putInt(MAGIC)
+        content.putInt(hasLogStart ? MAGIC_WITH_LOG_START : MAGIC)
                 .putInt(start.position().epoch())
                 .putLong(start.position().endOffset());
         content.putInt(start.voters().size());
@@ -81,6 +87,9 @@ final class StartFile {
             content.putInt(voter.broker().value());
             content.putLong(voter.directoryId().getMostSignificantBits());
             content.putLong(voter.directoryId().getLeastSignificantBits());
+        }
+        if (hasLogStart) {
+            content.putLong(start.explicitLogStart());
         }
         content.putInt(Crc.of(content, 0, length)).flip();
         DurableFiles.replace(directory.resolve(name), content);

@@ -1,8 +1,10 @@
 package barnabas.metadata;
 
 import barnabas.config.BrokerConfigLayers;
+import barnabas.config.Setting;
 import barnabas.config.TieringRows;
 import barnabas.config.TopicConfigs;
+import barnabas.config.TopicSettings;
 import barnabas.metadata.MetadataRecord.TopicConfigChanged;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +82,29 @@ public final class TieringConfigs {
                         image.configuredBrokers().stream().map(broker -> image.configLayers(broker, node)))
                 .anyMatch(
                         layers -> TopicConfigs.settings(after, layers).cleanup().compacts());
-        return compacts || Topic.isInternal(topic) ? compacted(topic) : Outcome.DONE;
+        if (compacts || Topic.isInternal(topic)) {
+            return compacted(topic);
+        }
+        TopicSettings settings = TopicConfigs.settings(after, ofAll);
+        Outcome bytes = validateLocal(
+                TieringRows.LOCAL_RETENTION_BYTES,
+                after,
+                TopicConfig.RETENTION_BYTES_CONFIG,
+                settings.retentionBytes());
+        return bytes.succeeded()
+                ? validateLocal(
+                        TieringRows.LOCAL_RETENTION_MS, after, TopicConfig.RETENTION_MS_CONFIG, settings.retentionMs())
+                : bytes;
+    }
+
+    /** The brokers cannot keep more than the topic does. A default of the brokers is not refused, and just has no effect. */
+    private static Outcome validateLocal(
+            Setting<Long> local, Map<String, String> configs, String totalName, long total) {
+        Long own = local.ofTopic(configs);
+        return own != null && total >= 0 && (own == -1 || own > total)
+                ? invalid(local.topicName() + "=" + own + " would keep more than " + totalName + "=" + total
+                        + ". Lower it, or raise that.")
+                : Outcome.DONE;
     }
 
     /** Refuses a default of the brokers that would compact a tiered topic. */

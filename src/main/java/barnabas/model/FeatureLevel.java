@@ -45,7 +45,7 @@ public final class FeatureLevel {
     /** From this level on, brokers use the write cache, so each crash needs the replay of the flush log (rule V7). */
     public static final int WRITE_CACHE = 4;
 
-    /** From this level on, topics can be tiered. */
+    /** From this level on, topics can be tiered, and logs have two starts (rule U5). */
     public static final int TIERING = 4;
 
     /** The highest level that this version supports. */

@@ -15,20 +15,25 @@ import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.records.BatchHeader;
 import barnabas.records.BatchValidator;
-import barnabas.records.OffsetAtTime;
 import barnabas.records.ProduceLimits;
 import barnabas.records.Recompression;
 import barnabas.records.Verdict;
 import barnabas.records.WireBytes;
 import barnabas.replication.RaftLink;
+import barnabas.tier.NotLoadedException;
+import barnabas.tier.RemoteDamageException;
+import barnabas.tier.RemotePartition;
+import barnabas.tier.RemoteReads;
+import barnabas.tier.RemoteSearch;
 import barnabas.transaction.EndRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,12 +49,6 @@ import org.jspecify.annotations.Nullable;
  * write ({@link #publish}). Readers take one such value and use nothing else (rule C5).
  */
 final class LocalReplica implements Replica {
-    /** Special timestamps in ListOffsets requests. */
-    private static final long LATEST = -1;
-
-    private static final long EARLIEST = -2;
-    private static final long MAX_TIMESTAMP = -3;
-    private static final long EARLIEST_LOCAL = -4;
     private static final short ACKS_ALL = -1;
 
     private final PartitionId id;
@@ -87,8 +86,9 @@ final class LocalReplica implements Replica {
             firstLeaderEpoch = newer.leaderEpoch();
         }
         published = newer;
-        boolean otherLeader =
-                newer.leaderEpoch() != older.leaderEpoch() || !Objects.equals(newer.lease(), older.lease());
+        boolean otherLeader = newer.leaderEpoch() != older.leaderEpoch()
+                || !Objects.equals(newer.lease(), older.lease())
+                || newer.remote() != older.remote();
         if (otherLeader || !newer.showsSameOffsets(older)) {
             readers.wakeAll();
         }
@@ -116,6 +116,11 @@ final class LocalReplica implements Replica {
     /** From now on, all requests are answered as if this broker had no such replica. */
     void close() {
         closed = true;
+        wakeReaders();
+    }
+
+    /** Runs on any thread. */
+    void wakeReaders() {
         readers.wakeAll();
         stableReaders.wakeAll();
     }
@@ -143,7 +148,7 @@ final class LocalReplica implements Replica {
                 serves(now),
                 now.coversElection(),
                 now.highWatermark(),
-                now.log().startOffset(),
+                now.logStart(),
                 now.log().endOffset(),
                 now.earliestOffset(),
                 now.latestOffset(),
@@ -240,12 +245,12 @@ final class LocalReplica implements Replica {
         return fetch(
                 now,
                 new VisibleRange(
-                        now.log().startOffset(),
+                        now.logStart(),
                         now.highWatermark(),
                         now.highWatermark(),
                         now.lastStableOffset(),
                         IsolationLevel.READ_UNCOMMITTED),
-                (from, bound) -> now.log().read(from, maxBytes, bound, minOneBatch),
+                new RemoteReads.Limits(now.highWatermark(), maxBytes, minOneBatch, false),
                 offset,
                 currentLeaderEpoch);
     }
@@ -262,7 +267,7 @@ final class LocalReplica implements Replica {
                         now.latestOffset(offset),
                         now.latestStableOffset(offset),
                         isolation),
-                (from, bound) -> now.log().readToSend(from, maxBytes, bound, minOneBatch),
+                new RemoteReads.Limits(now.end(isolation), maxBytes, minOneBatch, true),
                 offset,
                 currentLeaderEpoch);
     }
@@ -270,7 +275,39 @@ final class LocalReplica implements Replica {
     @Override
     public boolean isHot(long offset, IsolationLevel isolation) {
         Published now = published;
-        return offset >= now.end(isolation) || now.log().isHot(offset);
+        return offset >= now.end(isolation)
+                || (!now.isOnlyInStore(offset) && now.log().isHot(offset));
+    }
+
+    @Override
+    public boolean isOnlyInStore(long offset) {
+        return published.isOnlyInStore(offset);
+    }
+
+    @Override
+    public OptionalLong estimateTimeInStore(long offset) {
+        RemotePartition remote = published.remote();
+        return remote == null ? OptionalLong.empty() : remote.reads().estimateTime(offset);
+    }
+
+    @Override
+    public CompletionStage<Boolean> load(long offset, Duration atMost) {
+        if (!isOnlyInStore(offset)) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return StoreWaits.until(() -> tryLoad(offset), atMost, false, shared.blocking());
+    }
+
+    private boolean tryLoad(long offset) throws NotLoadedException {
+        Published now = published;
+        try {
+            if (now.remote() != null && now.isOnlyInStore(offset)) {
+                now.remote().reads().read(Math.max(offset, now.logStart()), new RemoteReads.Limits(0, 0, false, false));
+            }
+            return true;
+        } catch (RemoteDamageException damage) {
+            return false;
+        }
     }
 
     @Override
@@ -297,12 +334,6 @@ final class LocalReplica implements Replica {
                         .isPresent();
     }
 
-    /** A way to read the log from an offset, up to {@code maxOffset} at most. */
-    @FunctionalInterface
-    private interface Read {
-        ReadResult from(long offset, long maxOffset) throws IOException;
-    }
-
     /**
      * The part of the log that a reader sees.
      *
@@ -315,12 +346,18 @@ final class LocalReplica implements Replica {
             return with(error, WireBytes.NOTHING, isolation == IsolationLevel.READ_COMMITTED ? List.of() : null);
         }
 
+        /** Clients wait for records, and other readers must not take none for the end. */
+        FetchResult notYet(RemoteReads.Limits limits) {
+            return nothing(limits.forClients() ? Errors.NONE : Errors.OFFSET_NOT_AVAILABLE);
+        }
+
         FetchResult with(Errors error, WireBytes batches, @Nullable List<AbortedTransaction> aborted) {
             return new FetchResult(error, batches, highWatermark, lastStableOffset, start, aborted);
         }
     }
 
-    private FetchResult fetch(Published now, VisibleRange visible, Read reading, long offset, int currentLeaderEpoch) {
+    private FetchResult fetch(
+            Published now, VisibleRange visible, RemoteReads.Limits limits, long offset, int currentLeaderEpoch) {
         Errors error = check(now, currentLeaderEpoch);
         if (error != Errors.NONE) {
             return FetchResult.refused(error);
@@ -332,9 +369,48 @@ final class LocalReplica implements Replica {
         if (offset < visible.start() || offset > now.log().endOffset()) {
             return visible.nothing(Errors.OFFSET_OUT_OF_RANGE);
         }
+        return now.isOnlyInStore(offset)
+                ? fetchRemote(now, visible, limits, Math.max(offset, now.logStart()))
+                : fetchLocal(now, visible, limits, Math.max(offset, now.log().startOffset()));
+    }
+
+    /** Rule U10. Damage in the store says nothing about this replica, so it is not reported as its own (rule U12). */
+    private FetchResult fetchRemote(Published now, VisibleRange visible, RemoteReads.Limits limits, long offset) {
+        if (!serves(now)) {
+            return FetchResult.refused(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+        if (now.remote() == null || (limits.maxBytes() == 0 && !limits.minOneBatch())) {
+            return visible.notYet(limits);
+        }
         try {
-            long from = Math.max(offset, now.log().startOffset());
-            ReadResult read = reading.from(from, visible.end());
+            long from = offset;
+            while (from < now.log().startOffset()) {
+                RemoteReads.Batches read = now.remote().reads().read(from, limits);
+                if (read.bytes().hasRemaining() || read.nextOffset() == from) {
+                    boolean isCommitted = visible.isolation() == IsolationLevel.READ_COMMITTED;
+                    return visible.with(
+                            Errors.NONE, new WireBytes.InMemory(read.bytes()), isCommitted ? read.aborted() : null);
+                }
+                from = read.nextOffset();
+            }
+            return fetchLocal(now, visible, limits, from);
+        } catch (NotLoadedException loading) {
+            return visible.notYet(limits);
+        } catch (RemoteDamageException damage) {
+            return FetchResult.refused(Errors.KAFKA_STORAGE_ERROR);
+        }
+    }
+
+    private FetchResult fetchLocal(Published now, VisibleRange visible, RemoteReads.Limits limits, long from) {
+        try {
+            ReadResult read = limits.forClients()
+                    ? now.log().readToSend(from, limits.maxBytes(), limits.endOffset(), limits.minOneBatch())
+                    : now.log().read(from, limits.maxBytes(), limits.endOffset(), limits.minOneBatch());
+            if (read instanceof ReadResult.OutOfRange
+                    && now.settings().tiering().enabled()) {
+                // The segment has just been deleted here. The next fetch finds out whether the store has it.
+                return visible.notYet(limits);
+            }
             return read instanceof ReadResult.Found found
                     ? visible.with(Errors.NONE, found.batches(), aborted(now.log(), visible, from, found.batches()))
                     : visible.nothing(Errors.OFFSET_OUT_OF_RANGE);
@@ -427,31 +503,38 @@ final class LocalReplica implements Replica {
             return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(Errors.NOT_LEADER_OR_FOLLOWER));
         }
         boolean knowsLatest = now.coversElection() && serves(now);
-        if (!knowsLatest && timestamp != EARLIEST && timestamp != EARLIEST_LOCAL) {
+        if (!knowsLatest && !OffsetSearch.asksForAStart(timestamp)) {
             return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE));
         }
-        if (timestamp == LATEST) {
-            return CompletableFuture.completedFuture(
-                    new OffsetAndTimestamp(Errors.NONE, now.end(isolation), -1, now.leaderEpoch()));
+        OffsetAndTimestamp known = new OffsetSearch(now, isolation).known(timestamp);
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
         }
-        if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-            return CompletableFuture.completedFuture(
-                    new OffsetAndTimestamp(Errors.NONE, now.earliestOffset(), -1, now.earliestEpoch()));
-        }
-        return CompletableFuture.supplyAsync(() -> byTime(now, timestamp, now.end(isolation)), shared.blocking());
+        RemoteSearch inStore =
+                now.remote() == null ? null : new RemoteSearch(now.remote().reads());
+        return StoreWaits.until(
+                () -> search(timestamp, now, isolation, inStore),
+                StoreWaits.AT_MOST,
+                OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR),
+                shared.blocking());
     }
 
-    private OffsetAndTimestamp byTime(Published now, long timestamp, long end) {
+    private OffsetAndTimestamp search(
+            long timestamp, Published asked, IsolationLevel isolation, @Nullable RemoteSearch inStore)
+            throws NotLoadedException {
+        // The starts may have moved while the search waited for the store.
+        Published now = asked.remote() == null ? asked : published;
+        if (now.remote() != asked.remote()) {
+            return OffsetAndTimestamp.refused(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
         try {
-            Optional<OffsetAtTime> found = timestamp == MAX_TIMESTAMP
-                    ? now.log().offsetOfMaxTimestamp(end)
-                    : now.log().offsetForTimestamp(timestamp, end);
-            if (found.isEmpty()) {
-                return new OffsetAndTimestamp(Errors.NONE, -1, -1, -1);
-            }
-            OffsetAtTime at = found.get();
-            return new OffsetAndTimestamp(
-                    Errors.NONE, at.offset(), at.timestamp(), now.log().epochBelow(at.offset() + 1));
+            OffsetAndTimestamp found = new OffsetSearch(now, isolation).search(timestamp, inStore);
+            // A search skips segments that are deleted under it, but the store may have their records.
+            boolean hasMoved = now.remote() != null
+                    && published.log().startOffset() != now.log().startOffset();
+            return hasMoved ? OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE) : found;
+        } catch (RemoteDamageException damage) {
+            return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);
         } catch (IOException broken) {
             reportUnreadable(broken);
             return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);

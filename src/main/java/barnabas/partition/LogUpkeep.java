@@ -17,17 +17,17 @@ final class LogUpkeep {
     private final ReplicaMailbox mailbox;
     private final LogAppender.Work work;
     private CompletionStage<?> stored = CompletableFuture.completedFuture(ReplicaRecord.NEW);
-    private long appliedLogStart;
+    private long appliedStart;
     private long recordedHighWatermark;
     private boolean compactable = true;
 
-    /** @param logStart where the log begins; -1 if the files still contain something below that */
-    LogUpkeep(ReplicaStorage storage, ReplicaMailbox mailbox, LogAppender.Work work, long logStart) {
+    /** @param localStart where the log begins; -1 if the files still contain something below that */
+    LogUpkeep(ReplicaStorage storage, ReplicaMailbox mailbox, LogAppender.Work work, long localStart) {
         this.storage = storage;
         this.compaction = new ReplicaCompaction(storage.shared(), storage.id());
         this.mailbox = mailbox;
         this.work = work;
-        this.appliedLogStart = logStart;
+        this.appliedStart = localStart;
         this.recordedHighWatermark = storage.state().highWatermark();
     }
 
@@ -37,24 +37,24 @@ final class LogUpkeep {
     }
 
     /** The log has been replaced by one that begins here. */
-    void reset(long logStart) {
-        appliedLogStart = logStart;
+    void reset(long localStart) {
+        appliedStart = localStart;
     }
 
-    /** Deletes what is below the log start, once that is recorded. */
-    void moveStart(OpenLog open, long logStart, RaftNode node) {
-        if (logStart > appliedLogStart) {
-            appliedLogStart = logStart;
+    /** Deletes what is below the local start, once that is recorded. */
+    void moveStart(OpenLog open, RaftNode node) {
+        long localStart = node.starts().localStart();
+        if (localStart > appliedStart) {
+            appliedStart = localStart;
             mailbox.whenDone(
-                    storage.deleteBelow(stored, open, logStart, node.membershipAtStart()),
-                    (start, failure) -> new RaftCommand.StartMoved(failure));
+                    storage.deleteBelow(stored, open, node), (start, failure) -> new RaftCommand.StartMoved(failure));
         }
     }
 
     /** Records the high watermark for a restart, and looks for segments that retention may delete. */
-    void applyRetention(OpenLog open, long highWatermark) {
+    void applyRetention(OpenLog open, long highWatermark, TopicSettings.Tiering tiering) {
         recordCommitted(highWatermark);
-        work.pipe(storage.prepareRetention(open, highWatermark), ReplicaEvent.StartDue::new);
+        work.pipe(storage.prepareRetention(open, highWatermark, tiering), due -> due);
     }
 
     /** Records the high watermark for a restart after a crash, if it has moved (rule A3). */

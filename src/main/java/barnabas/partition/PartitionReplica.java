@@ -410,7 +410,7 @@ public final class PartitionReplica {
                     return checkPhaseEnd(driver);
                 })
                 .onMessage(ApplyRetention.class, apply -> {
-                    driver.applyRetention();
+                    driver.applyRetention(apply.settingsAreCurrent());
                     return Behaviors.same();
                 })
                 .onMessage(Compact.class, compact -> {

@@ -195,7 +195,7 @@ final class Proposer {
 
     private void await(Produce request, long baseOffset, long endOffset, long appendTimeMs) {
         ProduceResult result = new ProduceResult(
-                Errors.NONE, baseOffset, appendTimeMs, appender.view().startOffset(), null);
+                Errors.NONE, baseOffset, appendTimeMs, outputs.readers().logStart(), null);
         requests.await(request, endOffset, result, nowMs());
     }
 }

@@ -3,6 +3,7 @@ package barnabas.partition;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.LeaseCondition;
 import barnabas.log.LogView;
+import barnabas.tier.RemotePartition;
 import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param lease the condition of the leader's lease; null if this replica does not lead
  * @param coversElection whether the leader has committed everything that its log held at the election (rule C2)
  * @param lastStableOffset below it, all transactions are decided (rule X25)
+ * @param logStart the first offset that can be read. Below the start of {@code log}, the records are in the store
  * @param earliestOffset where clients see the log begin, see {@link ClientOffsets}
- * @param earliestEpoch the epoch of the first batch; the leader's if there is none (rule C3)
+ * @param earliestEpoch the epoch of the first batch on this disk; the leader's if there is none (rule C3)
  * @param latestOffset where clients see the log end
  * @param latestStableOffset where clients that read only committed records see it end
+ * @param remote null unless this replica leads a tiered partition, and has committed all that it has inherited
  */
 record Published(
         int leaderEpoch,
@@ -24,12 +27,14 @@ record Published(
         boolean coversElection,
         long highWatermark,
         long lastStableOffset,
+        long logStart,
         long earliestOffset,
         int earliestEpoch,
         long latestOffset,
         long latestStableOffset,
         TopicSettings settings,
-        LogView log) {
+        LogView log,
+        @Nullable RemotePartition remote) {
     boolean leads() {
         return lease != null;
     }
@@ -39,6 +44,7 @@ record Published(
         return highWatermark == other.highWatermark
                 && lastStableOffset == other.lastStableOffset
                 && earliestOffset == other.earliestOffset
+                && log.startOffset() == other.log.startOffset()
                 && latestOffset == other.latestOffset
                 && latestStableOffset == other.latestStableOffset;
     }
@@ -50,12 +56,19 @@ record Published(
                 false,
                 highWatermark,
                 lastStableOffset,
+                logStart,
                 earliestOffset,
                 earliestEpoch,
                 latestOffset,
                 latestStableOffset,
                 settings,
-                log);
+                log,
+                null);
+    }
+
+    /** Whether a read from this offset begins below the local start (rule U10). */
+    boolean isOnlyInStore(long offset) {
+        return offset >= earliestOffset && Math.max(offset, logStart) < log.startOffset();
     }
 
     /**

@@ -86,6 +86,9 @@ sealed interface RaftCommand extends ReplicaCommand {
     /** The store has all segments that end at or below {@code nextOffset}. */
     record Uploaded(RemotePartition of, long nextOffset) implements OfStore {}
 
+    /** The brokers may delete their segments below this offset (rule U8). */
+    record Confirmed(RemotePartition of, long localStart) implements OfStore {}
+
     record RemoteDeleted(RemotePartition of) implements OfStore {}
 
     record StoreFailed(RemotePartition of, Throwable cause) implements OfStore {}

@@ -12,6 +12,7 @@ import barnabas.consensus.Settings;
 import barnabas.journal.OpenLog;
 import barnabas.log.producer.Checkpoint;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica.DeletedRecords;
 import barnabas.partition.Replica.Producers;
@@ -206,7 +207,7 @@ final class RaftDriver {
         } else if (command instanceof RaftCommand.StartMoved moved) {
             startMoved(moved);
         } else if (command instanceof RaftCommand.OfStore result) {
-            tiering.on(result);
+            inputIfAny(tiering.on(result));
             processPending();
         } else if (command instanceof RaftCommand.DeleteRecords delete) {
             deleteRecords(delete);
@@ -367,8 +368,12 @@ final class RaftDriver {
             delete.reply().complete(new DeletedRecords(Errors.OFFSET_OUT_OF_RANGE, -1));
         } else {
             requests.awaitDeletion(offset, delete.reply());
-            input(new Input.DeleteRecords(offset));
+            deleteBelow(offset);
         }
+    }
+
+    private void deleteBelow(long logStart) {
+        input(new Input.DeleteRecords(logStart, shared.directory().meta().formatVersion() >= FeatureLevel.TIERING));
     }
 
     /** Hands the leadership to the follower that has most of the log. */
@@ -398,8 +403,7 @@ final class RaftDriver {
         } else if (event instanceof ReplicaEvent.Flushed flushed) {
             appender.flushed(flushed.endOffset()).forEach(this::input);
         } else if (event instanceof ReplicaEvent.StartDue due && leads()) {
-            tiering.onRetention();
-            input(new Input.DeleteRecords(due.offset()));
+            deleteBelow(tiering.onRetention(due));
         } else if (event instanceof ReplicaEvent.Cleaned cleaned) {
             upkeep.compacted(cleaned);
             if (cleaned.damage() != null) {
@@ -431,11 +435,13 @@ final class RaftDriver {
     }
 
     /** Looks for old segments to delete, and for producers to forget. */
-    void applyRetention() {
+    void applyRetention(boolean settingsAreCurrent) {
+        tiering.setSettingsAreCurrent(settingsAreCurrent);
         outputs.readers().publish(); // replaced segments can be closed when no reader sees them any more
         shared.clock().trustedMillis().ifPresent(appender.producers()::expire);
         if (!appender.isSuspended()) {
-            upkeep.applyRetention(open(), highWatermark());
+            upkeep.applyRetention(
+                    open(), highWatermark(), outputs.readers().settings().tiering());
         }
     }
 

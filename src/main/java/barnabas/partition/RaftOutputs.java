@@ -286,7 +286,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
             }
         }
         recent.dropCommitted(output.highWatermark());
-        upkeep.moveStart(appender.open(), output.logStart(), node);
+        upkeep.moveStart(appender.open(), node);
         appender.onCommitted(output.highWatermark());
         watchedBrokers.membership(status().membership());
         answer();

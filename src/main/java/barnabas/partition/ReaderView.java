@@ -3,6 +3,7 @@ package barnabas.partition;
 import barnabas.config.TopicSettings;
 import barnabas.log.LogView;
 import barnabas.replication.RaftLink;
+import barnabas.tier.RemotePartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ final class ReaderView {
     private ReplicaStatus status;
     private TopicSettings settings;
     private @Nullable LocalReplica replica;
+    private @Nullable RemotePartition remote;
 
     ReaderView(LogAppender appender, ReplicaMailbox mailbox, ReplicaStatus status, TopicSettings settings) {
         this.appender = appender;
@@ -47,6 +49,17 @@ final class ReaderView {
         publish();
     }
 
+    /** Readers get the records below the local start from here, for as long as this leadership lasts. */
+    void publish(RemotePartition ofLeadership) {
+        remote = ofLeadership;
+        publish();
+    }
+
+    /** Wakes the readers that wait. It may run on any thread. */
+    Runnable waker() {
+        return replica == null ? () -> {} : replica::wakeReaders;
+    }
+
     /** The log has changed. */
     void publish() {
         if (replica != null) {
@@ -60,20 +73,31 @@ final class ReaderView {
         // Retention can delete the beginning of an open transaction.
         long lastStableOffset = Math.max(appender.producers().lastStableOffset(highWatermark), log.startOffset());
         long latestOffset = latestOffset();
+        long logStart = logStart();
+        if (remote != null && !(status.leads() && remote.leaderEpoch() == status.leaderEpoch())) {
+            remote = null;
+        }
         return new Published(
                 status.leaderEpoch(),
                 status.lease(),
                 status.coversElection(),
                 highWatermark,
                 lastStableOffset,
-                appender.clientOffsets().visibleOffset(log.startOffset()),
+                logStart,
+                appender.clientOffsets().visibleOffset(logStart),
                 status.epochAtStart(),
                 latestOffset,
                 lastStableOffset == highWatermark
                         ? latestOffset
                         : appender.clientOffsets().visibleOffset(lastStableOffset),
                 settings,
-                log);
+                log,
+                remote);
+    }
+
+    /** The first offset that clients can read. Segments that are to be deleted count until they are gone. */
+    long logStart() {
+        return Math.min(status.starts().logStart(), appender.view().startOffset());
     }
 
     /** Where clients see the log end. */

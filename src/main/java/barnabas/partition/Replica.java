@@ -10,8 +10,11 @@ import barnabas.records.BatchHeader;
 import barnabas.transaction.EndRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
@@ -111,11 +114,26 @@ public interface Replica {
 
     /**
      * Reads whole batches below the high watermark, {@code maxBytes} at most. With {@code minOneBatch}, the first batch
-     * is returned even if it is larger.
+     * is returned even if it is larger. OFFSET_NOT_AVAILABLE means that the store has not delivered them yet.
      *
      * @param currentLeaderEpoch the leader epoch that the client knows, or -1 if it names none
      */
     FetchResult fetch(long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch);
+
+    /** Whether the record at this offset is only in the store, where only the leader reads it (rule U10). */
+    default boolean isOnlyInStore(long offset) {
+        return false;
+    }
+
+    /** A timestamp that such a record has at most, from the list of segments alone (rule U14). */
+    default OptionalLong estimateTimeInStore(long offset) {
+        return OptionalLong.empty();
+    }
+
+    /** Brings such a record into memory for a {@link #fetch} (rule U31). Completes with whether it is there. */
+    default CompletionStage<Boolean> load(long offset, Duration atMost) {
+        return CompletableFuture.completedFuture(true);
+    }
 
     /**
      * Whether this replica follows a live leader and is in sync with it, so that it soon has what the leader commits.
@@ -146,7 +164,7 @@ public interface Replica {
     /**
      * Calls {@code wake} once, soon after the high watermark, the last stable offset, the log start or the state of the
      * replica has changed since the beginning of this call. So register first, and then look at the replica.
-     * {@code wake} runs on the replica's thread, and must do no more than send a message.
+     * {@code wake} runs on the replica's thread or on one of the store, and must do no more than send a message.
      */
     default Waiting awaitChange(Runnable wake) {
         return awaitChange(wake, IsolationLevel.READ_UNCOMMITTED);
@@ -165,7 +183,7 @@ public interface Replica {
 
     /**
      * Finds an offset by time. {@code timestamp} is in milliseconds, or one of Kafka's special values: -1 latest, -2
-     * earliest, -3 maximum timestamp, -4 earliest local. With {@code READ_COMMITTED}, the log ends at the last stable
+     * earliest, -3 maximum timestamp, -4 earliest local, -5 latest tiered, -6 earliest pending upload. With {@code READ_COMMITTED}, the log ends at the last stable
      * offset (rule X29).
      */
     CompletionStage<OffsetAndTimestamp> listOffset(long timestamp, int currentLeaderEpoch, IsolationLevel isolation);

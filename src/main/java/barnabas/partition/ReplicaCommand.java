@@ -31,8 +31,10 @@ public sealed interface ReplicaCommand
     /**
      * Deletes segments that are too old or exceed the size limit, and forgets producers that have been silent for too
      * long.
+     *
+     * @param settingsAreCurrent false while the broker still reads the past of the metadata log (rule U17)
      */
-    record ApplyRetention() implements ReplicaCommand {}
+    record ApplyRetention(boolean settingsAreCurrent) implements ReplicaCommand {}
 
     /** Compacts the log if the topic is to be compacted and a compaction is due. */
     record Compact() implements ReplicaCommand {}

@@ -25,8 +25,14 @@ sealed interface ReplicaEvent {
     /** The log has been truncated or reset, and is closed. Another writer has to recover it. */
     record Rebuilt() implements ReplicaEvent {}
 
-    /** Because of its age and size, the log should begin at this offset. */
-    record StartDue(long offset) implements ReplicaEvent {}
+    /**
+     * Retention has looked at the segments on this disk. An offset at or below their start means that none is due.
+     *
+     * @param offset where they should begin by the topic's retention
+     * @param bySize in a tiered topic, the same without their age
+     * @param local in a tiered topic, where they should begin by the local retention
+     */
+    record StartDue(long offset, long bySize, long local) implements ReplicaEvent {}
 
     /**
      * A compaction has ended.

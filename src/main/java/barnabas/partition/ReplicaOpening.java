@@ -18,6 +18,7 @@ import barnabas.log.directory.BootId;
 import barnabas.log.directory.ReplicaRecord;
 import barnabas.log.directory.ReplicaRecord.AckedFrom;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -102,7 +103,7 @@ record ReplicaOpening(ReplicaStorage storage) {
                     memberships.isEmpty() ? created : memberships.lastEntry().getValue();
             return new RestoredState(
                     storage.shared().self(),
-                    new HardState(state.term(), vote(state), state.logStartOffset()),
+                    new HardState(state.term(), vote(state), recordedStarts(state, origin)),
                     base,
                     view.endOffset(),
                     epochStarts(view, latest),
@@ -113,6 +114,11 @@ record ReplicaOpening(ReplicaStorage storage) {
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
+    }
+
+    /** The file {@code log-start} is ahead of {@code state.log} after a reset, and if that has lost the record (rule U5). */
+    private static Starts recordedStarts(ReplicaRecord state, LogOrigin origin) {
+        return state.starts().max(new Starts(origin.position().endOffset(), origin.explicitLogStart()));
     }
 
     /**

@@ -5,6 +5,7 @@ import barnabas.consensus.Membership;
 import barnabas.consensus.Output;
 import barnabas.consensus.RaftNode;
 import barnabas.consensus.RaftNode.Kind;
+import barnabas.model.Starts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ record ReplicaStatus(
         boolean coversElection,
         long highWatermark,
         long ackThrough,
+        Starts starts,
         long recordedLogStart) {
     /** The state before the first step of a replica that was just opened. */
     static ReplicaStatus opened(RaftNode node, long highWatermark) {
@@ -38,6 +40,7 @@ record ReplicaStatus(
                 false,
                 highWatermark,
                 0,
+                node.starts(),
                 0);
     }
 
@@ -51,6 +54,7 @@ record ReplicaStatus(
                 node.hasCommittedInheritedLog(),
                 output.highWatermark(),
                 output.ackThrough(),
+                output.starts(),
                 output.recordedLogStart());
     }
 

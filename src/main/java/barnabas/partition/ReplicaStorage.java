@@ -7,6 +7,7 @@ import barnabas.config.TopicSettings;
 import barnabas.consensus.HardState;
 import barnabas.consensus.Membership;
 import barnabas.consensus.Output;
+import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
 import barnabas.journal.OpenLog;
 import barnabas.journal.OpenLogs;
@@ -44,7 +45,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
                         persistenceId(),
                         new OpenLogs.Opening(
                                 logOptions(settings),
-                                new LogStart(state.logStartOffset(), state.flushedOffset()),
+                                new LogStart(state.starts(), state.flushedOffset()),
                                 shared.files(),
                                 shared.flushLog()));
         return LogWriter.create(
@@ -103,7 +104,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /** Stores epoch, vote and log start (rule T6). */
     CompletionStage<ReplicaRecord> store(HardState wanted) {
         return update(state -> {
-            ReplicaRecord next = state.withTerm(wanted.term()).withLogStart(wanted.logStart());
+            ReplicaRecord next = state.withTerm(wanted.term()).withStarts(wanted.starts());
             ReplicaId vote = wanted.vote();
             return vote == null
                     ? next
@@ -156,7 +157,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
      * @param producers the producers that are known from batches below this position
      */
     CompletionStage<@Nullable Void> reset(OpenLog open, Output.NewLog newLog, ProducerStates.Snapshot producers) {
-        LogOrigin origin = new LogOrigin(newLog.start(), voters(newLog.membership()));
+        LogOrigin origin = new LogOrigin(newLog.start(), voters(newLog.membership()), newLog.explicitLogStart());
         return update(state -> state.truncated(newLog.start().endOffset()))
                 .thenCompose(recorded -> open.reset(origin, producers));
     }
@@ -183,25 +184,36 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /**
      * Calculates where the log should start by its age and size. While the clock may be wrong, only the size counts.
      */
-    CompletionStage<Long> prepareRetention(OpenLog open, long highWatermark) {
+    CompletionStage<ReplicaEvent.StartDue> prepareRetention(
+            OpenLog open, long highWatermark, TopicSettings.Tiering tiering) {
         return open.exclusively(log -> {
             OptionalLong now = shared.clock().trustedMillis();
-            return now.isPresent()
+            long due = now.isPresent()
                     ? log.prepareRetention(now.getAsLong(), highWatermark)
                     : log.prepareSizeRetention(highWatermark);
+            if (!tiering.enabled()) {
+                return new ReplicaEvent.StartDue(due, 0, 0);
+            }
+            long ageMs = now.isPresent() ? tiering.localRetentionMs() : -1;
+            return new ReplicaEvent.StartDue(
+                    due,
+                    log.startDueBySize(highWatermark),
+                    log.prepareLocalRetention(tiering.localRetentionBytes(), ageMs, now.orElse(0), highWatermark));
         });
     }
 
     /**
-     * Deletes the segments below an offset.
+     * Deletes the segments below the local start that consensus has now.
      *
      * @param recorded completes when the new start is in {@code state.log}. Nothing is deleted before that, so a
      *     restart never shows a later start than readers have seen
-     * @param there the voters at this offset
      */
-    CompletionStage<@Nullable Void> deleteBelow(
-            CompletionStage<?> recorded, OpenLog open, long offset, Membership there) {
-        return recorded.thenCompose(stored -> open.advanceStart(offset, voters(there), shared.producers()));
+    CompletionStage<@Nullable Void> deleteBelow(CompletionStage<?> recorded, OpenLog open, RaftNode node) {
+        LogOrigin origin = new LogOrigin(
+                node.positionAtStart(),
+                voters(node.membershipAtStart()),
+                node.starts().explicitLogStart());
+        return recorded.thenCompose(stored -> open.advanceStart(origin, shared.producers()));
     }
 
     /** Applies changed sizes and ages of the topic. */

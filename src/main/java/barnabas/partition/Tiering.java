@@ -1,23 +1,33 @@
 package barnabas.partition;
 
+import barnabas.consensus.Input;
 import barnabas.consensus.RaftNode;
+import barnabas.consensus.ReplicaId;
 import barnabas.log.ClosedSegment;
 import barnabas.log.DamagedIndexException;
 import barnabas.log.DamagedLogException;
+import barnabas.log.LogOptions;
 import barnabas.log.LogView;
+import barnabas.log.WallClock;
+import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.store.StoreException;
 import barnabas.tier.LogOffsets;
+import barnabas.tier.NotLoadedException;
+import barnabas.tier.RemoteLog;
 import barnabas.tier.RemotePartition;
 import barnabas.tier.TieredStorage;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the leader of a tiered partition uploads and deletes segments. It has one request to the store at a
+ * Decides when the leader of a tiered partition uploads segments, and when they leave the disks and the store. It has one request to the store at a
  * time, and nothing else in the replica waits for it. Used by the replica's actor only.
  */
 final class Tiering {
@@ -27,6 +37,7 @@ final class Tiering {
     private static final Duration LOCAL_FAILURE_PAUSE = Duration.ofSeconds(5);
 
     private final TieredStorage storage;
+    private final WallClock clock;
     private final PartitionId id;
     private final ReplicaMailbox mailbox;
     private final RaftNode node;
@@ -44,6 +55,14 @@ final class Tiering {
     /** The log start for which the deletion was tried. If it has failed, it waits for retention, so uploads go on. */
     private long deletionTried;
 
+    /** Where the local retention wants the local start. 0 when that has been tried, until retention runs again. */
+    private long dropDue;
+
+    /** Uploads go first, so that the local start moves once over all that is due. But they may never catch up. */
+    private boolean dropIsOverdue;
+
+    private boolean settingsAreCurrent;
+
     Tiering(
             ReplicaContext shared,
             PartitionId id,
@@ -52,6 +71,7 @@ final class Tiering {
             LogAppender appender,
             ReaderView readers) {
         this.storage = shared.tiering();
+        this.clock = shared.clock();
         this.id = id;
         this.mailbox = mailbox;
         this.node = node;
@@ -62,30 +82,50 @@ final class Tiering {
     /** Begins what the last step of consensus has made possible. */
     void afterStep() {
         ReplicaStatus status = readers.status();
-        boolean isNeeded =
-                status.coversElection() && readers.settings().tiering().enabled();
+        boolean isNeeded = status.coversElection() && (isEnabled() || hasRemoteRecords());
         if (remote != null && (!isNeeded || remote.leaderEpoch() != status.leaderEpoch())) {
             end();
         }
         if (!isNeeded) {
             return;
         }
-        long start = appender.view().startOffset();
-        LogOffsets offsets = new LogOffsets(start, start, status.highWatermark());
         if (remote == null) {
-            remote = storage.lead(id, node.leaderEpochs(), offsets);
+            remote = storage.lead(id, node.leaderEpochs(), offsets(), readers.waker());
+            readers.publish(remote);
         }
-        remote.follow(offsets);
-        if (!busy) {
+        remote.follow(offsets());
+        if (!busy && isEnabled()) {
             beginNext(remote, status);
         }
     }
 
+    private boolean isEnabled() {
+        return readers.settings().tiering().enabled();
+    }
+
+    /** They must stay readable also while the broker has outdated settings, after its start. */
+    private boolean hasRemoteRecords() {
+        return node.starts().logStart() < node.starts().localStart();
+    }
+
+    private LogOffsets offsets() {
+        return new LogOffsets(
+                node.starts().logStart(),
+                node.starts().localStart(),
+                readers.status().highWatermark());
+    }
+
     private void beginNext(RemotePartition leading, ReplicaStatus status) {
-        if (status.recordedLogStart() > deletionTried) {
+        boolean uploads = nextUpload == UNKNOWN || isUploadDue();
+        if (status.starts().isExplicit() && status.recordedLogStart() > deletionTried) {
             deletionTried = status.recordedLogStart();
             await(leading, leading.deleteBelow(deletionTried), start -> new RaftCommand.RemoteDeleted(leading));
-        } else if (nextUpload == UNKNOWN || isUploadDue()) {
+        } else if (dropDue > status.starts().localStart() && (dropIsOverdue || !uploads || nextUpload >= dropDue)) {
+            Set<BrokerId> replicas =
+                    status.membership().voters().stream().map(ReplicaId::broker).collect(Collectors.toSet());
+            await(leading, leading.confirmBelow(dropDue, replicas), start -> new RaftCommand.Confirmed(leading, start));
+            dropDue = 0;
+        } else if (uploads) {
             await(
                     leading,
                     leading.upload(appender.view(), readers.published().lastStableOffset()),
@@ -109,19 +149,25 @@ final class Tiering {
                         : done.apply(result));
     }
 
-    /** The caller goes on with {@link #afterStep}. */
-    void on(RaftCommand.OfStore result) {
+    /** Returns what consensus is to do. The caller goes on with {@link #afterStep}. */
+    @Nullable Input on(RaftCommand.OfStore result) {
         if (result.of() != remote) {
-            return; // of an earlier leadership
+            return null; // of an earlier leadership
         }
         if (result instanceof RaftCommand.StoreFailed failed) {
             onFailed(failed.cause());
-            return;
+            return null;
         }
         busy = false;
         if (result instanceof RaftCommand.Uploaded uploaded) {
             nextUpload = uploaded.nextOffset();
+        } else if (result instanceof RaftCommand.Confirmed confirmed) {
+            nextUpload = UNKNOWN; // the store may have lost segments
+            // Control batches at the end stay, because clients see the log end before them, also after a restart.
+            return new Input.DropLocal(
+                    Math.min(confirmed.localStart(), readers.published().latestStableOffset()));
         }
+        return null;
     }
 
     /** The store reports its own failures, once for all partitions. */
@@ -141,10 +187,37 @@ final class Tiering {
         busy = false;
     }
 
-    /** Looks at the store again, because retention runs. */
-    void onRetention() {
+    void setSettingsAreCurrent(boolean areCurrent) {
+        settingsAreCurrent = areCurrent;
+    }
+
+    /** Looks at the store again, and returns where the log should start (rules U8, U17). 0 if nothing is due. */
+    long onRetention(ReplicaEvent.StartDue due) {
+        long localStart = node.starts().localStart();
         nextUpload = UNKNOWN;
         deletionTried = 0;
+        dropIsOverdue = dropDue > localStart;
+        dropDue = due.local();
+        if (!hasRemoteRecords()) {
+            return due.offset();
+        }
+        if (remote == null || !isEnabled() || !settingsAreCurrent) {
+            return 0;
+        }
+        try {
+            return remote.reads()
+                    .log()
+                    .startDue(retention(), offsets(), appender.view().sizeBytes(), due.offset());
+        } catch (NotLoadedException withoutList) {
+            return due.bySize() > localStart ? due.bySize() : 0;
+        }
+    }
+
+    private RemoteLog.Retention retention() {
+        LogOptions limits = ReplicaStorage.logOptions(readers.settings());
+        OptionalLong now = clock.trustedMillis();
+        boolean byAge = limits.retentionAgeMs() >= 0 && now.isPresent();
+        return new RemoteLog.Retention(limits.retentionBytes(), byAge ? now.getAsLong() - limits.retentionAgeMs() : -1);
     }
 
     /** The leadership or the driver ends. */
@@ -154,7 +227,9 @@ final class Tiering {
             remote = null;
             busy = false;
             mailbox.cancel(RaftCommand.Tick.STORE);
-            onRetention();
+            nextUpload = UNKNOWN;
+            deletionTried = 0;
+            dropDue = 0;
         }
     }
 }

@@ -5,6 +5,7 @@ import barnabas.consensus.Message;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.List;
  * replica   int32 broker · uuid directory
  * position  int32 epoch · int64 end offset
  * members   int16 count · count × replica
+ * starts    int64 local start · int64 log start, only if the kind has the bit 64
  * flag      int8, 0 or 1
  * </pre>
  *
@@ -31,9 +33,12 @@ final class MessageCodec {
     private static final byte TAKE_OVER = 6;
     private static final byte NEWER_EPOCH = 7;
 
+    /** Is added to the kind of a message that ends with an explicit log start (rule U5). */
+    private static final int WITH_LOG_START = 64;
+
     private static final int REPLICA_BYTES = 20;
     /** Limit for all fields that are not a membership. */
-    private static final int FIELDS_BYTES = 112;
+    private static final int FIELDS_BYTES = 120;
 
     private MessageCodec() {}
 
@@ -44,10 +49,12 @@ final class MessageCodec {
     }
 
     static void put(Message message, ByteBuffer out) {
+        int kindAt = out.position();
         if (message instanceof Message.Append append) {
             begin(APPEND, message, out);
             put(append.previous(), out);
-            out.putLong(append.commit()).putLong(append.leaderEnd()).putLong(append.logStart());
+            out.putLong(append.commit()).putLong(append.leaderEnd());
+            put(append.starts(), kindAt, out);
         } else if (message instanceof Message.AppendReply reply) {
             begin(APPEND_REPLY, message, out);
             out.putLong(reply.requestedOffset());
@@ -55,7 +62,8 @@ final class MessageCodec {
             out.putLong(reply.acked());
             put(reply.hint(), out);
             put(reply.sound(), out);
-            out.putLong(reply.highWatermark()).putLong(reply.logStart());
+            out.putLong(reply.highWatermark());
+            put(reply.starts(), kindAt, out);
         } else if (message instanceof Message.VoteRequest request) {
             begin(VOTE_REQUEST, message, out);
             put(request.preVote(), out);
@@ -67,12 +75,13 @@ final class MessageCodec {
             put(reply.preVote(), out);
             put(reply.granted(), out);
             put(reply.sound(), out);
-            out.putLong(reply.logStart());
+            put(reply.starts(), kindAt, out);
         } else if (message instanceof Message.Reset reset) {
             begin(RESET, message, out);
             put(reset.start(), out);
             put(reset.membership(), out);
             out.putLong(reset.tombstonesBelow());
+            putLogStart(reset.explicitLogStart(), kindAt, out);
         } else if (message instanceof Message.TakeOver takeOver) {
             begin(TAKE_OVER, message, out);
             out.putLong(takeOver.commit());
@@ -94,15 +103,16 @@ final class MessageCodec {
      */
     static Message get(ByteBuffer in) {
         byte kind = in.get();
+        boolean hasLogStart = (kind & WITH_LOG_START) != 0;
         ReplicaId from = replica(in);
         ReplicaId to = replica(in);
         int term = in.getInt();
-        return switch (kind) {
+        return switch (kind & ~WITH_LOG_START) {
             case VOTE_REQUEST -> new Message.VoteRequest(from, to, term, flag(in), position(in), in.getInt());
             case VOTE_REPLY -> new Message.VoteReply(
-                    from, to, term, in.getInt(), flag(in), flag(in), flag(in), in.getLong());
+                    from, to, term, in.getInt(), flag(in), flag(in), flag(in), starts(hasLogStart, in));
             case APPEND -> new Message.Append(
-                    from, to, term, position(in), List.of(), in.getLong(), in.getLong(), in.getLong());
+                    from, to, term, position(in), List.of(), in.getLong(), in.getLong(), starts(hasLogStart, in));
             case APPEND_REPLY -> new Message.AppendReply(
                     from,
                     to,
@@ -113,12 +123,32 @@ final class MessageCodec {
                     position(in),
                     flag(in),
                     in.getLong(),
-                    in.getLong());
-            case RESET -> new Message.Reset(from, to, term, position(in), membership(in), in.getLong());
+                    starts(hasLogStart, in));
+            case RESET -> new Message.Reset(
+                    from, to, term, position(in), membership(in), in.getLong(), logStart(hasLogStart, in));
             case TAKE_OVER -> new Message.TakeOver(from, to, term, in.getLong());
             case NEWER_EPOCH -> new Message.NewerEpoch(from, to, term);
             default -> throw new IllegalArgumentException("message kind=" + kind + " is not known");
         };
+    }
+
+    private static void put(Starts starts, int kindAt, ByteBuffer out) {
+        out.putLong(starts.localStart());
+        putLogStart(starts.explicitLogStart(), kindAt, out);
+    }
+
+    private static void putLogStart(long explicitLogStart, int kindAt, ByteBuffer out) {
+        if (explicitLogStart != Starts.SAME) {
+            out.put(kindAt, (byte) (out.get(kindAt) | WITH_LOG_START)).putLong(explicitLogStart);
+        }
+    }
+
+    private static Starts starts(boolean hasLogStart, ByteBuffer in) {
+        return new Starts(in.getLong(), logStart(hasLogStart, in));
+    }
+
+    private static long logStart(boolean isThere, ByteBuffer in) {
+        return isThere ? in.getLong() : Starts.SAME;
     }
 
     private static void put(ReplicaId replica, ByteBuffer out) {

@@ -183,7 +183,7 @@ final class NodeParts {
                         runTimeSettings::producerAge,
                         new ProducerMemory(config.limits().producerBytes())),
                 coordinators.forPartitions(),
-                NodeTiering.create(config, storage, clockWatch));
+                NodeTiering.create(config, storage, cluster, clockWatch));
         this.management = new NodeManagement(
                 system,
                 config,
@@ -417,6 +417,7 @@ final class NodeParts {
 
     void reportStarted() {
         start.markServing();
+        NodeTiering.markPresence(config, replicas.tiering(), system);
         storage.events()
                 .emit(Event.of(EventKind.BROKER_STARTED, clock.millis(), "it has found its cluster and serves")
                         .took(clock.millis() - incarnation)

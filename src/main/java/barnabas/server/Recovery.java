@@ -241,7 +241,7 @@ public final class Recovery implements AutoCloseable {
         return PartitionLog.open(
                 directory().folder(PartitionFolder.of(id)),
                 OPTIONS,
-                new LogStart(state.logStartOffset(), state.flushedOffset()),
+                new LogStart(state.starts(), state.flushedOffset()),
                 files,
                 InstantSource.system(),
                 storage.flushLog());

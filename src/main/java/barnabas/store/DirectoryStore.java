@@ -121,6 +121,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public ByteBuffer get(String key, long position, int length) throws IOException {
+        requireRoot();
         try (FileChannel file = FileChannel.open(root.resolve(key))) {
             ByteBuffer bytes = ByteBuffer.allocate(length);
             int read = 0;
@@ -139,6 +140,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public List<Listed> list(String folder, String after) throws StoreException {
+        requireRoot();
         List<Listed> found = new ArrayList<>();
         try {
             collect(folder, after, found);
@@ -207,6 +209,7 @@ public final class DirectoryStore implements ObjectStore {
         return new StoreException("the store " + root + " cannot be " + done + ": " + reason, cause);
     }
 
+    /** Reads check this BEFORE and AFTER, because a mount in between would make all objects seem to be missing. */
     private void requireRoot() throws StoreException {
         if (Files.isDirectory(root)) {
             return;

@@ -109,6 +109,12 @@ public record RemoteLog(List<RemoteSegment> segments) {
         return first == 0 ? this : new RemoteLog(List.copyOf(segments.subList(first, segments.size())));
     }
 
+    /** The segment that contains an offset; null in a gap. */
+    @Nullable RemoteSegment at(long offset) {
+        int index = firstEndingAbove(offset);
+        return index < segments.size() && segments.get(index).baseOffset() <= offset ? segments.get(index) : null;
+    }
+
     private int firstEndingAbove(long offset) {
         int low = 0;
         int high = segments.size();
@@ -152,5 +158,37 @@ public record RemoteLog(List<RemoteSegment> segments) {
     /** The size of the batches. */
     public long sizeBytes() {
         return segments.stream().mapToLong(RemoteSegment::batchBytes).sum();
+    }
+
+    /** How much of a log is kept. -1 stands for no limit. */
+    public record Retention(long bytes, long oldestMs) {}
+
+    /**
+     * The log start that retention asks for, over both tiers (rule U17). Bytes that are in both count once.
+     *
+     * @param localBytes the size of the log on the leader's disk
+     * @param localDue where that log would start by the same limits
+     */
+    public long startDue(Retention kept, LogOffsets log, long localBytes, long localDue) {
+        List<RemoteSegment> older = from(log.logStart()).segments.stream()
+                .filter(each -> each.baseOffset() < log.localStart())
+                .toList();
+        long left = localBytes
+                + older.stream().mapToLong(each -> bytesOnlyHere(each, log)).sum();
+        long due = log.logStart();
+        for (RemoteSegment segment : older) {
+            left -= bytesOnlyHere(segment, log);
+            long newestMs = segment.newestMs() < 0 ? segment.storedMs() : segment.newestMs();
+            if (newestMs >= kept.oldestMs() && (kept.bytes() < 0 || left < kept.bytes())) {
+                return due;
+            }
+            due = Math.min(segment.endOffset(), log.localStart());
+        }
+        return localDue > log.localStart() ? localDue : due;
+    }
+
+    /** A segment that reaches above the local start is taken for local, so that too much is kept rather than too little. */
+    private static long bytesOnlyHere(RemoteSegment segment, LogOffsets log) {
+        return segment.endOffset() <= log.localStart() ? segment.batchBytes() : 0;
     }
 }

@@ -1,8 +1,10 @@
 package barnabas.tier;
 
 import barnabas.log.LogView;
+import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
@@ -18,18 +20,29 @@ public final class RemotePartition {
     private final LeaderEpochs epochs;
     private final RemoteList list;
     private final RemoteUpkeep upkeep;
+    private final RemoteReads reads;
     private volatile boolean ended;
 
-    RemotePartition(TieredStorage shared, PartitionId id, LeaderEpochs epochs, LogOffsets offsets) {
+    RemotePartition(TieredStorage shared, PartitionId id, LeaderEpochs epochs, LogOffsets offsets, Runnable wake) {
         this.shared = shared;
         this.epochs = epochs;
         RemoteReader reader = new RemoteReader(shared.store(), shared.keys(), id);
         this.list = new RemoteList(reader, epochs, offsets);
         this.upkeep = new RemoteUpkeep(shared, reader, list, epochs);
+        this.reads = new RemoteReads(shared, reader, list, wake);
     }
 
     public int leaderEpoch() {
         return epochs.own();
+    }
+
+    public RemoteReads reads() {
+        return reads;
+    }
+
+    /** The epoch of the batch at an offset that is not below the local start. */
+    public int epochOf(long offset) {
+        return epochs.at(offset + 1).epoch();
     }
 
     /** The leader's log has moved. */
@@ -40,6 +53,11 @@ public final class RemotePartition {
     /** Uploads the next segment if one is due. Completes with the offset at which the next upload begins. */
     public CompletionStage<Long> upload(LogView log, long lastStableOffset) {
         return run(() -> upkeep.upload(log, lastStableOffset));
+    }
+
+    /** Completes with the offset below which the brokers may delete their segments, {@code due} at most (rule U8). */
+    public CompletionStage<Long> confirmBelow(long due, Set<BrokerId> replicas) {
+        return run(() -> upkeep.confirmBelow(due, replicas));
     }
 
     /** Deletes the objects below a log start that a majority has recorded (rule U16). Completes with that offset. */

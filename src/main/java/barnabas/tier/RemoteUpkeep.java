@@ -2,11 +2,13 @@ package barnabas.tier;
 
 import barnabas.log.ClosedSegment;
 import barnabas.log.LogView;
+import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
 import barnabas.store.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 
 /** Uploads and deletes the segments of a partition. Each method blocks. Used by one thread at a time. */
 final class RemoteUpkeep {
@@ -17,6 +19,7 @@ final class RemoteUpkeep {
     private final ObjectStore store;
     private final StoreKeys keys;
     private final PartitionId partition;
+    private final RemoteReader reader;
     private final RemoteList list;
     private final LeaderEpochs epochs;
     private long deletedBelow;
@@ -27,6 +30,7 @@ final class RemoteUpkeep {
         this.store = reader.store();
         this.keys = reader.keys();
         this.partition = reader.partition();
+        this.reader = reader;
         this.list = list;
         this.epochs = epochs;
     }
@@ -53,8 +57,37 @@ final class RemoteUpkeep {
                 shared.sizes(),
                 shared.broker().clock().millis());
         store.put(keys.folder(partition) + upload.segment().name(), upload);
+        list.accept(upload.segment());
         list.changed(remote.from(offsets.logStart()).with(upload.segment()));
         return upload.segment().endOffset();
+    }
+
+    /**
+     * Rule U8: the last local copy goes only if the store has shown the object just before. Returns the highest end of
+     * a remote segment up to which that holds, {@code due} at most.
+     *
+     * @param replicas the brokers with a replica
+     */
+    long confirmBelow(long due, Set<BrokerId> replicas) throws IOException {
+        long confirmed = list.offsets().localStart();
+        if (!shared.presence().isSharedBy(replicas)) {
+            return confirmed;
+        }
+        for (RemoteSegment segment : list.load().from(confirmed).segments()) {
+            if (segment.baseOffset() > confirmed || segment.endOffset() > due) {
+                break;
+            }
+            try {
+                reader.footer(segment);
+            } catch (RemoteDamageException damage) {
+                shared.reportDamage(partition, damage);
+                list.reject(segment);
+                list.load();
+                break;
+            }
+            confirmed = segment.endOffset();
+        }
+        return confirmed;
     }
 
     /** Rule U16: the start is written BEFORE objects are deleted, so that a restore does not take them for lost. */

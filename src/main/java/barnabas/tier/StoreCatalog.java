@@ -37,7 +37,7 @@ public record StoreCatalog(List<Topic> topics, List<ObjectStore.Listed> unknown)
                                 first -> new TreeMap<>())
                         .computeIfAbsent(owner.partition().partition(), first -> new ArrayList<>())
                         .add(object);
-            } else {
+            } else if (!StoreKeys.isOfBroker(object.key())) {
                 unknown.add(object);
             }
         }

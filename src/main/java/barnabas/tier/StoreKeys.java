@@ -1,5 +1,6 @@
 package barnabas.tier;
 
+import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Where the objects of one cluster are.
  *
  * <pre>
+ * CLUSTER-ID/brokers/ID                                      empty; this broker sees this store
  * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/....segment      see {@link RemoteSegment}
  * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/start-OFFSET     empty; the log start, for a restore
  * </pre>
@@ -20,6 +22,8 @@ public record StoreKeys(String clusterId) {
     private static final Pattern START_NAME = Pattern.compile(START + "(\\d{1,18})");
     private static final Pattern OF_PARTITION =
             Pattern.compile("([^/]+)/topics/([^/]+)/([\\w-]{22})/(0|[1-9]\\d{0,5})/[^/]+");
+
+    private static final Pattern OF_BROKER = Pattern.compile("[^/]+/brokers/\\d+");
 
     /** The partition in whose folder an object is. */
     record Owner(StoreKeys cluster, PartitionId partition) {}
@@ -36,6 +40,18 @@ public record StoreKeys(String clusterId) {
                         new StoreKeys(parts.group(1)),
                         new PartitionId(parts.group(2), Integer.parseInt(parts.group(4)), topicId))
                 : null;
+    }
+
+    String brokers() {
+        return clusterId + "/brokers/";
+    }
+
+    String broker(BrokerId broker) {
+        return brokers() + broker.value();
+    }
+
+    static boolean isOfBroker(String key) {
+        return OF_BROKER.matcher(key).matches();
     }
 
     String folder(PartitionId partition) {

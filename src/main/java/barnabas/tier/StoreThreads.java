@@ -2,6 +2,7 @@ package barnabas.tier;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -30,7 +31,7 @@ final class StoreThreads {
     }
 
     /** The future fails with the work's own exception, or because too much waits. */
-    <T> CompletableFuture<T> call(Callable<T> work) {
+    <T> CompletionStage<T> call(Callable<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         try {
             pool.execute(() -> {

@@ -100,7 +100,7 @@ class ShardsTest {
         startPartition.accept(ENTITY);
         seen.expectMessage(Duration.ofSeconds(20), ENTITY);
         akka.actor.typed.ActorRef<ReplicaCommand> replica = lives.receiveMessage();
-        replica.tell(new ReplicaCommand.ApplyRetention());
+        replica.tell(new ReplicaCommand.ApplyRetention(true));
         seen.expectMessage(Duration.ofSeconds(20), ENTITY);
         assertThat(lives.receiveMessage()).isEqualTo(replica);
         replica.tell(new ReplicaCommand.Stop());

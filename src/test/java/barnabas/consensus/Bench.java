@@ -2,6 +2,7 @@ package barnabas.consensus;
 
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
@@ -39,7 +40,7 @@ final class Bench {
         int last = Arrays.stream(epochs).max().orElse(0);
         return new Bench(new RestoredState(
                 ONE,
-                new HardState(last, null, 0),
+                new HardState(last, null, Starts.ZERO),
                 Position.START,
                 epochs.length * 10L,
                 starts,
@@ -64,10 +65,10 @@ final class Bench {
         Bench bench = follower(committed, epochs);
         bench.on(new Input.Tick());
         int term = bench.replica.status(bench.context()).term() + 1;
-        bench.receive(new Message.VoteReply(TWO, ONE, term - 1, term, true, true, true, 0));
+        bench.receive(new Message.VoteReply(TWO, ONE, term - 1, term, true, true, true, Starts.ZERO));
         bench.stored();
         bench.links.announced = term;
-        bench.receive(new Message.VoteReply(TWO, ONE, term, term, false, true, true, 0));
+        bench.receive(new Message.VoteReply(TWO, ONE, term, term, false, true, true, Starts.ZERO));
         return bench;
     }
 
@@ -96,11 +97,11 @@ final class Bench {
     }
 
     Message.AppendReply ack(ReplicaId from, int term, long offset) {
-        return new Message.AppendReply(from, ONE, term, offset, true, offset, Position.START, true, 0, 0);
+        return new Message.AppendReply(from, ONE, term, offset, true, offset, Position.START, true, 0, Starts.ZERO);
     }
 
     static Message.Append append(int term, Position previous, long commit, Batch... batches) {
-        return new Message.Append(TWO, ONE, term, previous, List.of(batches), commit, 1000, 0);
+        return new Message.Append(TWO, ONE, term, previous, List.of(batches), commit, 1000, Starts.ZERO);
     }
 
     static Batch batch(int epoch, long base, long next) {

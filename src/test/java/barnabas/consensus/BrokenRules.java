@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.List;
 
 /**
@@ -187,8 +188,20 @@ public enum BrokenRules {
     }),
     M6_A_NEW_LEADER_FORGETS_THE_LOG_START(new Rules() {
         @Override
-        long inheritedStart(long own, long highestOfVotes) {
+        Starts inheritedStarts(Starts own, Starts highestOfVotes) {
             return own;
+        }
+    }),
+    U5_A_RESET_FORGETS_THE_LOG_START(new Rules() {
+        @Override
+        long logStartAfterReset(long ofLeader) {
+            return Starts.SAME;
+        }
+    }),
+    U6_DROPPING_LOCAL_RECORDS_DELETES_THEM(new Rules() {
+        @Override
+        Starts afterDrop(Starts before, long localStart) {
+            return Starts.at(localStart);
         }
     });
 

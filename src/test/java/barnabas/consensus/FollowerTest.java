@@ -3,6 +3,7 @@ package barnabas.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -130,7 +131,7 @@ class FollowerTest {
     void votesOnlyWhenTheVoteIsStored() {
         Bench bench = Bench.follower(0, 1);
         bench.receive(new Message.VoteRequest(TWO, ONE, 2, false, new Position(1, 10), Message.NOT_HANDED_OVER));
-        assertThat(bench.last.store().state()).isEqualTo(new HardState(2, TWO, 0));
+        assertThat(bench.last.store().state()).isEqualTo(new HardState(2, TWO, Starts.ZERO));
         assertThat(bench.last.messages()).isEmpty();
 
         bench.stored();
@@ -208,7 +209,7 @@ class FollowerTest {
         bench.on(new Input.Tick());
 
         assertThat(bench.sent(Message.VoteReply.class))
-                .containsExactly(new Message.VoteReply(ONE, THREE, 1, 2, true, true, true, 0));
+                .containsExactly(new Message.VoteReply(ONE, THREE, 1, 2, true, true, true, Starts.ZERO));
         bench.on(new Input.Tick());
         assertThat(bench.sent(Message.VoteReply.class)).as("only once").isEmpty();
     }
@@ -246,7 +247,7 @@ class FollowerTest {
 
         bench.receive(new Message.VoteRequest(TWO, ONE, 2, true, new Position(1, 10), Message.NOT_HANDED_OVER));
         assertThat(bench.sent(Message.VoteReply.class).get(0).granted()).isTrue();
-        bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, true, true, 0));
+        bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, true, true, Starts.ZERO));
         return bench;
     }
 
@@ -273,9 +274,9 @@ class FollowerTest {
     void givesUpASplitElectionThatOnlyADeadBrokerCouldDecide() {
         Bench bench = Bench.follower(0, 1);
         bench.on(new Input.Tick());
-        bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, true, true, 0));
+        bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, true, true, Starts.ZERO));
         bench.stored();
-        bench.receive(new Message.VoteReply(TWO, ONE, 2, 2, false, false, true, 0));
+        bench.receive(new Message.VoteReply(TWO, ONE, 2, 2, false, false, true, Starts.ZERO));
         assertThat(bench.replica.kind()).as("the third voter may still answer").isEqualTo(RaftNode.Kind.CANDIDATE);
 
         bench.links.alive.remove(THREE.broker());
@@ -310,8 +311,8 @@ class FollowerTest {
         Bench bench = Bench.follower(0, 1);
         bench.on(new Input.Tick());
         for (int refusal = 0; refusal < 5; refusal++) {
-            bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, false, true, 0));
-            bench.receive(new Message.VoteReply(THREE, ONE, 1, 2, true, false, true, 0));
+            bench.receive(new Message.VoteReply(TWO, ONE, 1, 2, true, false, true, Starts.ZERO));
+            bench.receive(new Message.VoteReply(THREE, ONE, 1, 2, true, false, true, Starts.ZERO));
             assertThat(bench.last.wakeAtMs() - bench.nowMs).isEqualTo(50);
             bench.nowMs += 50;
             bench.on(new Input.Tick());
@@ -327,8 +328,8 @@ class FollowerTest {
         bench.receive(new Message.VoteRequest(TWO, ONE, 2, false, new Position(1, 10), Message.NOT_HANDED_OVER));
         assertThat(bench.last.messages()).isEmpty();
 
-        Message.Append named =
-                new Message.Append(TWO, ONE, 1, new Position(1, 10), List.of(Bench.batch(1, 10, 12)), 0, 12, 0);
+        Message.Append named = new Message.Append(
+                TWO, ONE, 1, new Position(1, 10), List.of(Bench.batch(1, 10, 12)), 0, 12, Starts.ZERO);
         bench.receive(named);
         assertThat(bench.flushed(0, 12).notices()).containsExactly(Output.Notice.SOUND_AGAIN);
     }

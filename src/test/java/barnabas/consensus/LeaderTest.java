@@ -6,6 +6,7 @@ import static barnabas.consensus.Bench.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -260,7 +261,7 @@ class LeaderTest {
         bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
         bench.on(new Input.Tick());
         assertThat(bench.last.notices()).containsExactly(Output.Notice.TRANSFER_FAILED);
-        assertThat(bench.last.store().state()).isEqualTo(new HardState(3, ONE, 0));
+        assertThat(bench.last.store().state()).isEqualTo(new HardState(3, ONE, Starts.ZERO));
     }
 
     @Test
@@ -285,17 +286,17 @@ class LeaderTest {
         Bench bench = Bench.leader(10, 1);
         bench.on(new Input.TombstonesRemoved(8));
         Position behind = new Position(1, 5);
-        bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, behind, true, 0, 0));
+        bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, behind, true, 0, Starts.ZERO));
         assertThat(bench.sent(Message.Reset.class).get(0).tombstonesBelow()).isEqualTo(8);
 
-        bench.receive(new Message.AppendReply(THREE, ONE, 2, 0, false, 0, new Position(-1, 0), true, 0, 0));
+        bench.receive(new Message.AppendReply(THREE, ONE, 2, 0, false, 0, new Position(-1, 0), true, 0, Starts.ZERO));
         assertThat(bench.sent(Message.Reset.class)).as("it is empty now").isEmpty();
     }
 
     /** The log of replica 3 ends at {@code end}, and the leader is about to send it the next batches. */
     private static Bench feedingFrom(Position end) {
         Bench bench = Bench.leader(10, 1);
-        bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, end, true, 0, 0));
+        bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, end, true, 0, Starts.ZERO));
         bench.receive(bench.ack(THREE, 2, end.endOffset()));
         assertThat(bench.last.batchSends()).isNotEmpty();
         return bench;
@@ -310,7 +311,7 @@ class LeaderTest {
         assertThat(bench.sent(Message.Reset.class)).hasSize(1);
 
         // After the reset, the follower's log is empty, so the follower needs none of those tombstones.
-        bench.receive(new Message.AppendReply(THREE, ONE, 2, 0, false, 0, new Position(-1, 0), true, 0, 0));
+        bench.receive(new Message.AppendReply(THREE, ONE, 2, 0, false, 0, new Position(-1, 0), true, 0, Starts.ZERO));
         bench.receive(bench.ack(THREE, 2, 0));
         assertThat(bench.last.batchSends()).singleElement().satisfies(feed -> assertThat(
                         feed.head().previous().endOffset())
@@ -325,8 +326,8 @@ class LeaderTest {
     void resetsAMatchingFollowerThatHasNotAcknowledgedAnythingYet() {
         Bench bench = Bench.leader(10, 1);
         Position end = new Position(1, 5);
-        bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, end, true, 0, 0));
-        bench.receive(new Message.AppendReply(THREE, ONE, 2, 5, true, 0, end, true, 0, 0));
+        bench.receive(new Message.AppendReply(THREE, ONE, 2, 10, false, 0, end, true, 0, Starts.ZERO));
+        bench.receive(new Message.AppendReply(THREE, ONE, 2, 5, true, 0, end, true, 0, Starts.ZERO));
         assertThat(bench.last.batchSends()).isNotEmpty();
         bench.on(new Input.TombstonesRemoved(8));
         assertThat(bench.sent(Message.Reset.class)).hasSize(1);

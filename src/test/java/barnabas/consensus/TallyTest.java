@@ -6,6 +6,7 @@ import static barnabas.consensus.Bench.THREE;
 import static barnabas.consensus.Bench.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.model.Starts;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,6 @@ class TallyTest {
     }
 
     private static Message.VoteReply vote(ReplicaId from, boolean granted, boolean sound) {
-        return new Message.VoteReply(from, ONE, 2, 2, false, granted, sound, 0);
+        return new Message.VoteReply(from, ONE, 2, 2, false, granted, sound, Starts.ZERO);
     }
 }

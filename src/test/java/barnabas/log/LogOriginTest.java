@@ -53,12 +53,30 @@ class LogOriginTest {
         }
     }
 
+    /** Rule U5. */
+    @Test
+    void anExplicitLogStartSurvivesARestartAndAReset() throws IOException {
+        LogOrigin dropped = new LogOrigin(new Position(2, 30), VOTERS, 12);
+        LogOrigin reset = new LogOrigin(new Position(5, 90), VOTERS, 0);
+        try (PartitionLog log = open()) {
+            fill(log, 20, 2);
+            log.advanceStart(dropped, () -> {});
+        }
+        try (PartitionLog again = open()) {
+            assertThat(again.origin()).isEqualTo(dropped);
+            again.reset(reset);
+        }
+        try (PartitionLog again = open()) {
+            assertThat(again.origin()).isEqualTo(reset);
+        }
+    }
+
     @Test
     void anEpochThatBeganBelowTheLogStartCountsFromTheLogStart() throws IOException {
         try (PartitionLog log = open()) {
             fill(log, 10, 2);
             fill(log, 10, 4);
-            log.advanceStart(33, VOTERS, () -> {});
+            log.advanceStart(new LogOrigin(new Position(4, 33), VOTERS), () -> {});
             assertThat(log.view().epochStarts()).containsExactly(entry(33L, 4));
             assertThat(log.origin()).isEqualTo(new LogOrigin(new Position(4, 33), VOTERS));
         }
@@ -71,7 +89,7 @@ class LogOriginTest {
     void retentionKeepsTheVotersAtTheLogStart() throws IOException {
         try (PartitionLog log = open()) {
             fill(log, 20, 2);
-            log.advanceStart(6, VOTERS, () -> {});
+            log.advanceStart(new LogOrigin(new Position(log.view().epochBelow(6), 6), VOTERS), () -> {});
             log.advanceStart(30);
             assertThat(log.origin().voters()).isEqualTo(VOTERS);
         }

@@ -73,4 +73,18 @@ class TieringConfigsTest {
                 .isEqualTo(Outcome.DONE);
         assertThat(upgraded.topic("orders").configs()).isEmpty();
     }
+
+    @Test
+    void theBrokersCannotKeepMoreThanTheTopic() {
+        assertRefused(
+                change(CLUSTER, TIERED, Map.of(ENABLE, "true", "local.retention.ms", "-1")), "retention.ms=604800000");
+        assertRefused(
+                change(CLUSTER, TIERED, Map.of(ENABLE, "true", "local.retention.bytes", "9", "retention.bytes", "8")),
+                "retention.bytes=8");
+        assertThat(change(
+                        CLUSTER,
+                        TIERED,
+                        Map.of(ENABLE, "true", "local.retention.bytes", "9", "local.retention.ms", "-2")))
+                .isEqualTo(Outcome.DONE);
+    }
 }

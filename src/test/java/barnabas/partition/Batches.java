@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Batches as clients send them. */
 final class Batches {
@@ -48,6 +49,15 @@ final class Batches {
     static ByteBuffer transactional(long producerId, int producerEpoch, int baseSequence, String... values) {
         return RecordBatches.build(
                 new BatchFields(0, -1, producerId, (short) producerEpoch, baseSequence, true, false), records(values));
+    }
+
+    /** The only batch of a producer. Each record is a millisecond older than the one before. */
+    static ByteBuffer transactionalAt(long timestamp, long producerId, String... values) {
+        return RecordBatches.build(
+                new BatchFields(0, -1, producerId, (short) 0, 0, true, false),
+                IntStream.range(0, values.length)
+                        .mapToObj(i -> LogRecord.of(timestamp + values.length - i, null, bytes(values[i])))
+                        .toList());
     }
 
     private static List<LogRecord> records(String... values) {

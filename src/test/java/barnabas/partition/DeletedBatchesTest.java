@@ -148,7 +148,7 @@ class DeletedBatchesTest {
     @Test
     void producersAndMarkersSurviveRetentionAndACrash() throws IOException {
         commitAfterACheckpoint();
-        actor.tell(new ReplicaCommand.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention(true));
         await("retention has deleted the marker").until(() -> replica.snapshot().logStartOffset() > 3);
         assertDeletedBatchesAreRemembered();
     }

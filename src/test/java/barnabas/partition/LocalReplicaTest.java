@@ -23,6 +23,7 @@ import barnabas.consensus.Settings;
 import barnabas.consensus.StepContext;
 import barnabas.log.ReadResult;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import barnabas.records.BatchHeader;
 import barnabas.replication.RaftLink;
 import java.io.IOException;
@@ -71,7 +72,7 @@ class LocalReplicaTest {
         var node = new barnabas.consensus.RaftNode(
                 new RestoredState(
                         self,
-                        new HardState(epoch - 1, null, 0),
+                        new HardState(epoch - 1, null, Starts.ZERO),
                         Position.START,
                         0,
                         new TreeMap<>(),
@@ -104,11 +105,13 @@ class LocalReplicaTest {
                 highWatermark,
                 lastStableOffset,
                 0,
+                0,
                 1,
                 highWatermark,
                 lastStableOffset,
                 settings,
-                host.log().log().view());
+                host.log().log().view(),
+                null);
     }
 
     @AfterEach
@@ -244,10 +247,12 @@ class LocalReplicaTest {
                 1,
                 1,
                 1,
+                1,
                 2,
                 1,
                 settings(Flush.ACKED),
-                host.log().log().view()));
+                host.log().log().view(),
+                null));
         assertThat(woken).hasValue(2);
     }
 

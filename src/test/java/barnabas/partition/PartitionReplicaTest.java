@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorRef;
+import barnabas.config.TopicSettings;
 import barnabas.config.TopicSettings.Cleanup;
 import barnabas.config.TopicSettings.Flush;
 import barnabas.events.Event;
@@ -16,6 +17,7 @@ import barnabas.events.EventKind;
 import barnabas.journal.OpenLogs;
 import barnabas.log.PartitionLog;
 import barnabas.model.FeatureLevel;
+import barnabas.model.Starts;
 import barnabas.records.BatchHeader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -383,7 +385,7 @@ class PartitionReplicaTest {
         assertThat(segments()).hasSize(5);
         host.shared
                 .stateLog()
-                .update(ORDERS.topicIdPartition(), state -> state.withLogStart(3))
+                .update(ORDERS.topicIdPartition(), state -> state.withStarts(Starts.at(3)))
                 .toCompletableFuture()
                 .join();
         host.start(settings(Flush.ACKED, Cleanup.DELETE, 1, 100));
@@ -499,7 +501,7 @@ class PartitionReplicaTest {
         produce(replica, 1, Batches.idempotent(5, 0, 0, "a"));
         produce(replica, 1, Batches.of("b"));
         host.now.updateAndGet(now -> now.plus(Duration.ofHours(2)));
-        actor.tell(new ReplicaCommand.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention(true));
         await("the first segment is deleted").until(() -> replica.snapshot().logStartOffset() == 1);
         assertThat(produce(replica, 1, Batches.idempotent(5, 0, 0, "a")).baseOffset())
                 .isEqualTo(2);
@@ -514,15 +516,18 @@ class PartitionReplicaTest {
         host.now.updateAndGet(now -> now.plus(Duration.ofDays(3650)));
 
         host.clockTrusted.set(false);
-        actor.tell(new ReplicaCommand.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention(true));
         assertThat(produce(replica, 1, Batches.idempotent(5, 0, 0, "a")).baseOffset())
                 .as("the producer is known still")
                 .isZero();
-        assertThat(result(host.storage.prepareRetention(host.log(), 2).toCompletableFuture()))
+        assertThat(result(host.storage
+                                .prepareRetention(host.log(), 2, TopicSettings.Tiering.OFF)
+                                .toCompletableFuture())
+                        .offset())
                 .isZero();
 
         host.clockTrusted.set(true);
-        actor.tell(new ReplicaCommand.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention(true));
         await("the segments are dropped").until(() -> replica.snapshot().logStartOffset() == 2);
     }
 
@@ -534,7 +539,7 @@ class PartitionReplicaTest {
         produce(replica, 1, Batches.of("b"));
 
         host.clockTrusted.set(false);
-        actor.tell(new ReplicaCommand.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention(true));
         await("the first segment is dropped").until(() -> replica.snapshot().logStartOffset() == 1);
     }
 
@@ -571,7 +576,7 @@ class PartitionReplicaTest {
         Replica replica = host.nextOpened();
         produce(replica, 1, Batches.keyed("k", "a"));
         produce(replica, 1, Batches.keyed("k", "b"));
-        actor.tell(new ReplicaCommand.ApplyRetention());
+        actor.tell(new ReplicaCommand.ApplyRetention(true));
         assertThat(result(replica.deleteRecords(0).toCompletableFuture()).lowWatermark())
                 .isZero();
     }

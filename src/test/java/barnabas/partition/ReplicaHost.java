@@ -32,7 +32,8 @@ import barnabas.log.producer.Producers;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
-import barnabas.store.NoStore;
+import barnabas.store.DirectoryStore;
+import barnabas.tier.SmallBlocks;
 import barnabas.tier.TieredStorage;
 import com.typesafe.config.ConfigFactory;
 import java.nio.ByteBuffer;
@@ -121,8 +122,15 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 clock(),
                 Producers.limits(100, Duration.ofHours(1)),
                 request -> coordination.join(request),
-                new TieredStorage(new NoStore(), new TieredStorage.Broker(() -> "cluster", happened::add, clock())));
+                SmallBlocks.storage(
+                        new DirectoryStore(storeOf(dir)),
+                        new TieredStorage.Broker(broker, () -> "cluster", List::of, happened::add, clock())));
         storage = new ReplicaStorage(shared, ORDERS);
+    }
+
+    /** Hosts whose directories are in the same folder share it. It exists only if a test creates it. */
+    static Path storeOf(Path dir) {
+        return dir.resolveSibling("store");
     }
 
     private WallClock clock() {
@@ -193,9 +201,22 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 TopicSettings.Tiering.OFF);
     }
 
+    /** Segments of 1,000 bytes. */
+    static TopicSettings withRetention(long bytes, TopicSettings.Tiering tiering) {
+        return withRetention(settings(Flush.ACKED, Cleanup.DELETE, 1, 1000), bytes, -1, tiering);
+    }
+
     /** Segments of 100 bytes, which are deleted an hour after their newest record. */
     static TopicSettings keptForAnHour() {
-        TopicSettings settings = settings(Flush.ACKED, Cleanup.DELETE, 1, 100);
+        return withRetention(
+                settings(Flush.ACKED, Cleanup.DELETE, 1, 100),
+                -1,
+                Duration.ofHours(1).toMillis(),
+                TopicSettings.Tiering.OFF);
+    }
+
+    private static TopicSettings withRetention(
+            TopicSettings settings, long bytes, long ageMs, TopicSettings.Tiering tiering) {
         return new TopicSettings(
                 settings.cleanup(),
                 settings.flush(),
@@ -207,11 +228,11 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 settings.segmentBytes(),
                 settings.segmentAge(),
                 settings.indexIntervalBytes(),
-                -1,
-                Duration.ofHours(1).toMillis(),
+                bytes,
+                ageMs,
                 settings.compaction(),
                 settings.compression(),
-                TopicSettings.Tiering.OFF);
+                tiering);
     }
 
     /** A compacted topic for which a compaction is always due. Tombstones stay for one second. */

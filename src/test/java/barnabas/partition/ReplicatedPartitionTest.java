@@ -153,7 +153,7 @@ class ReplicatedPartitionTest extends ThreeReplicas {
         result(summedUp.log()
                 .checkpoint(new Checkpoint(summedUp.log().log().position(), 2, ProducerStates.Snapshot.EMPTY))
                 .toCompletableFuture());
-        actors.get(recorded).tell(new ReplicaCommand.ApplyRetention());
+        actors.get(recorded).tell(new ReplicaCommand.ApplyRetention(true));
         // by then, the replica has handled the message before
         result(replicas.get(recorded).producers().toCompletableFuture());
         hosts.forEach(host -> host.kit.stop(actors.get(host)));
@@ -346,7 +346,7 @@ class ReplicatedPartitionTest extends ThreeReplicas {
         for (int i = 0; i < BROKERS; i++) {
             ReplicaHost leader = leader();
             commit(leader, "of " + leader.self().broker());
-            actors.values().forEach(replica -> replica.tell(new ReplicaCommand.ApplyRetention()));
+            actors.values().forEach(replica -> replica.tell(new ReplicaCommand.ApplyRetention(true)));
             links.cutOff(leader.self().broker());
             await("another leads").until(() -> leader() != leader);
             commit(leader(), "after " + leader.self().broker());

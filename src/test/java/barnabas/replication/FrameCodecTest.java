@@ -8,6 +8,7 @@ import barnabas.consensus.Message;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import barnabas.model.TopicIdPartition;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -153,16 +154,9 @@ class FrameCodecTest {
                     random.nextBoolean(),
                     random.nextBoolean(),
                     random.nextBoolean(),
-                    random.nextLong());
+                    starts(random));
             case 10 -> new Message.Append(
-                    from,
-                    to,
-                    term,
-                    position(random),
-                    List.of(),
-                    random.nextLong(),
-                    random.nextLong(),
-                    random.nextLong());
+                    from, to, term, position(random), List.of(), random.nextLong(), random.nextLong(), starts(random));
             case 11 -> new Message.AppendReply(
                     from,
                     to,
@@ -173,7 +167,7 @@ class FrameCodecTest {
                     position(random),
                     random.nextBoolean(),
                     random.nextLong(),
-                    random.nextLong());
+                    starts(random));
             case 12 -> new Message.Reset(
                     from,
                     to,
@@ -182,10 +176,15 @@ class FrameCodecTest {
                     new Membership(random.ints(random.nextInt(6))
                             .mapToObj(i -> replica(random))
                             .toList()),
-                    random.nextLong());
+                    random.nextLong(),
+                    starts(random).explicitLogStart());
             case 13 -> new Message.TakeOver(from, to, term, random.nextLong());
             default -> new Message.NewerEpoch(from, to, term);
         };
+    }
+
+    private static Starts starts(Random random) {
+        return new Starts(random.nextLong(Long.MAX_VALUE), random.nextBoolean() ? Starts.SAME : random.nextInt(1000));
     }
 
     private static Frame.InSync inSync(Random random) {

@@ -7,6 +7,7 @@ import barnabas.consensus.Message;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,7 +173,7 @@ class FrameReaderTest {
         ReplicaId replica = new ReplicaId(new BrokerId(1), new UUID(1, 1));
         return new Frame.RaftMessage(
                 LinkedBroker.partition(0),
-                new Message.Append(replica, replica, term, Position.START, List.of(), 0, 0, 0),
+                new Message.Append(replica, replica, term, Position.START, List.of(), 0, 0, Starts.ZERO),
                 recordsBytes);
     }
 }

@@ -7,6 +7,7 @@ import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import barnabas.model.TopicIdPartition;
 import com.typesafe.config.ConfigFactory;
 import java.net.InetSocketAddress;
@@ -159,7 +160,7 @@ public final class LinkedBroker implements AutoCloseable {
     }
 
     Message append(LinkedBroker to, int number) {
-        return new Message.Append(replica(), to.replica(), 1, new Position(1, number), List.of(), 3, 4, 0);
+        return new Message.Append(replica(), to.replica(), 1, new Position(1, number), List.of(), 3, 4, Starts.ZERO);
     }
 
     Message newerEpoch(LinkedBroker to, int number) {

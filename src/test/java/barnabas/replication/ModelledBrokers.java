@@ -6,6 +6,7 @@ import barnabas.consensus.Message;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import barnabas.model.TopicIdPartition;
 import barnabas.records.RecordBatches;
 import java.net.InetSocketAddress;
@@ -119,7 +120,8 @@ public final class ModelledBrokers implements AutoCloseable {
             if (link != null && message instanceof Message.VoteRequest vote) {
                 int term = vote.preVote() ? vote.term() - 1 : vote.term();
                 link.send(
-                        new Message.VoteReply(vote.to(), vote.from(), term, vote.term(), vote.preVote(), true, true, 0),
+                        new Message.VoteReply(
+                                vote.to(), vote.from(), term, vote.term(), vote.preVote(), true, true, Starts.ZERO),
                         LinkedBroker.NOTHING);
             } else if (link != null && message instanceof Message.Append append) {
                 link.send(acknowledge(append, records), LinkedBroker.NOTHING);
@@ -133,7 +135,16 @@ public final class ModelledBrokers implements AutoCloseable {
         private static Message acknowledge(Message.Reset reset) {
             long start = reset.start().endOffset();
             return new Message.AppendReply(
-                    reset.to(), reset.from(), reset.term(), start, false, start, reset.start(), true, start, start);
+                    reset.to(),
+                    reset.from(),
+                    reset.term(),
+                    start,
+                    false,
+                    start,
+                    reset.start(),
+                    true,
+                    start,
+                    Starts.at(start));
         }
 
         private static Message acknowledge(Message.Append append, ByteBuffer records) {
@@ -151,7 +162,7 @@ public final class ModelledBrokers implements AutoCloseable {
                     Position.START,
                     true,
                     Math.min(append.commit(), end.get()),
-                    append.logStart());
+                    append.starts());
         }
     }
 }

@@ -8,6 +8,7 @@ import barnabas.consensus.Output;
 import barnabas.consensus.ReplicaId;
 import barnabas.consensus.RestoredState;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -33,6 +34,9 @@ final class Disk {
     private final List<List<Entry>> writing = new ArrayList<>();
     private LogIntegrity integrity = LogIntegrity.SOUND;
     private long commitPoint;
+
+    /** What the file {@code log-start} has since the last reset. */
+    private Starts startsOfReset = Starts.ZERO;
 
     Disk(ReplicaId self, Membership created) {
         this.self = self;
@@ -71,7 +75,8 @@ final class Disk {
         sameUpTo = Math.min(sameUpTo, keep);
     }
 
-    void reset(Position start, Membership membership) {
+    void reset(Position start, Membership membership, long explicitLogStart) {
+        startsOfReset = new Starts(start.endOffset(), explicitLogStart);
         cached = new ArrayList<>();
         durable = new ArrayList<>(); // the swap is a rename followed by an fsync of the folder (rule L10)
         base = start;
@@ -133,8 +138,8 @@ final class Disk {
 
     /** An operator has discarded this replica's log in favour of the leader's (rule A1). */
     void setAside() {
-        reset(Position.START, created);
-        cachedState = new HardState(cachedState.term(), cachedState.vote(), 0);
+        reset(Position.START, created, Starts.SAME);
+        cachedState = new HardState(cachedState.term(), cachedState.vote(), Starts.ZERO);
         integrity = LogIntegrity.DAMAGED;
     }
 
@@ -159,7 +164,7 @@ final class Disk {
     /** Damages the log at a random batch. The batches after it cannot be used (rule L8). */
     void damaged(World world) {
         int keep = world.index(cached.size() + 1);
-        long start = Math.max(base.endOffset(), cachedState.logStart());
+        long start = Math.max(base.endOffset(), cachedState.starts().localStart());
         keep = Math.max(keep, Math.min(indexOf(start), cached.size()));
         cached = new ArrayList<>(cached.subList(0, keep));
         commitPoint = 0;
@@ -181,7 +186,7 @@ final class Disk {
             sameUpTo = cached.size();
             durableState = cachedState;
         }
-        long start = Math.max(base.endOffset(), cachedState.logStart());
+        long start = Math.max(base.endOffset(), cachedState.starts().localStart());
         if (start > end()) {
             start = base.endOffset();
         }
@@ -210,7 +215,10 @@ final class Disk {
         }
         return new RestoredState(
                 self,
-                cachedState,
+                new HardState(
+                        cachedState.term(),
+                        cachedState.vote(),
+                        cachedState.starts().max(startsOfReset)),
                 startAt,
                 end(),
                 epochs,

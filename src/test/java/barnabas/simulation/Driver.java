@@ -142,13 +142,21 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     }
 
     private History.Log logOf(RaftNode.Status status) {
-        return new History.Log(writes.handedOut(), status.logStart(), status.logEnd());
+        return new History.Log(writes.handedOut(), status.starts().localStart(), status.logEnd());
     }
 
     @Override
     public void publish(Output output) {
         lease = replica.leaseCondition();
-        replicaSet.history().exposed(node.id, highWatermark, output.highWatermark(), output.logStart(), disk);
+        replicaSet
+                .history()
+                .exposed(
+                        node.id,
+                        highWatermark,
+                        output.highWatermark(),
+                        output.starts().localStart(),
+                        disk);
+        replicaSet.history().began(node.id, output.starts());
         if (output.highWatermark() > highWatermark && world.chance(RECORDS_COMMIT)) {
             disk.committed(output.highWatermark());
         }
@@ -380,7 +388,15 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     void delete(long offset) {
         if (kind == RaftNode.Kind.LEADER && !gone) {
             deletes.add(new Delete(offset));
-            input(new Input.DeleteRecords(offset));
+            replicaSet.history().deletionAsked(offset);
+            input(new Input.DeleteRecords(offset, replicaSet.history().isTiered()));
+        }
+    }
+
+    /** The store has the records below an offset. */
+    void dropLocal(long offset) {
+        if (!gone) {
+            input(new Input.DropLocal(offset));
         }
     }
 

@@ -156,7 +156,7 @@ final class DriverWrites {
         base = reset.start();
         reindex();
         later(delay(0, 20), () -> {
-            disk.reset(reset.start(), reset.membership());
+            disk.reset(reset.start(), reset.membership(), reset.explicitLogStart());
             replicaSet.history().opened(node.id);
             tell(new Input.ResetDone(reset.generation()));
         });

@@ -350,7 +350,12 @@ final class Faults {
             long highWatermark = leader.driver().highWatermark();
             if (highWatermark > 20) {
                 long to = world.between(highWatermark / 2, highWatermark);
-                leader.process(() -> leader.toReplica(() -> leader.driver().delete(to)));
+                if (to % 3 == 0) {
+                    replicaSet.history().beginTiering();
+                    leader.process(() -> leader.toReplica(() -> leader.driver().dropLocal(to)));
+                } else {
+                    leader.process(() -> leader.toReplica(() -> leader.driver().delete(to)));
+                }
             }
         }
     }

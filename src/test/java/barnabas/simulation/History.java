@@ -5,6 +5,7 @@ import barnabas.consensus.Control;
 import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,8 @@ final class History {
     private long acks;
     private int newestEpoch;
     private long deletedTo;
+    private long deletionAskedTo;
+    private boolean tiered;
     private boolean lossy;
 
     History(World world, int nodes) {
@@ -206,6 +209,26 @@ final class History {
         }
     }
 
+    void deletionAsked(long offset) {
+        deletionAskedTo = Math.max(deletionAskedTo, offset);
+    }
+
+    /** Rules U5, U6: only a deletion raises the log start, whatever becomes of the local start. */
+    void began(int node, Starts starts) {
+        if (starts.logStart() > deletionAskedTo) {
+            throw broken("remote records deleted: node=" + node + " has " + starts + " when asked=" + deletionAskedTo);
+        }
+    }
+
+    /** Whether the cluster has reached the feature level with two starts. */
+    boolean isTiered() {
+        return tiered;
+    }
+
+    void beginTiering() {
+        tiered = true;
+    }
+
     void deleted(long offset) {
         deletedTo = Math.max(deletedTo, offset);
     }
@@ -219,9 +242,9 @@ final class History {
             throw broken("stale leader: node=" + node + " epoch=" + status.term() + " serves latest="
                     + status.highWatermark() + " when acked=" + maxAcked);
         }
-        if (status.logStart() < deletedTo) {
-            throw broken("deleted records back: node=" + node + " epoch=" + status.term() + " start="
-                    + status.logStart() + " when deleted=" + deletedTo);
+        if (status.starts().logStart() < deletedTo) {
+            throw broken("deleted records back: node=" + node + " epoch=" + status.term() + " start=" + status.starts()
+                    + " when deleted=" + deletedTo);
         }
     }
 

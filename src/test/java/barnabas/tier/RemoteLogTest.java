@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.Position;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -172,5 +173,37 @@ class RemoteLogTest {
         assertThat(ofLeader(new LogOffsets(0, 0, 15), segment(0, 10), segment(10, 20))
                         .endOffset())
                 .isEqualTo(10);
+    }
+
+    /** Segments of ten offsets and 100 bytes, whose newest timestamps are their end offsets. 30 is the local start. */
+    private static long startDue(long bytes, long oldestMs, long localDue, long... bases) {
+        RemoteLog log = new RemoteLog(Arrays.stream(bases)
+                .mapToObj(base ->
+                        new RemoteSegment(new Position(1, base), new Position(1, base + 10), base + 10, 100, 1, 200, 0))
+                .toList());
+        return log.startDue(new RemoteLog.Retention(bytes, oldestMs), new LogOffsets(0, 30, 50), 200, localDue);
+    }
+
+    /** Rule U17. */
+    @Test
+    void bytesInBothTiersCountOnce() {
+        assertThat(startDue(401, -1, 30, 0, 10, 20, 30)).isZero();
+        assertThat(startDue(400, -1, 30, 0, 10, 20, 30)).isEqualTo(10);
+        assertThat(startDue(100, -1, 40, 0, 10, 20, 30)).isEqualTo(40);
+    }
+
+    /** Rule U17. */
+    @Test
+    void anOldLocalSegmentWaitsForTheRemoteOnesBeforeIt() {
+        assertThat(startDue(-1, 21, 40, 0, 10, 20, 30)).isEqualTo(20);
+        assertThat(startDue(-1, 41, 40, 0, 10, 20, 30)).isEqualTo(40);
+    }
+
+    /** Rule U17. */
+    @Test
+    void aGapGoesWithTheNextSegmentAndAnEmptyStoreShortensNothing() {
+        assertThat(startDue(-1, 25, 30, 0, 20)).isEqualTo(10);
+        assertThat(startDue(-1, 31, 30, 0, 20)).isEqualTo(30);
+        assertThat(startDue(1000, 1000, 30)).isZero();
     }
 }

@@ -9,6 +9,7 @@ import barnabas.log.DamagedLogException;
 import barnabas.log.LogOptions;
 import barnabas.log.Logs;
 import barnabas.log.PartitionLog;
+import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
@@ -64,10 +65,11 @@ class UploadTest {
     private RemotePartition lead(int epoch, int batchesPerSegment) {
         TieredStorage storage = new TieredStorage(
                 store,
-                new TieredStorage.Broker(() -> "cluster", event -> {}, Instant::now),
+                new TieredStorage.Broker(new BrokerId(1), () -> "cluster", List::of, event -> {}, Instant::now),
+                0,
                 new Upload.Sizes(batchesPerSegment * BATCH_BYTES, 3 * BATCH_BYTES));
         LeaderEpochs epochs = new LeaderEpochs(Position.START, new TreeMap<>(Map.of(0L, EPOCH)), epoch);
-        return storage.lead(ORDERS, epochs, new LogOffsets(0, 0, END));
+        return storage.lead(ORDERS, epochs, new LogOffsets(0, 0, END), () -> {});
     }
 
     private long upload(RemotePartition leader, long lastStableOffset) {

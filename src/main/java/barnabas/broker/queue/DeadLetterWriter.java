@@ -14,6 +14,7 @@ import barnabas.partition.Replica;
 import barnabas.queue.DeadRecord;
 import barnabas.queue.QueueSettings;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -39,6 +40,9 @@ public final class DeadLetterWriter implements DeadLetters {
 
     /** Bounds the memory of the batches. Each share partition has one write at most, so that bounds those that wait. */
     static final int WRITES_MAX = 16;
+
+    /** How long a write waits for a copy that is only in the store (rule U31). */
+    private static final Duration STORE_WAIT = Duration.ofSeconds(10);
 
     private static final int ANY_EPOCH = -1;
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriter.class);
@@ -74,11 +78,19 @@ public final class DeadLetterWriter implements DeadLetters {
         List<DeadRecord> dead = List.copyOf(records);
         return CompletableFuture.completedFuture(settings.deadLetterTopic())
                 .thenCompose(name -> topics.target(Objects.requireNonNull(name), source.partition()))
+                .thenCompose(target -> load(source, dead, settings).thenApply(loaded -> target))
                 .thenCompose(target -> awaitTurn()
                         .thenComposeAsync(
                                 turn -> write(group, source, dead, settings.deadLetterCopies(), target), coldReads)
                         .whenComplete((written, failure) -> endTurn()))
                 .exceptionally(failure -> new Written(0, text(group, source, failure)));
+    }
+
+    private CompletionStage<Boolean> load(PartitionId source, List<DeadRecord> records, QueueSettings settings) {
+        Replica replica = replicas.apply(source);
+        return replica == null || records.isEmpty() || !settings.deadLetterCopies()
+                ? CompletableFuture.completedFuture(true)
+                : replica.load(records.get(0).offset(), STORE_WAIT);
     }
 
     private synchronized CompletionStage<Void> awaitTurn() {
@@ -109,7 +121,12 @@ public final class DeadLetterWriter implements DeadLetters {
         DeadLetterBatch batch = new DeadLetterBatch(group, source, settings, clock.millis());
         Errors unread = batch.fill(records, hasCopies ? new RecordCopies(offset -> batchAt(source, offset)) : null);
         int count = batch.count();
-        String failure = unread == Errors.NONE ? null : "the copy cannot be read from '" + source + "': " + unread;
+        // The next write waits for the block of its first record.
+        boolean isInStore = unread == Errors.OFFSET_NOT_AVAILABLE;
+        String failure = unread == Errors.NONE || (isInStore && count > 0)
+                ? null
+                : "the copy cannot be read from '" + source + "': "
+                        + (isInStore ? "the store does not answer" : unread);
         if (count == 0) {
             return CompletableFuture.completedFuture(new Written(0, failure));
         }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,11 @@ final class RecordAges {
 
     /** When the oldest record from an offset on is due; or {@link Now#NEVER}, or {@link ShareStatus#AGE_UNKNOWN}. */
     long oldestDueMs(TopicIdPartition partition, Replica replica, LogState log, long from) throws IOException {
+        if (replica.isOnlyInStore(from)) {
+            // Each scrape would download a block (rule U14).
+            OptionalLong time = replica.estimateTimeInStore(from);
+            return time.isPresent() ? afterGroupDelay(time.getAsLong()) : ShareStatus.AGE_UNKNOWN;
+        }
         // A timestamp in the future must not hide the age of the batches after it.
         BatchHeader batch = findBatch(replica, log, from, header -> afterGroupDelay(header.maxTimestamp()) <= nowMs);
         if (batch == null) {
@@ -111,7 +117,9 @@ final class RecordAges {
 
     /** Empty unless the group's delay stops the cursor (rule Q27). */
     Optional<ShareWait> groupDelayAt(Replica replica, LogState log, long cursor) throws IOException {
-        BatchHeader batch = settings.delayMs() == 0 ? null : findBatch(replica, log, cursor, any -> true);
+        BatchHeader batch = settings.delayMs() == 0 || replica.isOnlyInStore(cursor)
+                ? null
+                : findBatch(replica, log, cursor, any -> true);
         if (batch == null || batch.maxTimestamp() <= nowMs - settings.delayMs()) {
             return Optional.empty();
         }

@@ -114,10 +114,11 @@ final class FetchReader {
             here++;
             int left = (int) Math.max(0, allowance.maxBytes() - bytes);
             boolean atLeastOne = bytes == 0 && allowance.atLeastOne();
-            Optional<BrokerId> nearer =
-                    !allowance.rack().isEmpty() && found.replica().snapshot().leading()
-                            ? readReplicas.of(partitions, image, fetch.key(), allowance.rack())
-                            : Optional.empty();
+            Optional<BrokerId> nearer = !allowance.rack().isEmpty()
+                            && found.replica().snapshot().leading()
+                            && !found.replica().isOnlyInStore(fetch.offset())
+                    ? readReplicas.of(partitions, image, fetch.key(), allowance.rack())
+                    : Optional.empty();
             PartitionResult result = read(
                     found.replica(), fetch, nearer.isEmpty() ? left : 0, nearer.isEmpty() && atLeastOne, allowance);
             nearer.filter(replica -> result.data().errorCode() == Errors.NONE.code())
@@ -206,7 +207,8 @@ final class FetchReader {
                 fetch.offset(), fetch.currentLeaderEpoch(), maxBytes, atLeastOne, allowance.isolation());
         if (found.error() == Errors.NOT_LEADER_OR_FOLLOWER
                 && !allowance.rack().isEmpty()
-                && replica.isInSyncFollower()) {
+                && replica.isInSyncFollower()
+                && !replica.isOnlyInStore(fetch.offset())) {
             found = atEndOfFollower(replica.snapshot(), fetch.offset());
         }
         PartitionData data = new PartitionData()

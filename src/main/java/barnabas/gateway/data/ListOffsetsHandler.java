@@ -32,9 +32,6 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
     private static final short LEADER_EPOCH_SINCE = 4;
     private static final short OFFSET_NOT_AVAILABLE_SINCE = 5;
 
-    /** There is no tiered storage, so it contains no offset. */
-    private static final OffsetAndTimestamp NOT_TIERED = new OffsetAndTimestamp(Errors.NONE, -1, -1, -1);
-
     private final PartitionLookup partitions;
 
     public ListOffsetsHandler(PartitionLookup partitions) {
@@ -82,8 +79,6 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
             fill(version, result, OffsetAndTimestamp.refused(Errors.UNSUPPORTED_VERSION));
         } else if (found.replica() == null) {
             fill(version, result, OffsetAndTimestamp.refused(found.error()));
-        } else if (isTiered(partition.timestamp())) {
-            fill(version, result, NOT_TIERED);
         } else {
             collector.collect(
                     found.replica().listOffset(partition.timestamp(), partition.currentLeaderEpoch(), isolation),

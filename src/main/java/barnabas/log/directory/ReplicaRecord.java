@@ -1,6 +1,7 @@
 package barnabas.log.directory;
 
 import barnabas.model.BrokerId;
+import barnabas.model.Starts;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param term the latest epoch that the replica has seen. It begins at 0 and never goes down
  * @param vote the candidate that the replica voted for in that epoch, or null
- * @param logStartOffset the first offset that readers may get
+ * @param starts where the log begins, for readers and on this disk
  * @param flushedOffset the log was flushed up to here when this was recorded. A wrong CRC below it is damage (rule L8)
  * @param highWatermark an offset up to which the log is known to be committed. After a clean stop it is the high
  *     watermark
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record ReplicaRecord(
         int term,
         @Nullable Vote vote,
-        long logStartOffset,
+        Starts starts,
         long flushedOffset,
         long highWatermark,
         boolean clean,
@@ -34,7 +35,7 @@ public record ReplicaRecord(
         Uuid bootId) {
     /** For a replica without a recorded state. */
     public static final ReplicaRecord NEW =
-            new ReplicaRecord(0, null, 0, 0, 0, true, false, false, AckedFrom.UNKNOWN, Uuid.ZERO_UUID);
+            new ReplicaRecord(0, null, Starts.ZERO, 0, 0, true, false, false, AckedFrom.UNKNOWN, Uuid.ZERO_UUID);
 
     /** A vote for a broker's data directory. The same broker with an empty disk is another voter (rule M1). */
     public record Vote(BrokerId broker, Uuid directoryId) {}
@@ -52,7 +53,7 @@ public record ReplicaRecord(
         return new ReplicaRecord(
                 newTerm,
                 newVote,
-                logStartOffset,
+                starts,
                 flushedOffset,
                 highWatermark,
                 clean,
@@ -62,24 +63,15 @@ public record ReplicaRecord(
                 bootId);
     }
 
-    private ReplicaRecord with(long newLogStart, long newFlushed, long newHighWatermark) {
+    private ReplicaRecord with(Starts newStarts, long newFlushed, long newHighWatermark) {
         return new ReplicaRecord(
-                term, vote, newLogStart, newFlushed, newHighWatermark, clean, damaged, contradicted, ackedFrom, bootId);
+                term, vote, newStarts, newFlushed, newHighWatermark, clean, damaged, contradicted, ackedFrom, bootId);
     }
 
     private ReplicaRecord marked(
             boolean nowClean, boolean nowDamaged, boolean nowContradicted, AckedFrom from, Uuid inBoot) {
         return new ReplicaRecord(
-                term,
-                vote,
-                logStartOffset,
-                flushedOffset,
-                highWatermark,
-                nowClean,
-                nowDamaged,
-                nowContradicted,
-                from,
-                inBoot);
+                term, vote, starts, flushedOffset, highWatermark, nowClean, nowDamaged, nowContradicted, from, inBoot);
     }
 
     /**
@@ -101,21 +93,21 @@ public record ReplicaRecord(
         return with(inTerm, candidate);
     }
 
-    /** Records that the beginning of the log was deleted. The log start never goes down. */
-    public ReplicaRecord withLogStart(long offset) {
-        return with(Math.max(logStartOffset, offset), flushedOffset, highWatermark);
+    /** Records that the beginning of the log was deleted. Neither start ever goes down. */
+    public ReplicaRecord withStarts(Starts moved) {
+        return with(starts.max(moved), flushedOffset, highWatermark);
     }
 
     /**
      * Records that the log was flushed up to an offset. This never lowers the flushed offset: see {@link #truncated}.
      */
     public ReplicaRecord withFlushed(long offset) {
-        return with(logStartOffset, Math.max(flushedOffset, offset), highWatermark);
+        return with(starts, Math.max(flushedOffset, offset), highWatermark);
     }
 
     /** Must be recorded BEFORE the log is truncated. Otherwise the truncation would look like damage. */
     public ReplicaRecord truncated(long endOffset) {
-        return with(logStartOffset, Math.min(flushedOffset, endOffset), highWatermark);
+        return with(starts, Math.min(flushedOffset, endOffset), highWatermark);
     }
 
     /** Must be recorded BEFORE the first append (rule M5). */
@@ -143,7 +135,7 @@ public record ReplicaRecord(
 
     /** Records that the log is committed up to an offset. The high watermark never goes down (rule A3). */
     public ReplicaRecord committed(long offset) {
-        return with(logStartOffset, flushedOffset, Math.max(highWatermark, offset));
+        return with(starts, flushedOffset, Math.max(highWatermark, offset));
     }
 
     /**
@@ -151,7 +143,7 @@ public record ReplicaRecord(
      * changed. What was known of the log no longer holds, but epoch and vote do (rule L8).
      */
     public ReplicaRecord asDamaged() {
-        return with(0, 0, 0).marked(false, true, false, ackedFrom, bootId);
+        return with(Starts.ZERO, 0, 0).marked(false, true, false, ackedFrom, bootId);
     }
 
     /**
@@ -169,7 +161,7 @@ public record ReplicaRecord(
 
     /** Records that the replica has stopped, and that its whole log is flushed. */
     public ReplicaRecord closed(long endOffset, long commitOffset) {
-        return with(logStartOffset, endOffset, commitOffset).marked(true, damaged, contradicted, ackedFrom, bootId);
+        return with(starts, endOffset, commitOffset).marked(true, damaged, contradicted, ackedFrom, bootId);
     }
 
     /**

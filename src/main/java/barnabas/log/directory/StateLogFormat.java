@@ -4,6 +4,7 @@ import barnabas.log.directory.ReplicaRecord.AckedFrom;
 import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.Crc;
 import barnabas.model.BrokerId;
+import barnabas.model.Starts;
 import barnabas.model.TopicIdPartition;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
@@ -18,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   frame  crc32c of all that follows (4) | entries (4) | number of the frame (8) | entry ...
  *   entry  flags (1) | topic id (16) | partition (4) | term (4) | voted for: broker (4), directory (16)
- *          | log start (8) | flushed (8) | high watermark (8) | boot id (16)
+ *          | local start (8) | flushed (8) | high watermark (8) | boot id (16) | log start (8, only with flag 128)
  *   flags  1 removed | 2 voted | 4 clean | 8 damaged | 16 contradicted
- *          | 32 acknowledged from the disk | 64 acknowledged from the page cache
+ *          | 32 acknowledged from the disk | 64 acknowledged from the page cache | 128 explicit log start
  * </pre>
  *
  * Frames are numbered without gaps from the beginning of the file. This tells damage from a torn end: only behind
@@ -39,6 +40,7 @@ final class StateLogFormat {
     private static final int CONTRADICTED = 16;
     private static final int ACKED_FROM_DISK = 32;
     private static final int ACKED_FROM_PAGE_CACHE = 64;
+    private static final int WITH_LOG_START = 128;
 
     private StateLogFormat() {}
 
@@ -48,7 +50,7 @@ final class StateLogFormat {
      */
     static ByteBuffer frame(
             long number, Iterator<Map.Entry<TopicIdPartition, Optional<ReplicaRecord>>> entries, int count) {
-        ByteBuffer frame = ByteBuffer.allocate(FRAME_HEADER + count * ENTRY);
+        ByteBuffer frame = ByteBuffer.allocate(FRAME_HEADER + count * (ENTRY + Long.BYTES));
         frame.putInt(0).putInt(count).putLong(number);
         for (int i = 0; i < count; i++) {
             Map.Entry<TopicIdPartition, Optional<ReplicaRecord>> entry = entries.next();
@@ -66,13 +68,19 @@ final class StateLogFormat {
                 | (fields.clean() ? CLEAN : 0)
                 | (fields.damaged() ? DAMAGED : 0)
                 | (fields.contradicted() ? CONTRADICTED : 0)
-                | flag(fields.ackedFrom())));
+                | flag(fields.ackedFrom())
+                | (fields.starts().isExplicit() ? WITH_LOG_START : 0)));
         putId(target, partition.topicId());
         target.putInt(partition.partition()).putInt(fields.term());
         target.putInt(vote == null ? 0 : vote.broker().value());
         putId(target, vote == null ? Uuid.ZERO_UUID : vote.directoryId());
-        target.putLong(fields.logStartOffset()).putLong(fields.flushedOffset()).putLong(fields.highWatermark());
+        target.putLong(fields.starts().localStart())
+                .putLong(fields.flushedOffset())
+                .putLong(fields.highWatermark());
         putId(target, fields.bootId());
+        if (fields.starts().isExplicit()) {
+            target.putLong(fields.starts().explicitLogStart());
+        }
     }
 
     /** Returns the number of frames, and leaves the position of {@code content} behind the last one. */
@@ -118,7 +126,11 @@ final class StateLogFormat {
         if (count < 0 || count > ENTRIES_MAX || number < numberAtLeast || number > numberAtMost) {
             return -1;
         }
-        int length = FRAME_HEADER + count * ENTRY;
+        int length = FRAME_HEADER;
+        for (int i = 0; i < count; i++) {
+            boolean isLonger = length < left && (file.get(position + length) & WITH_LOG_START) != 0;
+            length += isLonger ? ENTRY + Long.BYTES : ENTRY;
+        }
         return length <= left && file.getInt(position) == Crc.of(file, position + Integer.BYTES, position + length)
                 ? count
                 : -1;
@@ -131,10 +143,11 @@ final class StateLogFormat {
         int term = file.getInt();
         int broker = file.getInt();
         Uuid directory = getId(file);
-        long logStart = file.getLong();
+        long localStart = file.getLong();
         long flushed = file.getLong();
         long highWatermark = file.getLong();
         Uuid boot = getId(file);
+        long logStart = (flags & WITH_LOG_START) != 0 ? file.getLong() : Starts.SAME;
         if ((flags & REMOVED) != 0) {
             states.remove(partition);
             return;
@@ -145,7 +158,7 @@ final class StateLogFormat {
                 new ReplicaRecord(
                         term,
                         vote,
-                        logStart,
+                        new Starts(localStart, logStart),
                         flushed,
                         highWatermark,
                         (flags & CLEAN) != 0,

@@ -62,6 +62,8 @@ final class EventSummaries {
             "flush-log-failed",
             "data-at-risk",
             "store-unavailable",
+            "store-not-shared",
+            "remote-damaged",
             "share-records-expired",
             "share-records-dropped",
             "dead-letters-blocked",

@@ -10,6 +10,7 @@ import barnabas.records.WireBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,11 @@ final class ConsumerLag {
             throws IOException {
         long offset = from;
         for (int reads = 0; offset < log.latestOffset(); reads++) {
+            if (replica.isOnlyInStore(offset)) {
+                // Each scrape would download a block (rule U14).
+                OptionalLong time = replica.estimateTimeInStore(offset);
+                return time.isPresent() ? Math.max(0, nowMs - time.getAsLong()) / 1000.0 : null;
+            }
             IsolationLevel isolation =
                     offset < log.lastStableOffset() ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
             FetchResult found = replica.fetchToSend(offset, -1, reads == 0 ? 1 : READ_BYTES, true, isolation);

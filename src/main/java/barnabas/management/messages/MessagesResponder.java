@@ -14,9 +14,11 @@ import barnabas.partition.ProduceResult;
 import barnabas.partition.Replica;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.internals.Topic;
@@ -45,6 +47,9 @@ public final class MessagesResponder {
 
     private static final int WRITTEN_WITHIN_MS = 5000;
     private static final short ACKS_ALL = -1;
+    /** Shorter than the other broker waits for the answer. */
+    private static final Duration STORE_WAIT = Duration.ofSeconds(2);
+
     private static final int ANY_EPOCH = -1;
 
     public sealed interface Command extends BrokerService.Message {}
@@ -115,7 +120,8 @@ public final class MessagesResponder {
     public static Behavior<Command> create(Parts parts) {
         Behavior<Command> responder = Behaviors.receive(Command.class)
                 .onMessage(Read.class, read -> {
-                    CompletableFuture.runAsync(() -> read.replyTo().tell(batches(parts, read)), parts.blocking());
+                    loadFirst(parts, read)
+                            .thenRunAsync(() -> read.replyTo().tell(batches(parts, read)), parts.blocking());
                     return Behaviors.same();
                 })
                 .onMessage(FindOutcomes.class, find -> {
@@ -134,6 +140,16 @@ public final class MessagesResponder {
                 })
                 .build();
         return Behaviors.supervise(responder).onFailure(SupervisorStrategy.restart());
+    }
+
+    /** Rule U31. The other partitions begin to load when they are read, and have their turn later. */
+    private static CompletionStage<Boolean> loadFirst(Parts parts, Read read) {
+        Replica replica = read.from().isEmpty()
+                ? null
+                : parts.replica(read.topic(), read.from().get(0).partition());
+        return replica == null
+                ? CompletableFuture.completedFuture(true)
+                : replica.load(read.from().get(0).offset(), STORE_WAIT);
     }
 
     private static Batches batches(Parts parts, Read read) {
@@ -169,7 +185,10 @@ public final class MessagesResponder {
         FetchResult batch = replica == null
                 ? null
                 : replica.fetchToSend(record.offset(), ANY_EPOCH, 1, true, IsolationLevel.READ_COMMITTED);
-        if (batch == null || batch.error() != Errors.NONE || batch.abortedTransactions() == null) {
+        if (batch == null
+                || batch.error() != Errors.NONE
+                || batch.abortedTransactions() == null
+                || batch.batches().size() == 0) {
             return "unknown";
         }
         return batch.abortedTransactions().stream()

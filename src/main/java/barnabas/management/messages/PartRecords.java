@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class PartRecords implements Iterator<ReadRecord> {
     private final String topic;
     private final int partition;
+    private final boolean isDamaged;
     private final RecordCursor cursor;
     private @Nullable LogRecord next;
 
@@ -30,6 +31,7 @@ final class PartRecords implements Iterator<ReadRecord> {
     PartRecords(String topic, Part part, long from) {
         this.topic = topic;
         this.partition = part.partition();
+        this.isDamaged = part.error() == Errors.KAFKA_STORAGE_ERROR;
         this.cursor = new RecordCursor(part.bytes().duplicate(), from, List.of(), true, RequestLimits.DECOMPRESSED_MAX);
     }
 
@@ -45,6 +47,12 @@ final class PartRecords implements Iterator<ReadRecord> {
 
     @Override
     public boolean hasNext() {
+        if (isDamaged) {
+            throw new Refusal(
+                    StatusCodes.SERVICE_UNAVAILABLE,
+                    topic + "-" + partition
+                            + " cannot be read here, because its log or the store is damaged. The events name the file.");
+        }
         if (next == null) {
             try {
                 next = cursor.next();

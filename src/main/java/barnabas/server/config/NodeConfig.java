@@ -156,7 +156,7 @@ public record NodeConfig(
             Flush flush) {}
 
     /** The settings of tiered storage. {@code store} is null if this broker has none. */
-    public record Tiering(@Nullable Path store) {}
+    public record Tiering(@Nullable Path store, long cacheBytes) {}
 
     /** The resources that compaction may use, and how often it looks for work. */
     public record Cleaner(CleanerSettings settings, Duration checkInterval) {}

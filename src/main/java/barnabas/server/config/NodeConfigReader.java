@@ -382,7 +382,10 @@ record NodeConfigReader(Config node) {
     }
 
     private NodeConfig.Tiering tiering() {
-        return new NodeConfig.Tiering(isGiven(TieringRows.STORE) ? Path.of(read(TieringRows.STORE)) : null);
+        long cache = read(TieringRows.CACHE_BYTES);
+        return new NodeConfig.Tiering(
+                isGiven(TieringRows.STORE) ? Path.of(read(TieringRows.STORE)) : null,
+                cache == 0 ? Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8) : cache);
     }
 
     private Limits limits() {

@@ -7,6 +7,7 @@ import barnabas.log.directory.ReplicaRecord.AckedFrom;
 import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.DurableFiles;
 import barnabas.model.BrokerId;
+import barnabas.model.Starts;
 import barnabas.model.TopicIdPartition;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -63,7 +65,7 @@ class StateLogTest {
         ReplicaRecord closed;
         try (StateLog log = open()) {
             log.update(PARTITION, state -> state.withVote(3, VOTE));
-            log.update(PARTITION, state -> state.withLogStart(7).opened(BootId.current(), AckedFrom.DISK));
+            log.update(PARTITION, state -> state.withStarts(Starts.at(7)).opened(BootId.current(), AckedFrom.DISK));
             log.update(PARTITION, state -> state.closed(20, 19));
             log.update(partition(1), state -> state.withTerm(9));
             runFlushes();
@@ -74,9 +76,27 @@ class StateLogTest {
             assertThat(log.state(PARTITION))
                     .isEqualTo(closed)
                     .isEqualTo(new ReplicaRecord(
-                            3, VOTE, 7, 20, 19, true, false, false, AckedFrom.DISK, BootId.current()));
+                            3, VOTE, Starts.at(7), 20, 19, true, false, false, AckedFrom.DISK, BootId.current()));
             assertThat(log.state(partition(1)).term()).isEqualTo(9);
             assertThat(log.partitions()).containsExactlyInAnyOrder(PARTITION, partition(1));
+        }
+    }
+
+    /** Rule U5. */
+    @Test
+    void entriesWithOneStartAndWithTwoShareAFrame() throws IOException {
+        List<Starts> starts = List.of(new Starts(9, 0), Starts.at(7), new Starts(30, 20));
+        try (StateLog log = open()) {
+            for (int number = 0; number < starts.size(); number++) {
+                Starts moved = starts.get(number);
+                log.update(partition(number), state -> state.withStarts(moved));
+            }
+            runFlushes();
+        }
+        try (StateLog log = open()) {
+            assertThat(IntStream.range(0, 3)
+                            .mapToObj(number -> log.state(partition(number)).starts()))
+                    .isEqualTo(starts);
         }
     }
 
@@ -106,12 +126,12 @@ class StateLogTest {
             Vote other = new Vote(new BrokerId(4), Uuid.randomUuid());
             CompletableFuture<ReplicaRecord> second =
                     log.update(PARTITION, state -> state.withVote(3, other)).toCompletableFuture();
-            CompletableFuture<ReplicaRecord> third =
-                    log.update(PARTITION, state -> state.withLogStart(5)).toCompletableFuture();
+            CompletableFuture<ReplicaRecord> third = log.update(PARTITION, state -> state.withStarts(Starts.at(5)))
+                    .toCompletableFuture();
             runFlushes();
             assertThat(second).isCompletedExceptionally();
             assertThat(third.join())
-                    .isEqualTo(ReplicaRecord.NEW.withVote(3, VOTE).withLogStart(5));
+                    .isEqualTo(ReplicaRecord.NEW.withVote(3, VOTE).withStarts(Starts.at(5)));
         }
     }
 
@@ -218,12 +238,12 @@ class StateLogTest {
             log.update(PARTITION, state -> state.withTerm(1));
             runFlushes();
             disk.fillBut(root.resolve("state.log.spare"));
-            log.update(PARTITION, state -> state.withLogStart(50));
+            log.update(PARTITION, state -> state.withStarts(Starts.at(50)));
             runFlushes();
-            assertThat(log.state(PARTITION).logStartOffset()).isEqualTo(50);
+            assertThat(log.state(PARTITION).starts().localStart()).isEqualTo(50);
         }
         try (StateLog log = open()) {
-            assertThat(log.state(PARTITION).logStartOffset()).isEqualTo(50);
+            assertThat(log.state(PARTITION).starts().localStart()).isEqualTo(50);
         }
     }
 
@@ -318,7 +338,7 @@ class StateLogTest {
     void aReplicaStaysMarkedAsDamagedUntilItIsRepaired() {
         try (StateLog log = open()) {
             log.update(
-                    PARTITION, state -> state.withVote(3, VOTE).withFlushed(20).withLogStart(7));
+                    PARTITION, state -> state.withVote(3, VOTE).withFlushed(20).withStarts(Starts.at(7)));
             log.update(PARTITION, ReplicaRecord::asDamaged);
             log.update(PARTITION, state -> state.opened(BootId.current(), AckedFrom.PAGE_CACHE)
                     .withFlushed(5));
@@ -332,7 +352,7 @@ class StateLogTest {
             assertThat(state.contradicted()).isFalse();
             assertThat(log.state(partition(1)).contradicted()).isTrue();
             assertThat(state.vote()).isEqualTo(VOTE);
-            assertThat(state.logStartOffset()).isZero();
+            assertThat(state.starts().localStart()).isZero();
             assertThat(state.flushedOffset()).isEqualTo(5);
             log.update(PARTITION, sick -> sick.sound(BootId.current()));
             runFlushes();

@@ -1,0 +1,187 @@
+package barnabas.tier;
+
+import barnabas.model.PartitionId;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parts of objects in memory, with the loads that bring them there (rule U13). A part stays until another one needs its
+ * room, and gives way only if its reader is done with it or has left. Plain LRU would evict parts before their first
+ * use when many partitions catch up. No method blocks. Thread-safe.
+ */
+final class LoadCache<V> {
+    /** How long a part is kept for a reader that does not come back, and how long damage is remembered. */
+    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A load that nobody has asked for in this time is not begun any more (rule U22). */
+    private static final long WANTED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final int WAITING_MAX = 10_000;
+
+    /** The memory of an entry with its key. */
+    private static final int ENTRY_BYTES = 512;
+
+    /** A range of an object. */
+    record Key(PartitionId partition, RemoteSegment segment, int position) {}
+
+    /** Runs the loads. */
+    interface Loads {
+        <T> CompletionStage<T> call(Callable<T> load);
+
+        /** Runs something after the pause that follows a failure. */
+        void afterPause(Runnable next);
+    }
+
+    private final class Entry {
+        final Key key;
+        final Callable<V> load;
+        long bytes;
+        Runnable wake;
+        long askedNanos;
+        boolean released;
+
+        @Nullable V value;
+
+        @Nullable RemoteDamageException damage;
+
+        Entry(Key key, long bytes, Callable<V> load, Runnable wake) {
+            this.key = key;
+            this.bytes = bytes + ENTRY_BYTES;
+            this.load = load;
+            this.wake = wake;
+        }
+    }
+
+    private final long capacity;
+    private final Loads loads;
+    private final LongSupplier nanoTime;
+
+    /** The entries whose loads have ended, the least recently used one first. */
+    private final Map<Key, Entry> ended = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Map<Key, Entry> loading = new HashMap<>();
+    private final Map<Key, Entry> waiting = new LinkedHashMap<>();
+    private long used;
+
+    LoadCache(long capacity, Loads loads, LongSupplier nanoTime) {
+        this.capacity = capacity;
+        this.loads = loads;
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Returns a part, and keeps it until {@link #release}.
+     *
+     * @param wake runs when the load has ended, on any thread
+     * @throws RemoteDamageException if a recent load has found damage
+     */
+    V get(Key key, long bytes, Callable<V> load, Runnable wake) throws NotLoadedException, RemoteDamageException {
+        synchronized (this) {
+            long now = nanoTime.getAsLong();
+            Entry known = ended.get(key);
+            if (known != null && known.value != null) {
+                known.askedNanos = now;
+                known.released = false;
+                return known.value;
+            }
+            if (known != null && known.damage != null && now - known.askedNanos < KEPT_NANOS) {
+                throw known.damage;
+            }
+            if (known != null) {
+                ended.remove(key);
+                used -= known.bytes;
+            }
+            Entry asked = loading.get(key);
+            if (asked == null && (waiting.size() < WAITING_MAX || waiting.containsKey(key))) {
+                asked = waiting.computeIfAbsent(key, first -> new Entry(key, bytes, load, wake));
+            }
+            if (asked != null) {
+                asked.askedNanos = now;
+                asked.wake = wake;
+            }
+        }
+        beginLoads();
+        throw new NotLoadedException();
+    }
+
+    /** The reader is done with a part, which now gives way to others. */
+    void release(Key key) {
+        synchronized (this) {
+            Entry known = ended.get(key);
+            if (known != null) {
+                known.released = true;
+            }
+        }
+        beginLoads();
+    }
+
+    private void beginLoads() {
+        for (Entry next = nextLoad(); next != null; next = nextLoad()) {
+            Entry entry = next;
+            loads.call(entry.load).whenComplete((value, failure) -> {
+                if (value != null || failure instanceof RemoteDamageException) {
+                    end(entry, value, (RemoteDamageException) failure);
+                } else {
+                    loads.afterPause(() -> end(entry, null, null)); // its readers would ask again at once
+                }
+            });
+        }
+    }
+
+    /** Loads begin in the order in which they were asked for. */
+    private synchronized @Nullable Entry nextLoad() {
+        long now = nanoTime.getAsLong();
+        for (Iterator<Entry> all = waiting.values().iterator(); all.hasNext(); ) {
+            Entry first = all.next();
+            boolean isWanted = now - first.askedNanos < WANTED_NANOS;
+            if (isWanted && !makeRoom(first.bytes, now)) {
+                return null;
+            }
+            all.remove();
+            if (isWanted) {
+                used += first.bytes;
+                loading.put(first.key, first);
+                return first;
+            }
+        }
+        return null;
+    }
+
+    /** A part that is larger than the cache gets it for itself. */
+    private boolean makeRoom(long bytes, long now) {
+        for (Iterator<Entry> all = ended.values().iterator(); used + bytes > capacity && all.hasNext(); ) {
+            Entry oldest = all.next();
+            if (oldest.released || now - oldest.askedNanos >= KEPT_NANOS) {
+                all.remove();
+                used -= oldest.bytes;
+            }
+        }
+        return used + bytes <= capacity || used == 0;
+    }
+
+    private void end(Entry entry, @Nullable V value, @Nullable RemoteDamageException damage) {
+        Runnable wake;
+        synchronized (this) {
+            loading.remove(entry.key);
+            used -= entry.bytes;
+            if (value != null || damage != null) {
+                entry.value = value;
+                entry.damage = damage;
+                entry.bytes = value == null ? ENTRY_BYTES : entry.bytes;
+                entry.askedNanos = nanoTime.getAsLong();
+                used += entry.bytes;
+                ended.put(entry.key, entry);
+            }
+            wake = entry.wake;
+        }
+        beginLoads();
+        wake.run();
+    }
+}

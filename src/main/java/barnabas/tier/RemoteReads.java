@@ -1,0 +1,176 @@
+package barnabas.tier;
+
+import barnabas.log.AbortedTransaction;
+import barnabas.records.BatchHeader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Reads a partition's records from what is loaded of the store (rules U10 to U14). No method blocks: what is missing
+ * begins to load, and the method throws a {@link NotLoadedException}. It never skips damage or a gap. Thread-safe.
+ */
+public final class RemoteReads {
+    /** A decoded footer takes about so many times its size. */
+    private static final int FOOTER_GROWTH = 3;
+
+    /**
+     * What a fetch may get.
+     *
+     * @param endOffset only batches that end at or below it
+     * @param minOneBatch whether the first batch may exceed {@code maxBytes}
+     * @param forClients whether Raft's control batches are left out
+     */
+    public record Limits(long endOffset, int maxBytes, boolean minOneBatch, boolean forClients) {}
+
+    /**
+     * Whole batches of one block.
+     *
+     * @param aborted the transactions that overlap them (rule U11)
+     * @param nextOffset where to read on. Without batches, it is above the requested offset if some were left out
+     */
+    public record Batches(ByteBuffer bytes, List<AbortedTransaction> aborted, long nextOffset) {}
+
+    private final TieredStorage shared;
+    private final RemoteReader reader;
+    private final RemoteList list;
+    private final Runnable wake;
+
+    RemoteReads(TieredStorage shared, RemoteReader reader, RemoteList list, Runnable wake) {
+        this.shared = shared;
+        this.reader = reader;
+        this.list = list;
+        this.wake = wake;
+    }
+
+    /** The segments in the store. */
+    public RemoteLog log() throws NotLoadedException {
+        RemoteLog known = list.known();
+        if (known == null) {
+            list.loadSoon(shared.loads(), wake);
+            throw new NotLoadedException();
+        }
+        return known;
+    }
+
+    /** Reads from an offset below the local start. The bytes are a copy. */
+    public Batches read(long offset, Limits limits) throws NotLoadedException, RemoteDamageException {
+        RemoteSegment segment = segmentAt(offset);
+        Footer footer = footer(segment, offset);
+        Footer.Block block = footer.blocks().stream()
+                .filter(each -> each.endOffset() > offset)
+                .findFirst()
+                .orElseThrow();
+        Selection chosen = new Selection(offset, limits);
+        block(segment, block, offset).forEach(offset, chosen::add);
+        if (chosen.nextOffset >= block.endOffset()) {
+            release(segment, block);
+        }
+        List<AbortedTransaction> aborted = footer.aborted().stream()
+                .filter(each -> each.lastOffset() >= offset && each.firstOffset() < chosen.nextOffset)
+                .toList();
+        return new Batches(chosen.copy(), aborted, chosen.nextOffset);
+    }
+
+    /** Collects the batches of one response. */
+    private static final class Selection {
+        private final Limits limits;
+        private final List<ByteBuffer> batches = new ArrayList<>();
+        private int bytes;
+        private long nextOffset;
+
+        Selection(long offset, Limits limits) {
+            this.nextOffset = offset;
+            this.limits = limits;
+        }
+
+        boolean add(BatchHeader header, ByteBuffer batch) {
+            boolean isLeftOut = limits.forClients() && header.isRaftControl();
+            boolean fits = bytes + header.sizeInBytes() <= limits.maxBytes() || (bytes == 0 && limits.minOneBatch());
+            if (header.nextOffset() > limits.endOffset() || !(isLeftOut || fits)) {
+                return false;
+            }
+            if (!isLeftOut) {
+                batches.add(batch);
+                bytes += header.sizeInBytes();
+            }
+            nextOffset = header.nextOffset();
+            return true;
+        }
+
+        ByteBuffer copy() {
+            ByteBuffer all = ByteBuffer.allocate(bytes);
+            batches.forEach(all::put);
+            return all.flip();
+        }
+    }
+
+    /** The newest timestamp in the segment of an offset. It loads nothing but the list (rule U14). */
+    public OptionalLong estimateTime(long offset) {
+        try {
+            RemoteSegment segment = log().at(offset);
+            return segment == null || segment.newestMs() < 0
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(segment.newestMs());
+        } catch (NotLoadedException later) {
+            return OptionalLong.empty();
+        }
+    }
+
+    RemoteSegment segmentAt(long offset) throws NotLoadedException, RemoteDamageException {
+        RemoteLog log = log();
+        RemoteSegment segment = log.at(offset);
+        if (segment == null) {
+            RemoteLog.Gap gap = log.gaps(
+                            offset, Math.max(offset + 1, list.offsets().localStart()))
+                    .get(0);
+            throw reported(new RemoteDamageException(reader.describe(gap)), offset);
+        }
+        return segment;
+    }
+
+    Footer footer(RemoteSegment segment, long forOffset) throws NotLoadedException, RemoteDamageException {
+        LoadCache.Key key = new LoadCache.Key(reader.partition(), segment, segment.batchBytes());
+        try {
+            Footer footer = shared.footers()
+                    .get(
+                            key,
+                            (long) FOOTER_GROWTH * RemoteReader.footerBytes(segment),
+                            () -> reader.footer(segment),
+                            wake);
+            shared.footers().release(key);
+            return footer;
+        } catch (RemoteDamageException damage) {
+            throw reported(damage, forOffset);
+        }
+    }
+
+    LoadedBlock block(RemoteSegment segment, Footer.Block block, long forOffset)
+            throws NotLoadedException, RemoteDamageException {
+        try {
+            return shared.blocks()
+                    .get(key(segment, block), block.bytes(), () -> new LoadedBlock(reader.block(segment, block)), wake);
+        } catch (RemoteDamageException damage) {
+            throw reported(damage, forOffset);
+        }
+    }
+
+    void release(RemoteSegment segment, Footer.Block block) {
+        shared.blocks().release(key(segment, block));
+    }
+
+    private LoadCache.Key key(RemoteSegment segment, Footer.Block block) {
+        return new LoadCache.Key(reader.partition(), segment, block.position());
+    }
+
+    /** Lists again, because another object may have these offsets, or an operator may have brought this one back. */
+    private RemoteDamageException reported(RemoteDamageException damage, long offset) throws NotLoadedException {
+        if (offset < list.offsets().logStart()) {
+            throw new NotLoadedException(); // it was deleted meanwhile, which the next read finds out
+        }
+        list.loadSoon(shared.loads(), wake);
+        shared.reportDamage(reader.partition(), damage);
+        return damage;
+    }
+}
