@@ -73,7 +73,7 @@ final class Follower extends Role {
                 && (missing.isEmpty() || divergence < missing.get(0).baseOffset())) {
             return truncateAt(divergence);
         }
-        if (!missing.isEmpty() && missing.get(0).baseOffset() < log.end() && !log.spansLogStart(missing.get(0))) {
+        if (!missing.isEmpty() && missing.get(0).baseOffset() < log.end() && !log.spansLocalStart(missing.get(0))) {
             return truncateAt(missing.get(0).baseOffset());
         }
         if (!missing.isEmpty()) {

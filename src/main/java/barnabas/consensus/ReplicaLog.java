@@ -50,7 +50,7 @@ final class ReplicaLog {
     /** Adds batches at the end. They still have to be written. */
     void append(List<Batch> batches) {
         for (Batch batch : batches) {
-            if (batch.baseOffset() < end && !spansLogStart(batch)) {
+            if (batch.baseOffset() < end && !spansLocalStart(batch)) {
                 throw new IllegalArgumentException("append at=" + batch.baseOffset() + " before log-end=" + end);
             }
             epochs.append(batch.epoch(), Math.max(end, batch.baseOffset()));
@@ -212,7 +212,7 @@ final class ReplicaLog {
      * Whether an empty log has to take this batch whole although it may begin below the log start. Clients can delete
      * records up to any offset, also within a batch.
      */
-    boolean spansLogStart(Batch batch) {
+    boolean spansLocalStart(Batch batch) {
         return end == start() && batch.nextOffset() > end;
     }
 

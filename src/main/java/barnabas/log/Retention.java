@@ -12,8 +12,8 @@ final class Retention {
     /**
      * Negative values stand for no limit.
      *
-     * @param local whether these are the limits of a tiered log on this disk. Nothing is lost by them, so a segment is
-     *     never younger than its file, whatever its timestamps say (rule U8)
+     * @param local whether these are the limits of a tiered log on this disk. Nothing is lost by them, so timestamps
+     *     in the future do not keep a segment: its age counts from the last write at the latest (rule U8)
      */
     private record Limits(long bytes, long ageMs, boolean local) {}
 

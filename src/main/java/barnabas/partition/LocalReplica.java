@@ -302,7 +302,7 @@ final class LocalReplica implements Replica {
         Published now = published;
         try {
             if (now.remote() != null && now.isOnlyInStore(offset)) {
-                now.remote().reads().read(Math.max(offset, now.logStart()), new RemoteReads.Limits(0, 0, false, false));
+                now.remote().reads().read(Math.max(offset, now.logStart()), new RemoteReads.Limits(0, 0, false, true));
             }
             return true;
         } catch (RemoteDamageException damage) {
@@ -397,7 +397,7 @@ final class LocalReplica implements Replica {
         } catch (NotLoadedException loading) {
             return visible.notYet(limits);
         } catch (RemoteDamageException damage) {
-            return FetchResult.refused(Errors.KAFKA_STORAGE_ERROR);
+            return FetchResult.refused(limits.forClients() ? Errors.KAFKA_STORAGE_ERROR : Errors.CORRUPT_MESSAGE);
         }
     }
 
@@ -514,7 +514,7 @@ final class LocalReplica implements Replica {
                 now.remote() == null ? null : new RemoteSearch(now.remote().reads());
         return StoreWaits.until(
                 () -> search(timestamp, now, isolation, inStore),
-                StoreWaits.AT_MOST,
+                StoreWaits.SEARCH_TIMEOUT,
                 OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR),
                 shared.blocking());
     }

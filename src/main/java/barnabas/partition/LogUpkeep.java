@@ -53,6 +53,9 @@ final class LogUpkeep {
 
     /** Records the high watermark for a restart, and looks for segments that retention may delete. */
     void applyRetention(OpenLog open, long highWatermark, TopicSettings.Tiering tiering) {
+        if (open.log().reachesBelowStart()) {
+            appliedStart = -1; // the start has passed a segment that was still active here
+        }
         recordCommitted(highWatermark);
         work.pipe(storage.prepareRetention(open, highWatermark, tiering), due -> due);
     }

@@ -74,24 +74,24 @@ sealed interface RaftCommand extends ReplicaCommand {
     /** Everything is recorded or flushed that has to be BEFORE acknowledgements rely on {@code to} (rule M5). */
     record FlushChanging(TopicSettings.Flush to, @Nullable Throwable failure) implements RaftCommand {}
 
-    /** What is below the log start has been deleted. */
+    /** What is below the local start has been deleted. */
     record StartMoved(@Nullable Throwable failure) implements RaftCommand {}
 
     /** A request to the store has ended. */
     sealed interface OfStore extends RaftCommand {
         /** The leadership that has sent the request. */
-        RemotePartition of();
+        RemotePartition leadership();
     }
 
     /** The store has all segments that end at or below {@code nextOffset}. */
-    record Uploaded(RemotePartition of, long nextOffset) implements OfStore {}
+    record Uploaded(RemotePartition leadership, long nextOffset) implements OfStore {}
 
     /** The brokers may delete their segments below this offset (rule U8). */
-    record Confirmed(RemotePartition of, long localStart) implements OfStore {}
+    record Confirmed(RemotePartition leadership, long localStart) implements OfStore {}
 
-    record RemoteDeleted(RemotePartition of) implements OfStore {}
+    record RemoteDeleted(RemotePartition leadership) implements OfStore {}
 
-    record StoreFailed(RemotePartition of, Throwable cause) implements OfStore {}
+    record StoreFailed(RemotePartition leadership, Throwable cause) implements OfStore {}
 
     /** Answers a command that will not be carried out. */
     static void refuse(RaftCommand command, Errors error) {

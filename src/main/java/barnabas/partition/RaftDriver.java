@@ -442,6 +442,7 @@ final class RaftDriver {
         if (!appender.isSuspended()) {
             upkeep.applyRetention(
                     open(), highWatermark(), outputs.readers().settings().tiering());
+            upkeep.moveStart(open(), node);
         }
     }
 

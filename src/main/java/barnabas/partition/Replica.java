@@ -114,7 +114,8 @@ public interface Replica {
 
     /**
      * Reads whole batches below the high watermark, {@code maxBytes} at most. With {@code minOneBatch}, the first batch
-     * is returned even if it is larger. OFFSET_NOT_AVAILABLE means that the store has not delivered them yet.
+     * is returned even if it is larger. OFFSET_NOT_AVAILABLE means that the store has not delivered them yet, and
+     * CORRUPT_MESSAGE that it lacks them. Unlike damage of this replica, only an operator can repair that.
      *
      * @param currentLeaderEpoch the leader epoch that the client knows, or -1 if it names none
      */

@@ -28,11 +28,11 @@ sealed interface ReplicaEvent {
     /**
      * Retention has looked at the segments on this disk. An offset at or below their start means that none is due.
      *
-     * @param offset where they should begin by the topic's retention
+     * @param byRetention where they should begin by the topic's retention
      * @param bySize in a tiered topic, the same without their age
-     * @param local in a tiered topic, where they should begin by the local retention
+     * @param byLocalRetention in a tiered topic, where they should begin by the local retention
      */
-    record StartDue(long offset, long bySize, long local) implements ReplicaEvent {}
+    record StartDue(long byRetention, long bySize, long byLocalRetention) implements ReplicaEvent {}
 
     /**
      * A compaction has ended.

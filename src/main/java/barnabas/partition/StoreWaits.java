@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Repeats a read until the store has delivered what it needs. No thread waits meanwhile (rule U21). */
 final class StoreWaits {
-    /** Rule U23. */
-    static final Duration AT_MOST = Duration.ofSeconds(10);
+    /** How long ListOffsets waits for the store (rule U23). */
+    static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(10);
 
     private static final long PAUSE_MS_MAX = 100;
 

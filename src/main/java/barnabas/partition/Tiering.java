@@ -151,7 +151,7 @@ final class Tiering {
 
     /** Returns what consensus is to do. The caller goes on with {@link #afterStep}. */
     @Nullable Input on(RaftCommand.OfStore result) {
-        if (result.of() != remote) {
+        if (result.leadership() != remote) {
             return null; // of an earlier leadership
         }
         if (result instanceof RaftCommand.StoreFailed failed) {
@@ -163,9 +163,7 @@ final class Tiering {
             nextUpload = uploaded.nextOffset();
         } else if (result instanceof RaftCommand.Confirmed confirmed) {
             nextUpload = UNKNOWN; // the store may have lost segments
-            // Control batches at the end stay, because clients see the log end before them, also after a restart.
-            return new Input.DropLocal(
-                    Math.min(confirmed.localStart(), readers.published().latestStableOffset()));
+            return new Input.DropLocal(confirmed.localStart());
         }
         return null;
     }
@@ -197,9 +195,10 @@ final class Tiering {
         nextUpload = UNKNOWN;
         deletionTried = 0;
         dropIsOverdue = dropDue > localStart;
-        dropDue = due.local();
+        // Control batches at the end stay, because clients see the log end before them, also after a restart.
+        dropDue = Math.min(due.byLocalRetention(), readers.published().latestStableOffset());
         if (!hasRemoteRecords()) {
-            return due.offset();
+            return due.byRetention();
         }
         if (remote == null || !isEnabled() || !settingsAreCurrent) {
             return 0;
@@ -207,7 +206,7 @@ final class Tiering {
         try {
             return remote.reads()
                     .log()
-                    .startDue(retention(), offsets(), appender.view().sizeBytes(), due.offset());
+                    .startDue(retention(), offsets(), appender.view().sizeBytes(), due.byRetention());
         } catch (NotLoadedException withoutList) {
             return due.bySize() > localStart ? due.bySize() : 0;
         }

@@ -1,5 +1,6 @@
 package barnabas.tier;
 
+import barnabas.model.Position;
 import barnabas.store.ObjectStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,25 +10,33 @@ import java.util.TreeSet;
 /**
  * The objects in the folder of a partition, whether they belong to its log or not.
  *
- * @param starts the offsets of its objects {@code start-OFFSET}
+ * @param starts what its objects {@code start-OFFSET-EPOCH} say
  */
-record PartitionListing(List<RemoteSegment> segments, NavigableSet<Long> starts) {
+record PartitionListing(List<RemoteSegment> segments, NavigableSet<Position> starts) {
 
     static PartitionListing of(List<ObjectStore.Listed> objects) {
         List<RemoteSegment> segments = new ArrayList<>();
-        NavigableSet<Long> starts = new TreeSet<>();
+        NavigableSet<Position> starts = new TreeSet<>();
         for (ObjectStore.Listed object : objects) {
             RemoteSegment segment = RemoteSegment.of(object);
             if (segment != null) {
                 segments.add(segment);
             }
-            StoreKeys.startOffset(object.key()).ifPresent(starts::add);
+            StoreKeys.startOf(object.key()).ifPresent(starts::add);
         }
         return new PartitionListing(segments, starts);
     }
 
     /** The log start that a leader has noted last. Without a note, missing records count as lost and not as deleted. */
     long logStart() {
-        return starts.isEmpty() ? 0 : starts.last();
+        return starts.isEmpty() ? 0 : starts.last().endOffset();
+    }
+
+    /**
+     * Whether a leader has to note its log start. It can be below that of an earlier leader after a forced recovery, and
+     * a restore would then skip the records in between.
+     */
+    boolean misleads(Position ofLeader) {
+        return starts.isEmpty() || (starts.last().epoch() < ofLeader.epoch() && logStart() > ofLeader.endOffset());
     }
 }

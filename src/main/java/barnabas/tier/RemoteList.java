@@ -1,6 +1,7 @@
 package barnabas.tier;
 
 import barnabas.model.LeaderEpochs;
+import barnabas.model.Position;
 import barnabas.store.StoreException;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ final class RemoteList {
     /** A reader that misses a segment lists again, but not more often than this. */
     private static final Duration LISTED_AGAIN_AFTER = Duration.ofSeconds(5);
 
-    /** @param hasStart whether the folder has an object {@code start-OFFSET} */
+    /** @param hasStart whether the folder has an object {@code start-OFFSET-EPOCH} that a restore can use */
     private record Known(RemoteLog log, boolean hasStart, long listedNanos) {}
 
     private final RemoteReader reader;
@@ -85,7 +86,9 @@ final class RemoteList {
                 .filter(each -> !rejected.contains(each.name()))
                 .toList();
         Known listed = new Known(
-                RemoteLog.ofLeader(usable, epochs, log), !listing.starts().isEmpty(), System.nanoTime());
+                RemoteLog.ofLeader(usable, epochs, log),
+                !listing.misleads(new Position(epochs.own(), log.logStart())),
+                System.nanoTime());
         // If an upload has ended meanwhile, the listing may lack its segment.
         known.compareAndSet(before, listed);
         return Objects.requireNonNull(known.get()).log();

@@ -64,7 +64,8 @@ public final class RemoteReads {
                 .orElseThrow();
         Selection chosen = new Selection(offset, limits);
         block(segment, block, offset).forEach(offset, chosen::add);
-        if (chosen.nextOffset >= block.endOffset()) {
+        // The console and dead letters seldom read on.
+        if (chosen.nextOffset >= block.endOffset() || !limits.forClients()) {
             release(segment, block);
         }
         List<AbortedTransaction> aborted = footer.aborted().stream()

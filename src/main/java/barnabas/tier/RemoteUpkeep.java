@@ -5,6 +5,7 @@ import barnabas.log.LogView;
 import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
+import barnabas.model.Position;
 import barnabas.store.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class RemoteUpkeep {
         LogOffsets offsets = list.offsets();
         if (!list.hasStart()) {
             // Also without a segment, because a restore learns the number of partitions from their folders.
-            store.put(keys.start(partition, offsets.logStart()), ObjectStore.Content.EMPTY);
+            store.put(keys.start(partition, new Position(epochs.own(), offsets.logStart())), ObjectStore.Content.EMPTY);
             list.changed(remote);
         }
         long from = remote.nextUpload(Math.max(offsets.localStart(), log.startOffset()));
@@ -96,15 +97,19 @@ final class RemoteUpkeep {
             return logStart;
         }
         PartitionListing listing = list.listFolder();
-        if (listing.logStart() < logStart) {
-            store.put(keys.start(partition, logStart), ObjectStore.Content.EMPTY);
+        Position own = new Position(epochs.own(), logStart);
+        Position noted =
+                listing.starts().isEmpty() ? Position.START : listing.starts().last();
+        if (noted.compareTo(own) < 0 && noted.endOffset() != logStart) {
+            store.put(keys.start(partition, own), ObjectStore.Content.EMPTY);
+            noted = own;
         }
         for (RemoteSegment segment : listing.segments()) {
             if (segment.endOffset() <= logStart) {
                 store.delete(keys.folder(partition) + segment.name());
             }
         }
-        for (long start : listing.starts().headSet(logStart)) {
+        for (Position start : listing.starts().headSet(noted)) {
             store.delete(keys.start(partition, start));
         }
         deletedBelow = logStart;

@@ -31,7 +31,7 @@ public record StoreCatalog(List<Topic> topics, List<ObjectStore.Listed> unknown)
             StoreKeys.Owner owner = StoreKeys.owner(object.key());
             if (owner != null
                     && (RemoteSegment.of(object) != null
-                            || StoreKeys.startOffset(object.key()).isPresent())) {
+                            || StoreKeys.startOf(object.key()).isPresent())) {
                 byTopic.computeIfAbsent(
                                 new StoreKeys.Owner(owner.cluster(), numbered(owner.partition(), 0)),
                                 first -> new TreeMap<>())

@@ -2,7 +2,8 @@ package barnabas.tier;
 
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import java.util.OptionalLong;
+import barnabas.model.Position;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
@@ -12,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * Where the objects of one cluster are.
  *
  * <pre>
- * CLUSTER-ID/brokers/ID                                      empty; this broker sees this store
- * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/....segment      see {@link RemoteSegment}
- * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/start-OFFSET     empty; the log start, for a restore
+ * CLUSTER-ID/brokers/ID                                        empty; this broker sees this store
+ * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/....segment          see {@link RemoteSegment}
+ * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/start-OFFSET-EPOCH   empty; the log start, for a restore
  * </pre>
  */
 public record StoreKeys(String clusterId) {
     private static final String START = "start-";
-    private static final Pattern START_NAME = Pattern.compile(START + "(\\d{1,18})");
+    private static final Pattern START_NAME = Pattern.compile(START + "(\\d{1,18})-(\\d{1,9})");
     private static final Pattern OF_PARTITION =
             Pattern.compile("([^/]+)/topics/([^/]+)/([\\w-]{22})/(0|[1-9]\\d{0,5})/[^/]+");
 
@@ -59,14 +60,17 @@ public record StoreKeys(String clusterId) {
                 + "/";
     }
 
-    String start(PartitionId partition, long offset) {
-        return folder(partition) + START + offset;
+    /** @param start the log start, with the epoch of the leader that notes it */
+    String start(PartitionId partition, Position start) {
+        return folder(partition) + START + start.endOffset() + "-" + start.epoch();
     }
 
-    /** The offset in the key of a {@link #start}. Empty for other keys. */
-    static OptionalLong startOffset(String key) {
+    /** The offset and the epoch in the key of a {@link #start}. Empty for other keys. */
+    static Optional<Position> startOf(String key) {
         Matcher name = START_NAME.matcher(name(key));
-        return name.matches() ? OptionalLong.of(Long.parseLong(name.group(1))) : OptionalLong.empty();
+        return name.matches()
+                ? Optional.of(new Position(Integer.parseInt(name.group(2)), Long.parseLong(name.group(1))))
+                : Optional.empty();
     }
 
     static String name(String key) {

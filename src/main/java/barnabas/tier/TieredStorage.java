@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 public final class TieredStorage {
     private static final int READ_THREADS = 16;
     private static final int UPKEEP_THREADS = 4;
+    private static final Duration HANGS_AFTER = Duration.ofMinutes(1);
 
     /** Footers have a part of the cache for themselves, so that a block never waits for the room of its own footer. */
     private static final int FOOTERS_DIVISOR = 8;
@@ -50,7 +51,7 @@ public final class TieredStorage {
 
     TieredStorage(ObjectStore store, Broker broker, long cacheBytes, Upload.Sizes sizes) {
         this.broker = broker;
-        this.store = new WatchedStore(store, broker.events(), broker.clock());
+        this.store = new WatchedStore(store, broker.events(), broker.clock(), HANGS_AFTER);
         this.sizes = sizes;
         this.presence = new StorePresence(this.store, broker);
         this.loads = new StoreLoads(new StoreThreads("barnabas-store-read-", READ_THREADS), this.store);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -29,16 +30,23 @@ final class WatchedStore implements ObjectStore {
     private final ObjectStore store;
     private final Events events;
     private final InstantSource clock;
+    private final Duration hangsAfter;
 
     // A store that is full or read-only can still be read, and may still delete.
     private final Outage reads = new Outage("read");
     private final Outage writes = new Outage("written");
     private final Outage deletions = new Outage("deleted from");
 
-    WatchedStore(ObjectStore store, Events events, InstantSource clock) {
+    /** @param hangsAfter a request that takes longer is reported. It cannot be ended, because a file system may ignore that */
+    WatchedStore(ObjectStore store, Events events, InstantSource clock, Duration hangsAfter) {
+        this.hangsAfter = hangsAfter;
         this.store = store;
         this.events = events;
         this.clock = clock;
+    }
+
+    private interface Request<T, E extends IOException> {
+        T run() throws E;
     }
 
     /** The failures of one kind of request since its last success. */
@@ -52,7 +60,32 @@ final class WatchedStore implements ObjectStore {
             this.done = done;
         }
 
-        synchronized StoreException failed(StoreException failure) {
+        <T, E extends IOException> T watch(Request<T, E> request) throws E {
+            CompletableFuture<Boolean> ended = new CompletableFuture<>();
+            ended.completeOnTimeout(false, hangsAfter.toMillis(), TimeUnit.MILLISECONDS)
+                    .thenAccept(inTime -> {
+                        if (!inTime) {
+                            failed(new StoreException(
+                                    "the store " + store + " cannot be " + done + ": it has not answered for "
+                                            + hangsAfter.toSeconds() + " s",
+                                    null));
+                        }
+                    });
+            try {
+                T result = request.run();
+                succeeded();
+                return result;
+            } catch (IOException failure) {
+                if (failure instanceof StoreException ofStore) {
+                    failed(ofStore);
+                }
+                throw failure;
+            } finally {
+                ended.complete(true);
+            }
+        }
+
+        private synchronized void failed(StoreException failure) {
             long now = System.nanoTime();
             if (!lasts || now - reportedNanos >= REPORTED_EVERY.toNanos()) {
                 sinceNanos = lasts ? sinceNanos : now;
@@ -62,10 +95,9 @@ final class WatchedStore implements ObjectStore {
                 events.emit(
                         Event.of(EventKind.STORE_UNAVAILABLE, clock.millis(), String.valueOf(failure.getMessage())));
             }
-            return failure;
         }
 
-        synchronized void succeeded() {
+        private synchronized void succeeded() {
             if (lasts) {
                 events.emit(Event.of(
                                 EventKind.STORE_AVAILABLE,
@@ -99,44 +131,28 @@ final class WatchedStore implements ObjectStore {
 
     @Override
     public void put(String key, Content content) throws IOException {
-        try {
+        writes.watch(() -> {
             store.put(key, content);
-            writes.succeeded();
-        } catch (StoreException failure) {
-            throw writes.failed(failure);
-        }
+            return key;
+        });
     }
 
     @Override
     public ByteBuffer get(String key, long position, int length) throws IOException {
-        try {
-            ByteBuffer bytes = store.get(key, position, length);
-            reads.succeeded();
-            return bytes;
-        } catch (StoreException failure) {
-            throw reads.failed(failure);
-        }
+        return reads.watch(() -> store.get(key, position, length));
     }
 
     @Override
     public List<Listed> list(String folder, String after) throws StoreException {
-        try {
-            List<Listed> objects = store.list(folder, after);
-            reads.succeeded();
-            return objects;
-        } catch (StoreException failure) {
-            throw reads.failed(failure);
-        }
+        return reads.watch(() -> store.list(folder, after));
     }
 
     @Override
     public void delete(String key) throws StoreException {
-        try {
+        deletions.watch(() -> {
             store.delete(key);
-            deletions.succeeded();
-        } catch (StoreException failure) {
-            throw deletions.failed(failure);
-        }
+            return key;
+        });
     }
 
     @Override

@@ -523,7 +523,7 @@ class PartitionReplicaTest {
         assertThat(result(host.storage
                                 .prepareRetention(host.log(), 2, TopicSettings.Tiering.OFF)
                                 .toCompletableFuture())
-                        .offset())
+                        .byRetention())
                 .isZero();
 
         host.clockTrusted.set(true);

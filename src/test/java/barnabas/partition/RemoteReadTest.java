@@ -284,6 +284,7 @@ class RemoteReadTest {
                 .contains("offsets " + harmed + "-", "%020d_".formatted(harmed));
         assertThat(fetch(tiered, 0, READ_UNCOMMITTED).error()).isEqualTo(Errors.NONE);
         assertThat(offset(tiered, -2)).isZero();
+        assertThat(tiered.fetch(harmed, -1, 1, true).error()).isEqualTo(Errors.CORRUPT_MESSAGE);
         assertThat(tiered.damaged()).isFalse();
 
         result(tiered.deleteRecords(next).toCompletableFuture());

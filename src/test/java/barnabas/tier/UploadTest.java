@@ -153,6 +153,16 @@ class UploadTest {
         assertThat(store.list("")).hasSize(2);
     }
 
+    /** Rules U4, U16. */
+    @Test
+    void theLogStartOfALostHistoryHidesNothing() throws IOException {
+        lead(EPOCH, 100).deleteBelow(2000).toCompletableFuture().join();
+        upload(lead(EPOCH + Position.EPOCHS_PER_RECOVERY, 100), END);
+
+        assertThat(stored().logStart()).isZero();
+        assertThat(stored().endOffset()).isEqualTo(20);
+    }
+
     /** Rule U30. */
     @Test
     void aRestoreNamesAMissingObjectAndADamagedBlockAndGoesOn() throws IOException {

@@ -122,11 +122,8 @@ public final class DeadLetterWriter implements DeadLetters {
         Errors unread = batch.fill(records, hasCopies ? new RecordCopies(offset -> batchAt(source, offset)) : null);
         int count = batch.count();
         // The next write waits for the block of its first record.
-        boolean isInStore = unread == Errors.OFFSET_NOT_AVAILABLE;
-        String failure = unread == Errors.NONE || (isInStore && count > 0)
-                ? null
-                : "the copy cannot be read from '" + source + "': "
-                        + (isInStore ? "the store does not answer" : unread);
+        boolean goesOn = unread == Errors.NONE || (unread == Errors.OFFSET_NOT_AVAILABLE && count > 0);
+        String failure = goesOn ? null : "the copy cannot be read from '" + source + "': " + describe(unread);
         if (count == 0) {
             return CompletableFuture.completedFuture(new Written(0, failure));
         }
@@ -140,6 +137,14 @@ public final class DeadLetterWriter implements DeadLetters {
             batch.omittedCopies().forEach(cause -> reportOmittedCopy(group, source, cause));
             return new Written(count, failure);
         });
+    }
+
+    private static String describe(Errors unread) {
+        return switch (unread) {
+            case OFFSET_NOT_AVAILABLE -> "the store does not answer";
+            case CORRUPT_MESSAGE -> "the store is damaged";
+            default -> unread.toString();
+        };
     }
 
     private void reportOmittedCopy(String group, PartitionId source, String cause) {

@@ -38,8 +38,11 @@ final class LogReads {
         }
 
         private boolean hasOnlyFailed() {
-            return found.stream().anyMatch(Read.Found::failed)
-                    && found.stream().allMatch(part -> part.inResponse().isEmpty());
+            return found.stream().anyMatch(Read.Found::failed) && isEmpty();
+        }
+
+        private boolean isEmpty() {
+            return found.stream().allMatch(part -> part.inResponse().isEmpty());
         }
     }
 
@@ -98,8 +101,15 @@ final class LogReads {
     CompletableFuture<Batches> read(List<Part> parts, int maxBytes, boolean atLeastOne) {
         return run(mayBlock -> tryRead(parts, maxBytes, atLeastOne, mayBlock), () -> Batches.none(parts.size()))
                 .thenCompose(read -> read.hasOnlyFailed()
+                                || (read.isEmpty() && parts.stream().anyMatch(this::isOnlyInStore))
                         ? CompletableFuture.supplyAsync(() -> read, AFTER_A_FAILURE)
                         : CompletableFuture.completedFuture(read));
+    }
+
+    /** Clients would ask again at once, for as long as the store takes (rule U31). */
+    private boolean isOnlyInStore(Part part) {
+        Replica replica = replicas.apply(part.log().partition());
+        return replica != null && part.ranges().stream().anyMatch(range -> replica.isOnlyInStore(range.first()));
     }
 
     private @Nullable Batches tryRead(List<Part> parts, int maxBytes, boolean atLeastOne, boolean mayBlock) {

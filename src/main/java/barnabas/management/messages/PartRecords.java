@@ -31,7 +31,7 @@ final class PartRecords implements Iterator<ReadRecord> {
     PartRecords(String topic, Part part, long from) {
         this.topic = topic;
         this.partition = part.partition();
-        this.isDamaged = part.error() == Errors.KAFKA_STORAGE_ERROR;
+        this.isDamaged = part.error() == Errors.CORRUPT_MESSAGE;
         this.cursor = new RecordCursor(part.bytes().duplicate(), from, List.of(), true, RequestLimits.DECOMPRESSED_MAX);
     }
 
@@ -51,7 +51,7 @@ final class PartRecords implements Iterator<ReadRecord> {
             throw new Refusal(
                     StatusCodes.SERVICE_UNAVAILABLE,
                     topic + "-" + partition
-                            + " cannot be read here, because its log or the store is damaged. The events name the file.");
+                            + " cannot be read here, because the store is damaged. The event remote-damaged names the object.");
         }
         if (next == null) {
             try {
