@@ -20,7 +20,7 @@ import org.apache.kafka.common.Uuid;
  */
 public record StoreCatalog(List<Topic> topics, List<ObjectStore.Listed> unknown) {
 
-    /** @param partitions from 0 to the highest one that has a folder */
+    /** A topic, with its partitions from 0 to the highest one that has a folder. */
     public record Topic(String clusterId, String name, Uuid id, List<StoredPartition> partitions) {}
 
     /** Lists the whole store. Blocks. */

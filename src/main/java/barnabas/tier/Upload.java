@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.CRC32C;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * One remote segment on its way to the store (rule U7). A first pass over the local segment verifies the batches, and
@@ -134,7 +135,7 @@ final class Upload implements ObjectStore.Content {
     /** Opens the file for itself, because an interrupt would close a shared channel for all its users (rule U21). */
     @Override
     public InputStream open() throws IOException {
-        return new SequenceInputStream(new SecondPass(), new ByteArrayInputStream(footer.array()));
+        return new SequenceInputStream(new SecondPass(), new ByteArrayInputStream(Utils.toArray(footer)));
     }
 
     /** The batches. Each block must still match its CRC, so the store accepts only what was verified. */

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
 /** Rules U2 and U12. */
@@ -31,7 +32,7 @@ class FooterTest {
     /** Objects outlive the version that has written them. */
     @Test
     void theFormatStaysAsItIs() {
-        assertThat(HexFormat.of().formatHex(bytes.array(), 0, bytes.limit() - Integer.BYTES))
+        assertThat(HexFormat.of().formatHex(Utils.toArray(bytes), 0, bytes.limit() - Integer.BYTES))
                 .isEqualTo(
                         """
                         42525331 0000000000000001 0000000000000002 00000003
@@ -47,7 +48,7 @@ class FooterTest {
     @Test
     void eachChangedByteAndEachCutIsNoticed() {
         for (int at = 0; at < bytes.limit(); at++) {
-            ByteBuffer changed = ByteBuffer.wrap(bytes.array().clone());
+            ByteBuffer changed = ByteBuffer.wrap(Utils.toArray(bytes));
             changed.put(at, (byte) (changed.get(at) ^ 1));
 
             assertThat(Footer.fault(changed, ORDERS, SEGMENT)).contains("CRC");
