@@ -222,6 +222,16 @@ class RemoteReadTest {
         assertThat(offset(tiered, -6)).isGreaterThan(localStart).isEqualTo(offset(tiered, -5) + 1);
     }
 
+    /** Rule U14. */
+    @Test
+    void theTimeOfAnOldRecordIsEstimatedByItsSegment() throws IOException {
+        keepOnlyTheTail();
+        long newestOfFirstSegment =
+                Long.parseLong(objects().get(0).getFileName().toString().split("_", -1)[4]);
+
+        assertThat(tiered.estimateTimeInStore(0)).hasValue(newestOfFirstSegment);
+    }
+
     /** Rules U5, U6. */
     @Test
     void neitherARestartNorAnIdleRetentionDeletesRemoteRecords() throws IOException {

@@ -252,6 +252,8 @@ class ConsoleIT {
         assertThat(eventMs).as("milliseconds until the event is shown").isLessThan(EVENT_SHOWN_WITHIN.toMillis());
         assertThat(countMs).as("milliseconds until the number changes").isLessThan(COUNT_SHOWN_WITHIN.toMillis());
         assertThat(browser.complaints()).isEmpty();
+        soon("the findings name the broker").until(() -> browser.texts("#findings .bad, #findings .warn").stream()
+                .anyMatch(finding -> finding.contains("broker")));
         browser.photograph("failover");
     }
 

@@ -12,8 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -226,9 +228,32 @@ class TieredIT {
         leader.start();
     }
 
-    /** Rule U24. */
     @Test
     @Order(6)
+    void aReplicaThatMovesToANewBrokerCopiesOnlyTheTail() throws Exception {
+        List<String> before = readCommitted().stream().map(TieredIT::value).toList();
+        Node added = cluster.addBroker();
+        added.start();
+        var moved = Optional.of(new NewPartitionReassignment(List.of(added.id(), 1, 2)));
+        await("the move is accepted")
+                .ignoreExceptions()
+                .until(() -> cluster.admin()
+                                .alterPartitionReassignments(Map.of(PARTITION, moved))
+                                .all()
+                                .get()
+                        == null);
+        await("the new broker leads").until(() -> {
+            cluster.electPreferredLeaders();
+            return cluster.leader(TOPIC, 0) == added;
+        });
+
+        assertThat(bytesOn(added)).isLessThan(10_000);
+        assertThat(readCommitted()).extracting(TieredIT::value).isEqualTo(before);
+    }
+
+    /** Rule U24. */
+    @Test
+    @Order(7)
     void aBrokerWithADirectoryOfItsOwnIsNamedAndNothingIsDeleted(@TempDir Path own) throws Exception {
         Node stranger = cluster.addBroker("tiering.store = \"" + own + "\"");
         stranger.start();
