@@ -90,7 +90,7 @@ public sealed interface Input {
     /**
      * Asks the leader to delete everything below the offset (rule M6), but nothing above the high watermark.
      *
-     * @param explicitly whether the cluster's feature level allows to send and store two starts (rule U6)
+     * @param explicitly whether this log may get two starts, in its cluster's feature level (rule U6)
      */
     record DeleteRecords(long logStart, boolean explicitly) implements Input {}
 

@@ -382,7 +382,9 @@ final class Leader extends Role {
         return starts;
     }
 
-    /** Rule U5: once the log start is explicit, a voter without it has recorded nothing that would survive an election. */
+    /**
+     * Rule U5: once the log start is explicit, a voter without it has recorded nothing that would survive an election.
+     */
     private long logStart(Starts recorded) {
         return state.log.starts().isExplicit() ? recorded.explicitLogStart() : recorded.localStart();
     }

@@ -102,8 +102,8 @@ public sealed interface Message {
             implements Message {}
 
     /**
-     * Tells a follower to discard its log and to begin at the leader's local start, because the leader no longer has all
-     * that the follower would need (rules M6, M7).
+     * Tells a follower to discard its log and to begin at the leader's local start, because the leader no longer has
+     * all that the follower would need (rules M6, M7).
      *
      * @param start the position at which the leader's log begins
      * @param membership the voters at that position

@@ -301,9 +301,12 @@ public final class PartitionLog implements AutoCloseable {
      */
     public void advanceStart(long newStart) throws IOException {
         LogView now = view();
-        boolean isInLog = newStart >= now.startOffset() && newStart <= now.endOffset();
-        Position start = new Position(isInLog ? now.epochBelow(newStart) : Position.NO_EPOCH, newStart);
-        advanceStart(new LogOrigin(start, recordedOrigin().voters()), () -> {});
+        if (newStart > now.startOffset() || (newStart == now.startOffset() && reachesBelowStart())) {
+            Position start = new Position(now.epochBelow(Math.min(newStart, now.endOffset())), newStart);
+            advanceStart(new LogOrigin(start, recordedOrigin().voters()), () -> {});
+        } else {
+            flushes.requireUsable();
+        }
     }
 
     /**

@@ -97,7 +97,10 @@ public final class TieringConfigs {
                 : bytes;
     }
 
-    /** The brokers cannot keep more than the topic does. A default of the brokers is not refused, and just has no effect. */
+    /**
+     * The brokers cannot keep more than the topic does. A default of the brokers is not refused, and just has no
+     * effect.
+     */
     private static Outcome validateLocal(
             Setting<Long> local, Map<String, String> configs, String totalName, long total) {
         Long own = local.ofTopic(configs);

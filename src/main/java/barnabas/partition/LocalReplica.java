@@ -3,12 +3,8 @@ package barnabas.partition;
 import akka.actor.typed.ActorRef;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.LeaseCondition;
-import barnabas.log.AbortedTransaction;
 import barnabas.log.DamagedLogException;
-import barnabas.log.FoundBatches;
 import barnabas.log.LogScrub;
-import barnabas.log.LogView;
-import barnabas.log.ReadResult;
 import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
@@ -18,7 +14,6 @@ import barnabas.records.BatchValidator;
 import barnabas.records.ProduceLimits;
 import barnabas.records.Recompression;
 import barnabas.records.Verdict;
-import barnabas.records.WireBytes;
 import barnabas.replication.RaftLink;
 import barnabas.tier.NotLoadedException;
 import barnabas.tier.RemoteDamageException;
@@ -29,7 +24,6 @@ import barnabas.transaction.EndRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -241,35 +235,29 @@ final class LocalReplica implements Replica {
 
     @Override
     public FetchResult fetch(long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch) {
-        Published now = published;
-        return fetch(
-                now,
-                new VisibleRange(
-                        now.logStart(),
-                        now.highWatermark(),
-                        now.highWatermark(),
-                        now.lastStableOffset(),
-                        IsolationLevel.READ_UNCOMMITTED),
-                new RemoteReads.Limits(now.highWatermark(), maxBytes, minOneBatch, false),
-                offset,
-                currentLeaderEpoch);
+        return fetch(LogFetch.ofBroker(published, offset, maxBytes, minOneBatch), currentLeaderEpoch);
     }
 
     @Override
     public FetchResult fetchToSend(
             long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch, IsolationLevel isolation) {
-        Published now = published;
-        return fetch(
-                now,
-                new VisibleRange(
-                        now.earliestOffset(),
-                        now.end(isolation),
-                        now.latestOffset(offset),
-                        now.latestStableOffset(offset),
-                        isolation),
-                new RemoteReads.Limits(now.end(isolation), maxBytes, minOneBatch, true),
-                offset,
-                currentLeaderEpoch);
+        return fetch(LogFetch.ofClient(published, offset, maxBytes, minOneBatch, isolation), currentLeaderEpoch);
+    }
+
+    private FetchResult fetch(LogFetch fetch, int currentLeaderEpoch) {
+        Errors error = check(fetch.now(), currentLeaderEpoch);
+        if (error != Errors.NONE) {
+            return FetchResult.refused(error);
+        }
+        if (fetch.needsTheLeader() && !serves(fetch.now())) {
+            return FetchResult.refused(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+        try {
+            return fetch.read();
+        } catch (IOException broken) {
+            reportUnreadable(broken);
+            return FetchResult.refused(Errors.KAFKA_STORAGE_ERROR);
+        }
     }
 
     @Override
@@ -332,108 +320,6 @@ final class LocalReplica implements Replica {
                         .filter(led ->
                                 led.epoch() == now.leaderEpoch() && led.inSync().contains(shared.brokerId()))
                         .isPresent();
-    }
-
-    /**
-     * The part of the log that a reader sees.
-     *
-     * @param highWatermark the high watermark that this reader gets
-     * @param lastStableOffset the last stable offset that this reader gets
-     */
-    private record VisibleRange(
-            long start, long end, long highWatermark, long lastStableOffset, IsolationLevel isolation) {
-        FetchResult nothing(Errors error) {
-            return with(error, WireBytes.NOTHING, isolation == IsolationLevel.READ_COMMITTED ? List.of() : null);
-        }
-
-        /** Clients wait for records, and other readers must not take none for the end. */
-        FetchResult notYet(RemoteReads.Limits limits) {
-            return nothing(limits.forClients() ? Errors.NONE : Errors.OFFSET_NOT_AVAILABLE);
-        }
-
-        FetchResult with(Errors error, WireBytes batches, @Nullable List<AbortedTransaction> aborted) {
-            return new FetchResult(error, batches, highWatermark, lastStableOffset, start, aborted);
-        }
-    }
-
-    private FetchResult fetch(
-            Published now, VisibleRange visible, RemoteReads.Limits limits, long offset, int currentLeaderEpoch) {
-        Errors error = check(now, currentLeaderEpoch);
-        if (error != Errors.NONE) {
-            return FetchResult.refused(error);
-        }
-        if (offset >= visible.end() && offset >= visible.start() && !serves(now)) {
-            // Rule T2: a client must not wait at a replica that may never learn of new records.
-            return FetchResult.refused(Errors.NOT_LEADER_OR_FOLLOWER);
-        }
-        if (offset < visible.start() || offset > now.log().endOffset()) {
-            return visible.nothing(Errors.OFFSET_OUT_OF_RANGE);
-        }
-        return now.isOnlyInStore(offset)
-                ? fetchRemote(now, visible, limits, Math.max(offset, now.logStart()))
-                : fetchLocal(now, visible, limits, Math.max(offset, now.log().startOffset()));
-    }
-
-    /** Rule U10. Damage in the store says nothing about this replica, so it is not reported as its own (rule U12). */
-    private FetchResult fetchRemote(Published now, VisibleRange visible, RemoteReads.Limits limits, long offset) {
-        if (!serves(now)) {
-            return FetchResult.refused(Errors.NOT_LEADER_OR_FOLLOWER);
-        }
-        if (now.remote() == null || (limits.maxBytes() == 0 && !limits.minOneBatch())) {
-            return visible.notYet(limits);
-        }
-        try {
-            long from = offset;
-            while (from < now.log().startOffset()) {
-                RemoteReads.Batches read = now.remote().reads().read(from, limits);
-                if (read.bytes().hasRemaining() || read.nextOffset() == from) {
-                    boolean isCommitted = visible.isolation() == IsolationLevel.READ_COMMITTED;
-                    return visible.with(
-                            Errors.NONE, new WireBytes.InMemory(read.bytes()), isCommitted ? read.aborted() : null);
-                }
-                from = read.nextOffset();
-            }
-            return fetchLocal(now, visible, limits, from);
-        } catch (NotLoadedException loading) {
-            return visible.notYet(limits);
-        } catch (RemoteDamageException damage) {
-            return FetchResult.refused(limits.forClients() ? Errors.KAFKA_STORAGE_ERROR : Errors.CORRUPT_MESSAGE);
-        }
-    }
-
-    private FetchResult fetchLocal(Published now, VisibleRange visible, RemoteReads.Limits limits, long from) {
-        try {
-            ReadResult read = limits.forClients()
-                    ? now.log().readToSend(from, limits.maxBytes(), limits.endOffset(), limits.minOneBatch())
-                    : now.log().read(from, limits.maxBytes(), limits.endOffset(), limits.minOneBatch());
-            if (read instanceof ReadResult.OutOfRange
-                    && now.settings().tiering().enabled()) {
-                // The segment has just been deleted here. The next fetch finds out whether the store has it.
-                return visible.notYet(limits);
-            }
-            return read instanceof ReadResult.Found found
-                    ? visible.with(Errors.NONE, found.batches(), aborted(now.log(), visible, from, found.batches()))
-                    : visible.nothing(Errors.OFFSET_OUT_OF_RANGE);
-        } catch (NoSuchFileException deleted) {
-            return visible.nothing(Errors.NONE); // the next fetch uses the newer log
-        } catch (IOException broken) {
-            reportUnreadable(broken);
-            return FetchResult.refused(Errors.KAFKA_STORAGE_ERROR);
-        }
-    }
-
-    /**
-     * The aborted transactions among the batches that were read from {@code from} on (rule X32); null if the reader
-     * has not asked for them.
-     */
-    private static @Nullable List<AbortedTransaction> aborted(
-            LogView log, VisibleRange visible, long from, WireBytes batches) throws IOException {
-        if (visible.isolation() != IsolationLevel.READ_COMMITTED) {
-            return null;
-        }
-        return batches.size() == 0
-                ? List.of()
-                : log.abortedTransactions(from, FoundBatches.endOffset(log, from, batches));
     }
 
     /**

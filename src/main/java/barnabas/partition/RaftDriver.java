@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -372,8 +373,12 @@ final class RaftDriver {
         }
     }
 
+    /** Rule U6. The broker's own logs are never tiered, and keep their one start. */
     private void deleteBelow(long logStart) {
-        input(new Input.DeleteRecords(logStart, shared.directory().meta().formatVersion() >= FeatureLevel.TIERING));
+        boolean mayBeTiered = shared.directory().meta().formatVersion() >= FeatureLevel.TIERING
+                && !Topic.isInternal(id.topic())
+                && !id.equals(PartitionId.METADATA);
+        input(new Input.DeleteRecords(logStart, mayBeTiered));
     }
 
     /** Hands the leadership to the follower that has most of the log. */

@@ -184,8 +184,8 @@ public interface Replica {
 
     /**
      * Finds an offset by time. {@code timestamp} is in milliseconds, or one of Kafka's special values: -1 latest, -2
-     * earliest, -3 maximum timestamp, -4 earliest local, -5 latest tiered, -6 earliest pending upload. With {@code READ_COMMITTED}, the log ends at the last stable
-     * offset (rule X29).
+     * earliest, -3 maximum timestamp, -4 earliest local, -5 latest tiered, -6 earliest pending upload. With {@code
+     * READ_COMMITTED}, the log ends at the last stable offset (rule X29).
      */
     CompletionStage<OffsetAndTimestamp> listOffset(long timestamp, int currentLeaderEpoch, IsolationLevel isolation);
 

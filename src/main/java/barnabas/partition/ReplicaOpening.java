@@ -116,7 +116,10 @@ record ReplicaOpening(ReplicaStorage storage) {
         }
     }
 
-    /** The file {@code log-start} is ahead of {@code state.log} after a reset, and if that has lost the record (rule U5). */
+    /**
+     * The file {@code log-start} is ahead of {@code state.log} after a reset, and if that has lost the record (rule
+     * U5).
+     */
     private static Starts recordedStarts(ReplicaRecord state, LogOrigin origin) {
         return state.starts().max(new Starts(origin.position().endOffset(), origin.explicitLogStart()));
     }

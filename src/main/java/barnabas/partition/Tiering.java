@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the leader of a tiered partition uploads segments, and when they leave the disks and the store. It has one request to the store at a
- * time, and nothing else in the replica waits for it. Used by the replica's actor only.
+ * Decides when the leader of a tiered partition uploads segments, and when they leave the disks and the store. It has
+ * one request to the store at a time, and nothing else in the replica waits for it. Used by the replica's actor only.
  */
 final class Tiering {
     private static final long UNKNOWN = -1;

@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Creates the tiered storage of a broker. It does not touch a store that may hang, so the broker starts without it (rule U23). */
+/**
+ * Creates the tiered storage of a broker. It does not touch a store that may hang, so the broker starts without it
+ * (rule U23).
+ */
 final class NodeTiering {
     private NodeTiering() {}
 
@@ -26,7 +29,9 @@ final class NodeTiering {
                 config.tiering().cacheBytes());
     }
 
-    /** Rule U24. It is repeated with each check of the retention, because the store may be mounted late, or replaced. */
+    /**
+     * Rule U24. It is repeated with each check of the retention, because the store may be mounted late, or replaced.
+     */
     static void markPresence(NodeConfig config, TieredStorage tiering, ActorSystem<?> system) {
         if (config.tiering().store() != null) {
             system.scheduler()

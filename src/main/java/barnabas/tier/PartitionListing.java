@@ -33,8 +33,8 @@ record PartitionListing(List<RemoteSegment> segments, NavigableSet<Position> sta
     }
 
     /**
-     * Whether a leader has to note its log start. It can be below that of an earlier leader after a forced recovery, and
-     * a restore would then skip the records in between.
+     * Whether a leader has to note its log start. It can be below that of an earlier leader after a forced recovery,
+     * and a restore would then skip the records in between.
      */
     boolean misleads(Position ofLeader) {
         return starts.isEmpty() || (starts.last().epoch() < ofLeader.epoch() && logStart() > ofLeader.endOffset());

@@ -187,7 +187,9 @@ public record RemoteLog(List<RemoteSegment> segments) {
         return localDue > log.localStart() ? localDue : due;
     }
 
-    /** A segment that reaches above the local start is taken for local, so that too much is kept rather than too little. */
+    /**
+     * A segment that reaches above the local start is taken for local, so that too much is kept rather than too little.
+     */
     private static long bytesOnlyHere(RemoteSegment segment, LogOffsets log) {
         return segment.endOffset() <= log.localStart() ? segment.batchBytes() : 0;
     }

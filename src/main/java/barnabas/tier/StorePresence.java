@@ -33,7 +33,9 @@ final class StorePresence {
         }
     }
 
-    /** Whether these brokers, and all that are online, have left their marks in this store. Reports those that have not. */
+    /**
+     * Whether these brokers, and all that are online, have left their marks in this store. Reports those that have not.
+     */
     boolean isSharedBy(Set<BrokerId> replicas) throws StoreException {
         Set<String> marks = marks();
         List<BrokerId> missing = Stream.concat(replicas.stream(), broker.online().get().stream())

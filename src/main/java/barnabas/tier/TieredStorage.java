@@ -17,7 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** The store of a broker, and what its tiered partitions share. It costs nothing until one of them leads. Thread-safe. */
+/**
+ * The store of a broker, and what its tiered partitions share. It costs nothing until one of them leads. Thread-safe.
+ */
 public final class TieredStorage {
     private static final int READ_THREADS = 16;
     private static final int UPKEEP_THREADS = 4;

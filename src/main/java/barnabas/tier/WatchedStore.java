@@ -17,7 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A store whose outages are reported as events, and decide how long the pauses between attempts are (rules U22, U23). */
+/**
+ * A store whose outages are reported as events, and decide how long the pauses between attempts are (rules U22, U23).
+ */
 final class WatchedStore implements ObjectStore {
     private static final Duration PAUSE_MIN = Duration.ofMillis(100);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
@@ -37,7 +39,10 @@ final class WatchedStore implements ObjectStore {
     private final Outage writes = new Outage("written");
     private final Outage deletions = new Outage("deleted from");
 
-    /** @param hangsAfter a request that takes longer is reported. It cannot be ended, because a file system may ignore that */
+    /**
+     * @param hangsAfter a request that takes longer is reported. It cannot be ended, because a file system may ignore
+     *     that
+     */
     WatchedStore(ObjectStore store, Events events, InstantSource clock, Duration hangsAfter) {
         this.hangsAfter = hangsAfter;
         this.store = store;

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the operators' page on tiered storage: a cluster is lost, and a new one restores its topic (rules U28, U30). */
+/**
+ * Follows the operators' page on tiered storage: a cluster is lost, and a new one restores its topic (rules U28, U30).
+ */
 @Tag("cluster")
 class RestoreIT {
     private static final String TOPIC = "orders";

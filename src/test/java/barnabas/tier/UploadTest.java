@@ -31,7 +31,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader's uploads and deletions, and what a restore finds of them. Local segments have ten batches of two records. */
+/**
+ * A leader's uploads and deletions, and what a restore finds of them. Local segments have ten batches of two records.
+ */
 class UploadTest {
     private static final PartitionId ORDERS = new PartitionId("orders", 0, new Uuid(1, 2));
     private static final int EPOCH = 3;

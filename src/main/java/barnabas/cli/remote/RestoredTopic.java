@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The new topic of a restore. Each method blocks, and throws a {@link KafkaException} if records were refused. */
 final class RestoredTopic implements AutoCloseable {
-    /** The source may have allowed larger records than the default, and no record that can be read is larger than this. */
+    /**
+     * The source may have allowed larger records than the default, and no record that can be read is larger than this.
+     */
     private static final int RECORD_BYTES_MAX = RecordBatches.DECOMPRESSED_MAX + (1 << 20);
 
     /** Whatever the brokers' defaults are, the records must stay, and keep their timestamps. */

@@ -12,8 +12,8 @@ final class ConfigViews {
     record Configs(List<Config> configs) {}
 
     /**
-     * {@code value} is what is set for the topic or group, and null if {@code defaultValue} applies. That is the default
-     * of the broker that answers. Both are written as in Kafka's tools.
+     * {@code value} is what is set for the topic or group, and null if {@code defaultValue} applies. That is the
+     * default of the broker that answers. Both are written as in Kafka's tools.
      */
     record Config(
             String name, @Nullable String value, @Nullable String defaultValue, String meaning, boolean hasEffect) {

@@ -27,8 +27,8 @@ final class SettingsForm {
     private SettingsForm() {}
 
     /**
-     * The rows of the form: {@code first} has the settings that are common, set, or entered, and {@code others} the rest
-     * of those with an effect.
+     * The rows of the form: {@code first} has the settings that are common, set, or entered, and {@code others} the
+     * rest of those with an effect.
      *
      * @param answer a response with {@code configs}
      */

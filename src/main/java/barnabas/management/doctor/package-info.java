@@ -1,4 +1,7 @@
-/** The checks of {@code barnabas doctor} that read the management port. The command makes them over HTTP, and {@code /api/doctor} within the broker. */
+/**
+ * The checks of {@code barnabas doctor} that read the management port. The command makes them over HTTP, and {@code
+ * /api/doctor} within the broker.
+ */
 @NullMarked
 package barnabas.management.doctor;
 

@@ -96,7 +96,10 @@ record MessagesQuery(
         };
     }
 
-    /** Reads a date with an optional time, or seconds or milliseconds since 1970. A shorter number may be meant as a date. */
+    /**
+     * Reads a date with an optional time, or seconds or milliseconds since 1970. A shorter number may be meant as a
+     * date.
+     */
     private static long timeMs(String text) {
         try {
             long ms = text.matches("0|\\d{10,}")
