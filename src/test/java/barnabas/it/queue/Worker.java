@@ -17,6 +17,13 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** A member of a share group. It uses only kafka-clients, so that it runs with other versions too. */
 final class Worker implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
+
+    /**
+     * If a poll begins just as records arrive, Kafka's consumer fetches once more, and locks records that it has not
+     * returned. Tests that say which member holds which record must get theirs within one poll.
+     */
+    private static final Duration POLL_OF_TAKE = Duration.ofSeconds(10);
+
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
     private final ShareConsumer<String, String> consumer;
@@ -48,18 +55,22 @@ final class Worker implements AutoCloseable {
 
     /** Polls once. */
     List<ConsumerRecord<String, String>> poll() {
+        return poll(POLL);
+    }
+
+    private List<ConsumerRecord<String, String>> poll(Duration atMost) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
-        consumer.poll(POLL).forEach(records::add);
+        consumer.poll(atMost).forEach(records::add);
         return records;
     }
 
     /** Returns the records of the first poll that has some, and does not acknowledge them. */
     List<ConsumerRecord<String, String>> take() {
         long began = System.nanoTime();
-        List<ConsumerRecord<String, String>> records = poll();
+        List<ConsumerRecord<String, String>> records = poll(POLL_OF_TAKE);
         while (records.isEmpty()) {
             requireTimeLeft(began, records);
-            records = poll();
+            records = poll(POLL_OF_TAKE);
         }
         return records;
     }
