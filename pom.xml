@@ -27,6 +27,7 @@
     <akka-management.version>1.4.0</akka-management.version>
     <kafka.version>4.3.1</kafka.version>
     <jackson.version>2.21.8</jackson.version>
+    <aws.version>2.59.7</aws.version>
     <lz4.version>1.11.4</lz4.version>
     <picocli.version>4.7.7</picocli.version>
     <logback.version>1.5.20</logback.version>
@@ -363,6 +364,44 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <version>${jspecify.version}</version>
+    </dependency>
+    <!-- For a bucket as the store of tiered topics. These jars come last, so that other classes are found sooner. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <version>${aws.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Renews the credentials of a role, as in Kubernetes. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <version>${aws.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+      <version>${aws.version}</version>
     </dependency>
     <!-- For the extension of the test kit. Brokers do not have it. -->
     <dependency>

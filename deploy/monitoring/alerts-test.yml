@@ -276,3 +276,42 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, reason: broker-gone }
             exp_annotations: { summary: "The balancer cannot make 4 repairs for the reason broker-gone." }
+  - interval: 1m
+    input_series:
+      - series: barnabas_store_available{job="barnabas",instance="one"}
+        values: "1 0x40"
+      - series: barnabas_store_unshared_brokers{job="barnabas",instance="one"}
+        values: "0 1x40"
+      - series: barnabas_remote_lagging_partitions{job="barnabas",instance="one",topic="logs"}
+        values: "0 1x40"
+      - series: barnabas_remote_damaged_partitions{job="barnabas",instance="one",topic="logs"}
+        values: "0 1x40"
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: BarnabasStoreUnavailable
+      - eval_time: 32m
+        alertname: BarnabasStoreUnavailable
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: one, job: barnabas }
+            exp_annotations: { summary: "Broker one cannot use the store of tiered topics." }
+      - eval_time: 15m
+        alertname: BarnabasStoreNotShared
+      - eval_time: 32m
+        alertname: BarnabasStoreNotShared
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "The brokers do not see the same store, so they keep all segments of tiered topics." }
+      - eval_time: 30m
+        alertname: BarnabasUploadsLag
+      - eval_time: 32m
+        alertname: BarnabasUploadsLag
+        exp_alerts:
+          - exp_labels: { severity: warning, topic: logs }
+            exp_annotations: { summary: "Segments of logs wait for their upload, and fill the disks." }
+      - eval_time: 1m
+        alertname: BarnabasRemoteDamaged
+      - eval_time: 32m
+        alertname: BarnabasRemoteDamaged
+        exp_alerts:
+          - exp_labels: { severity: critical, topic: logs }
+            exp_annotations: { summary: "Records of logs are missing or damaged in the store." }

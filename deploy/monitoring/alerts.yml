@@ -145,6 +145,34 @@ groups:
         annotations:
           summary: "{{ $value }} partitions have a transaction that no coordinator has ended in time. Consumers with read_committed wait for it."
 
+      - alert: BarnabasStoreUnavailable
+        expr: barnabas_store_available{job="barnabas"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Broker {{ $labels.instance }} cannot use the store of tiered topics."
+
+      - alert: BarnabasStoreNotShared
+        expr: max(barnabas_store_unshared_brokers{job="barnabas"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The brokers do not see the same store, so they keep all segments of tiered topics."
+
+      - alert: BarnabasUploadsLag
+        expr: sum by (topic) (barnabas_remote_lagging_partitions{job="barnabas"}) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "Segments of {{ $labels.topic }} wait for their upload, and fill the disks."
+
+      - alert: BarnabasRemoteDamaged
+        expr: sum by (topic) (barnabas_remote_damaged_partitions{job="barnabas"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Records of {{ $labels.topic }} are missing or damaged in the store."
+
       - alert: BarnabasRequestsFail
         expr: sum by (instance, api) (rate(barnabas_requests_failed_total{job="barnabas"}[5m])) > 0
         for: 5m

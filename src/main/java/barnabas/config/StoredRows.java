@@ -82,15 +82,6 @@ final class StoredRows {
                 false,
                 null,
                 UNCLEAN_LEADER_ELECTION_ENABLE_DOC);
-        declareForTopic(
-                REMOTE_LOG_COPY_DISABLE_CONFIG, null, ValueType.BOOLEAN, false, null, REMOTE_LOG_COPY_DISABLE_DOC);
-        declareForTopic(
-                REMOTE_LOG_DELETE_ON_DISABLE_CONFIG,
-                null,
-                ValueType.BOOLEAN,
-                false,
-                null,
-                REMOTE_LOG_DELETE_ON_DISABLE_DOC);
     }
 
     private StoredRows() {}

@@ -3,7 +3,10 @@ package barnabas.config;
 import static org.apache.kafka.common.config.TopicConfig.*;
 import static org.apache.kafka.common.config.TopicConfig.LOCAL_LOG_RETENTION_BYTES_CONFIG;
 import static org.apache.kafka.common.config.TopicConfig.LOCAL_LOG_RETENTION_MS_CONFIG;
+import static org.apache.kafka.common.config.TopicConfig.REMOTE_LOG_COPY_DISABLE_CONFIG;
+import static org.apache.kafka.common.config.TopicConfig.REMOTE_LOG_DELETE_ON_DISABLE_CONFIG;
 
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
@@ -13,11 +16,40 @@ public final class TieringRows {
 
     public static final Setting<String> STORE = ROWS.text("tiering.store", "")
             .variable("BARNABAS_TIERING_STORE")
-            .limits(path -> path.isEmpty() || path.startsWith("/")
+            .doc("The store for tiered topics: a directory that all brokers see, or `s3://BUCKET/PREFIX`.");
+
+    public static final Setting<String> S3_ENDPOINT = ROWS.text("tiering.s3.endpoint", "")
+            .variable("BARNABAS_TIERING_S3_ENDPOINT")
+            .doc("The URL of the bucket's server. Empty: Amazon S3.");
+
+    public static final Setting<String> S3_REGION = ROWS.text("tiering.s3.region", "us-east-1")
+            .variable("BARNABAS_TIERING_S3_REGION")
+            .limits(name -> name.matches("[A-Za-z0-9][A-Za-z0-9-]*")
                     ? null
-                    : "'" + path
-                            + "' is not an absolute path, and another working directory would make it another store")
-            .doc("The directory for tiered topics, which all brokers must see.");
+                    : "'" + name + "' is not a region such as eu-west-1")
+            .doc("The bucket's region.");
+
+    public static final Setting<Boolean> S3_PATH_STYLE = ROWS.bool("tiering.s3.path-style", true)
+            .doc("With an endpoint, whether requests name the bucket in their path, and not in their host.");
+
+    public static final Setting<String> S3_CA = ROWS.text("tiering.s3.ca", "")
+            .doc("A file with the CAs that sign the endpoint's certificate. Empty: those that Java trusts.");
+
+    public static final Setting<String> S3_CREDENTIALS = ROWS.text("tiering.s3.credentials", "keys")
+            .variable("BARNABAS_TIERING_S3_CREDENTIALS")
+            .limits(Limits.oneOf("keys", "aws"))
+            .doc("`keys`: the two below. `aws`: what the AWS SDK finds, such as the role of a pod or machine.");
+
+    public static final Setting<String> S3_ACCESS_KEY = ROWS.text("tiering.s3.access-key", "")
+            .variable("BARNABAS_TIERING_S3_ACCESS_KEY")
+            .doc("The id of the access key.");
+
+    public static final Setting<String> S3_SECRET_KEY = ROWS.text("tiering.s3.secret-key", "")
+            .variable("BARNABAS_TIERING_S3_SECRET_KEY")
+            .doc("The secret of the access key.");
+
+    public static final Setting<Duration> KEEP_DELETED = ROWS.time("tiering.keep-deleted", Duration.ofDays(1))
+            .doc("How long a deleted topic stays in the store, and can be restored.");
 
     public static final Setting<Long> CACHE_BYTES = ROWS.bytes("tiering.cache-bytes", 0)
             .limits(Limits.bytes(0))
@@ -31,7 +63,15 @@ public final class TieringRows {
 
     public static final Setting<Boolean> ENABLED = ROWS.onlyKafka(ValueType.BOOLEAN, false)
             .topic(REMOTE_LOG_STORAGE_ENABLE_CONFIG)
-            .doc("Whether closed segments are copied into the brokers' store. It cannot be switched off again.");
+            .doc("Whether closed segments are copied into the brokers' store.");
+
+    public static final Setting<Boolean> COPY_DISABLED = ROWS.onlyKafka(ValueType.BOOLEAN, false)
+            .topic(REMOTE_LOG_COPY_DISABLE_CONFIG)
+            .doc("Whether a tiered topic uploads no more. What is in the store stays readable.");
+
+    public static final Setting<Boolean> DELETE_ON_DISABLE = ROWS.onlyKafka(ValueType.BOOLEAN, false)
+            .topic(REMOTE_LOG_DELETE_ON_DISABLE_CONFIG)
+            .doc("Whether tiering may be switched off, which deletes the records that are only in the store.");
 
     /** As the value of a local retention: the same as the topic's retention. */
     public static final long AS_RETENTION = -2;

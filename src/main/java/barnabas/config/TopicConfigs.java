@@ -2,6 +2,7 @@ package barnabas.config;
 
 import barnabas.config.TopicSettings.Cleanup;
 import barnabas.config.TopicSettings.Flush;
+import barnabas.config.TopicSettings.Tiering;
 import barnabas.config.TopicSettings.TimestampType;
 import barnabas.model.Outcome;
 import java.util.HashMap;
@@ -156,12 +157,19 @@ public final class TopicConfigs {
                         topic.value(LogRows.MAX_COMPACTION_LAG_MS),
                         topic.value(LogRows.DELETE_RETENTION_MS)),
                 compression(topic),
-                topic.value(TieringRows.ENABLED)
-                        ? new TopicSettings.Tiering(
-                                true,
-                                topic.value(TieringRows.LOCAL_RETENTION_BYTES),
-                                topic.value(TieringRows.LOCAL_RETENTION_MS))
-                        : TopicSettings.Tiering.OFF);
+                tiering(topic));
+    }
+
+    private static Tiering tiering(Layers topic) {
+        if (!topic.value(TieringRows.ENABLED)) {
+            return topic.value(TieringRows.DELETE_ON_DISABLE) ? Tiering.keepingAll(Tiering.Mode.DELETING) : Tiering.OFF;
+        }
+        return topic.value(TieringRows.COPY_DISABLED)
+                ? Tiering.keepingAll(Tiering.Mode.READ_ONLY)
+                : new Tiering(
+                        Tiering.Mode.COPYING,
+                        topic.value(TieringRows.LOCAL_RETENTION_BYTES),
+                        topic.value(TieringRows.LOCAL_RETENTION_MS));
     }
 
     /** What is set for a topic, and the layers below. */

@@ -29,8 +29,27 @@ public record TopicSettings(
      * @param localRetentionBytes negative if only the topic's retention limits the size
      * @param localRetentionMs negative if only the topic's retention limits the age
      */
-    public record Tiering(boolean enabled, long localRetentionBytes, long localRetentionMs) {
-        public static final Tiering OFF = new Tiering(false, -1, -1);
+    public record Tiering(Mode mode, long localRetentionBytes, long localRetentionMs) {
+        public static final Tiering OFF = keepingAll(Mode.OFF);
+
+        /** What a topic does with the store (rule U20). */
+        public enum Mode {
+            OFF,
+            COPYING,
+            /** {@code remote.log.copy.disable}: no more uploads. */
+            READ_ONLY,
+            /** Off with {@code remote.log.delete.on.disable}: the records that are only in the store are deleted. */
+            DELETING
+        }
+
+        /** Without a local retention. */
+        public static Tiering keepingAll(Mode mode) {
+            return new Tiering(mode, -1, -1);
+        }
+
+        public boolean enabled() {
+            return mode == Mode.COPYING || mode == Mode.READ_ONLY;
+        }
     }
 
     /**

@@ -4,6 +4,8 @@ import barnabas.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A segment that takes no more batches, for an upload (rule U7). Its file has all of them. Thread-safe. */
@@ -34,8 +36,19 @@ public final class ClosedSegment {
         return index == log.segments().length - 1 ? null : new ClosedSegment(log, index);
     }
 
+    /** The same, and the closed segments after it. */
+    public static List<ClosedSegment> allFrom(LogView log, long offset) {
+        return IntStream.range(log.segmentOf(offset), log.segments().length - 1)
+                .mapToObj(index -> new ClosedSegment(log, index))
+                .toList();
+    }
+
     public Path file() {
         return log.segments()[index].path();
+    }
+
+    public int sizeBytes() {
+        return log.bytes(index);
     }
 
     public long endOffset() {

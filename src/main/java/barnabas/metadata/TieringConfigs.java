@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Decides which topics can be tiered. Each refusal is INVALID_CONFIG, as in Kafka. */
 public final class TieringConfigs {
     private static final String ENABLE = TieringRows.ENABLED.topicName();
+    private static final String COPY_DISABLE = TieringRows.COPY_DISABLED.topicName();
+    private static final String DELETE_ON_DISABLE = TieringRows.DELETE_ON_DISABLE.topicName();
 
     private TieringConfigs() {}
 
@@ -45,6 +47,15 @@ public final class TieringConfigs {
                 .toList();
     }
 
+    public static boolean isTiered(MetadataImage image, TopicImage topic) {
+        return isEnabled(inForce(image, topic.configs()));
+    }
+
+    /** Whether the records that are only in the store are to be deleted (rule U20). */
+    public static boolean isSwitchedOff(Map<String, String> configs) {
+        return !isEnabled(configs) && Boolean.TRUE.equals(TieringRows.DELETE_ON_DISABLE.ofTopic(configs));
+    }
+
     private static boolean isEnabled(Map<String, String> configs) {
         return Boolean.TRUE.equals(TieringRows.ENABLED.ofTopic(configs));
     }
@@ -66,10 +77,10 @@ public final class TieringConfigs {
                 return invalid(String.valueOf(FeatureLevelChange.require(image, FeatureLevel.TIERING, ENABLE)
                         .message()));
             }
-            return isEnabled(inForce(image, before))
-                    ? invalid(
-                            ENABLE
-                                    + " cannot be switched off, because records may be only in the store. Delete the topic instead.")
+            return isEnabled(inForce(image, before)) && !isSwitchedOff(after)
+                    ? invalid("Switching " + ENABLE
+                            + " off deletes the records that are only in the store, so it needs " + DELETE_ON_DISABLE
+                            + "=true. To keep them and upload no more, set " + COPY_DISABLE + "=true instead.")
                     : Outcome.DONE;
         }
         BrokerConfigLayers ofAll = new BrokerConfigLayers(Map.of(), image.clusterConfigs(), node);
@@ -104,6 +115,11 @@ public final class TieringConfigs {
     private static Outcome validateLocal(
             Setting<Long> local, Map<String, String> configs, String totalName, long total) {
         Long own = local.ofTopic(configs);
+        boolean copies = !Boolean.TRUE.equals(TieringRows.COPY_DISABLED.ofTopic(configs));
+        if (!copies && own != null && own != TieringRows.AS_RETENTION && own != total && total >= 0) {
+            return invalid("With " + COPY_DISABLE + "=true, the brokers keep all new records. Set " + local.topicName()
+                    + " to -2, or to the value of " + totalName + ".");
+        }
         return own != null && total >= 0 && (own == -1 || own > total)
                 ? invalid(local.topicName() + "=" + own + " would keep more than " + totalName + "=" + total
                         + ". Lower it, or raise that.")
@@ -117,7 +133,7 @@ public final class TieringConfigs {
             return Outcome.DONE;
         }
         return image.topics().values().stream()
-                .filter(topic -> isEnabled(inForce(image, topic.configs()))
+                .filter(topic -> isTiered(image, topic)
                         && TopicConfigs.settings(topic.configs(), changed)
                                 .cleanup()
                                 .compacts())

@@ -20,6 +20,7 @@ import barnabas.tier.RemoteDamageException;
 import barnabas.tier.RemotePartition;
 import barnabas.tier.RemoteReads;
 import barnabas.tier.RemoteSearch;
+import barnabas.tier.RemoteStatus;
 import barnabas.transaction.EndRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -270,6 +271,11 @@ final class LocalReplica implements Replica {
     @Override
     public boolean isOnlyInStore(long offset) {
         return published.isOnlyInStore(offset);
+    }
+
+    @Override
+    public @Nullable RemoteStatus remoteStatus() {
+        return published.remoteStatus();
     }
 
     @Override

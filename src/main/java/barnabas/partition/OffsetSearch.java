@@ -59,7 +59,7 @@ record OffsetSearch(Published now, IsolationLevel isolation) {
             return OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE); // it has only just been elected
         }
         if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
-            return remote == null ? NO_OFFSET : uploaded(remote, timestamp);
+            return remote == null || !now.settings().tiering().enabled() ? NO_OFFSET : uploaded(remote, timestamp);
         }
         long end = now.end(isolation);
         if (inStore == null || !now.isOnlyInStore(now.logStart())) {

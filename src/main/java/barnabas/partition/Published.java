@@ -4,6 +4,7 @@ import barnabas.config.TopicSettings;
 import barnabas.consensus.LeaseCondition;
 import barnabas.log.LogView;
 import barnabas.tier.RemotePartition;
+import barnabas.tier.RemoteStatus;
 import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,13 @@ record Published(
                 settings,
                 log,
                 null);
+    }
+
+    @Nullable RemoteStatus remoteStatus() {
+        TopicSettings.Tiering tiering = settings.tiering();
+        return remote == null || !tiering.enabled()
+                ? null
+                : remote.status(log, tiering.mode() == TopicSettings.Tiering.Mode.COPYING);
     }
 
     /** Whether a read from this offset begins below the local start (rule U10). */

@@ -89,6 +89,9 @@ sealed interface RaftCommand extends ReplicaCommand {
     /** The brokers may delete their segments below this offset (rule U8). */
     record Confirmed(RemotePartition leadership, long localStart) implements OfStore {}
 
+    /** Whether the controller has confirmed that the records below this offset are to be deleted (rule U20). */
+    record SwitchOffChecked(RemotePartition leadership, boolean isConfirmed, long localStart) implements OfStore {}
+
     record RemoteDeleted(RemotePartition leadership) implements OfStore {}
 
     record StoreFailed(RemotePartition leadership, Throwable cause) implements OfStore {}

@@ -55,6 +55,11 @@ final class ReaderView {
         publish();
     }
 
+    /** Readers see this with the next change. */
+    void forgetRemote() {
+        remote = null;
+    }
+
     /** Wakes the readers that wait. It may run on any thread. */
     Runnable waker() {
         return replica == null ? () -> {} : replica::wakeReaders;

@@ -7,6 +7,7 @@ import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import barnabas.records.BatchHeader;
+import barnabas.tier.RemoteStatus;
 import barnabas.transaction.EndRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -129,6 +130,11 @@ public interface Replica {
     /** A timestamp that such a record has at most, from the list of segments alone (rule U14). */
     default OptionalLong estimateTimeInStore(long offset) {
         return OptionalLong.empty();
+    }
+
+    /** Null unless this replica leads a tiered partition. Does not block. */
+    default @Nullable RemoteStatus remoteStatus() {
+        return null;
     }
 
     /** Brings such a record into memory for a {@link #fetch} (rule U31). Completes with whether it is there. */

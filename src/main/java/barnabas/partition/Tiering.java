@@ -1,5 +1,6 @@
 package barnabas.partition;
 
+import barnabas.config.TopicSettings.Tiering.Mode;
 import barnabas.consensus.Input;
 import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
@@ -33,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class Tiering {
     private static final long UNKNOWN = -1;
 
-    /** After a local segment could not be read, for example because retention has just deleted it. */
-    private static final Duration LOCAL_FAILURE_PAUSE = Duration.ofSeconds(5);
+    /** After a local segment could not be read, or the controller has not confirmed a switch. */
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
 
     private final TieredStorage storage;
     private final WallClock clock;
@@ -82,7 +83,7 @@ final class Tiering {
     /** Begins what the last step of consensus has made possible. */
     void afterStep() {
         ReplicaStatus status = readers.status();
-        boolean isNeeded = status.coversElection() && (isEnabled() || hasRemoteRecords());
+        boolean isNeeded = status.coversElection() && (usesStore() || hasRemoteRecords());
         if (remote != null && (!isNeeded || remote.leaderEpoch() != status.leaderEpoch())) {
             end();
         }
@@ -94,13 +95,18 @@ final class Tiering {
             readers.publish(remote);
         }
         remote.follow(offsets());
-        if (!busy && isEnabled()) {
+        if (!busy) {
             beginNext(remote, status);
         }
     }
 
-    private boolean isEnabled() {
-        return readers.settings().tiering().enabled();
+    private Mode mode() {
+        return readers.settings().tiering().mode();
+    }
+
+    /** After a switch off, the store still has copies of local records, which go as the log start passes them. */
+    private boolean usesStore() {
+        return mode() == Mode.DELETING ? storage.hasStore() : mode() != Mode.OFF;
     }
 
     /** They must stay readable also while the broker has outdated settings, after its start. */
@@ -116,11 +122,26 @@ final class Tiering {
     }
 
     private void beginNext(RemotePartition leading, ReplicaStatus status) {
-        boolean uploads = nextUpload == UNKNOWN || isUploadDue();
-        if (status.starts().isExplicit() && status.recordedLogStart() > deletionTried) {
+        if (mode() == Mode.DELETING && hasRemoteRecords()) {
+            // Noted BEFORE the question. These settings may be old, and the topic tiered again since (rule U20).
+            long localStart = node.starts().localStart();
+            await(
+                    leading,
+                    storage.confirmSwitchedOff(id.topicId()),
+                    confirmed -> new RaftCommand.SwitchOffChecked(leading, confirmed, localStart));
+        } else if (status.starts().isExplicit() && status.recordedLogStart() > deletionTried) {
             deletionTried = status.recordedLogStart();
             await(leading, leading.deleteBelow(deletionTried), start -> new RaftCommand.RemoteDeleted(leading));
-        } else if (dropDue > status.starts().localStart() && (dropIsOverdue || !uploads || nextUpload >= dropDue)) {
+        } else if (mode() == Mode.COPYING) {
+            beginCopyOrDrop(leading, status);
+        } else if (mode() == Mode.READ_ONLY && nextUpload == UNKNOWN) {
+            await(leading, leading.list(), next -> new RaftCommand.Uploaded(leading, next));
+        }
+    }
+
+    private void beginCopyOrDrop(RemotePartition leading, ReplicaStatus status) {
+        boolean uploads = nextUpload == UNKNOWN || isUploadDue();
+        if (dropDue > status.starts().localStart() && (dropIsOverdue || !uploads || nextUpload >= dropDue)) {
             Set<BrokerId> replicas =
                     status.membership().voters().stream().map(ReplicaId::broker).collect(Collectors.toSet());
             await(leading, leading.confirmBelow(dropDue, replicas), start -> new RaftCommand.Confirmed(leading, start));
@@ -158,12 +179,18 @@ final class Tiering {
             onFailed(failed.cause());
             return null;
         }
+        if (result instanceof RaftCommand.SwitchOffChecked checked && !checked.isConfirmed()) {
+            mailbox.startTimer(RaftCommand.Tick.STORE, RETRY_PAUSE);
+            return null;
+        }
         busy = false;
         if (result instanceof RaftCommand.Uploaded uploaded) {
             nextUpload = uploaded.nextOffset();
         } else if (result instanceof RaftCommand.Confirmed confirmed) {
             nextUpload = UNKNOWN; // the store may have lost segments
-            return new Input.DropLocal(confirmed.localStart());
+            return mode() == Mode.COPYING ? new Input.DropLocal(confirmed.localStart()) : null;
+        } else if (result instanceof RaftCommand.SwitchOffChecked checked) {
+            return new Input.DeleteRecords(checked.localStart(), true);
         }
         return null;
     }
@@ -178,7 +205,7 @@ final class Tiering {
             readers.reportUnreadable(cause);
         }
         mailbox.log().warn("partition={} cannot upload its next segment now: {}", id, cause.toString());
-        mailbox.startTimer(RaftCommand.Tick.STORE, LOCAL_FAILURE_PAUSE);
+        mailbox.startTimer(RaftCommand.Tick.STORE, RETRY_PAUSE);
     }
 
     void onPauseOver() {
@@ -200,7 +227,7 @@ final class Tiering {
         if (!hasRemoteRecords()) {
             return due.byRetention();
         }
-        if (remote == null || !isEnabled() || !settingsAreCurrent) {
+        if (remote == null || !settingsAreCurrent) {
             return 0;
         }
         try {
@@ -224,6 +251,7 @@ final class Tiering {
         if (remote != null) {
             remote.end();
             remote = null;
+            readers.forgetRemote();
             busy = false;
             mailbox.cancel(RaftCommand.Tick.STORE);
             nextUpload = UNKNOWN;

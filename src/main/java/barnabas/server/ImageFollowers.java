@@ -13,6 +13,7 @@ import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import barnabas.replication.ReplicationLinks;
+import barnabas.tier.StoreUpkeep;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -39,6 +40,7 @@ record ImageFollowers(
         RunTimeSettings runTimeSettings,
         OfflineDeletions offline,
         RegisteredBrokers registered,
+        StoreUpkeep storeUpkeep,
         ReplicationLinks links)
         implements MetadataReplayer.Listener {
     @Override
@@ -70,6 +72,7 @@ record ImageFollowers(
         deleted.forEach(coordinators::topicDeleted);
         for (Uuid topic : deleted) {
             TopicImage known = before.topic(topic);
+            storeUpkeep.topicDeleted(topic, known);
             if (known != null) {
                 transactions.topicDeleted(known.name());
             }

@@ -28,11 +28,13 @@ import barnabas.management.load.LoadApi;
 import barnabas.management.messages.MessagesApi;
 import barnabas.management.metrics.MetricsApi;
 import barnabas.management.metrics.QueueUsage;
+import barnabas.management.tiering.TieringApi;
 import barnabas.management.topics.TopicsApi;
 import barnabas.management.transactions.TransactionsApi;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
+import barnabas.tier.StoreHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,7 @@ public record ManagementSubjects(
         ProduceGate gate,
         Meters meters,
         FlushCounters flushes,
+        Supplier<StoreHealth> store,
         Function<EventFilter, EventLog.Found> events,
         ToIntFunction<TopicImage> minInSync,
         Duration transactionTimeoutMax,
@@ -99,6 +102,7 @@ public record ManagementSubjects(
                 new EventsApi(cluster, events, system, blocking),
                 new LoadApi(cluster, groups, replicas, meters, status::clockDoubt, blocking),
                 new BalanceApi(cluster, plans, controller, status::unansweredSeeds, blocking),
+                new TieringApi(cluster, replicas, store, blocking),
                 new MetricsApi(
                         cluster,
                         plans,
@@ -109,6 +113,7 @@ public record ManagementSubjects(
                         queueUsage,
                         meters,
                         flushes,
+                        store,
                         minInSync,
                         transactionTimeoutMax,
                         status::isReady,

@@ -20,6 +20,7 @@ import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
 import barnabas.server.config.NodeConfig.Endpoint;
 import barnabas.server.config.SecurityWarnings;
+import barnabas.tier.StoreUpkeep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,8 @@ final class NodeManagement implements ManagementSubjects.Status {
             EffectiveTopicSettings settings,
             ClockWatch clockWatch,
             ClientAccess access,
-            Plans plans) {
+            Plans plans,
+            StoreUpkeep storeUpkeep) {
         this.system = system;
         this.config = config;
         this.cluster = cluster;
@@ -84,6 +86,7 @@ final class NodeManagement implements ManagementSubjects.Status {
                         gate,
                         meters,
                         storage.flushLog().counters(),
+                        storeUpkeep::health,
                         storage.events()::find,
                         topic -> settings.of(topic).minInsyncReplicas(),
                         config.transactions().settings().timeoutMax(),

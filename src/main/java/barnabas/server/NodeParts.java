@@ -107,6 +107,7 @@ final class NodeParts {
     private final Meters meters = new Meters();
     private final NodeCoordinators coordinators;
     private final NodeQueues queues;
+    private final NodeTiering tiering;
     private final NodeMetadata metadata;
     private final NodeManagement management;
     private final Executor blocking;
@@ -160,6 +161,7 @@ final class NodeParts {
                 clockWatch,
                 storage.events(),
                 meters);
+        this.tiering = new NodeTiering(config, storage, cluster, metadata, clockWatch);
         this.replicas = new ReplicaContext(
                 system,
                 config.brokerId(),
@@ -183,7 +185,7 @@ final class NodeParts {
                         runTimeSettings::producerAge,
                         new ProducerMemory(config.limits().producerBytes())),
                 coordinators.forPartitions(),
-                NodeTiering.create(config, storage, cluster, clockWatch));
+                tiering.storage());
         this.management = new NodeManagement(
                 system,
                 config,
@@ -200,7 +202,8 @@ final class NodeParts {
                 settings,
                 clockWatch,
                 access,
-                plans);
+                plans,
+                tiering.upkeep());
     }
 
     /** Sends the last messages on the links, and closes them. */
@@ -271,6 +274,7 @@ final class NodeParts {
                                 config.brokerId(),
                                 incarnation,
                                 brokers -> bridge.tell(new MembershipBridge.Registered(brokers))),
+                        tiering.upkeep(),
                         links));
         management.startResponders(context);
         startUpkeep(context, client);
@@ -417,7 +421,7 @@ final class NodeParts {
 
     void reportStarted() {
         start.markServing();
-        NodeTiering.markPresence(config, replicas.tiering(), system);
+        tiering.startUpkeep(system);
         storage.events()
                 .emit(Event.of(EventKind.BROKER_STARTED, clock.millis(), "it has found its cluster and serves")
                         .took(clock.millis() - incarnation)

@@ -2,16 +2,17 @@ package barnabas.server;
 
 import akka.actor.typed.ActorSystem;
 import barnabas.broker.ClusterView;
+import barnabas.broker.TieringSwitch;
 import barnabas.log.WallClock;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.StorageException;
 import barnabas.server.config.NodeConfig;
-import barnabas.store.DirectoryStore;
 import barnabas.store.NoStore;
 import barnabas.store.ObjectStore;
+import barnabas.store.StoreLocation;
+import barnabas.tier.StoreUpkeep;
 import barnabas.tier.TieredStorage;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 
 /**
@@ -19,42 +20,59 @@ import java.time.Duration;
  * (rule U23).
  */
 final class NodeTiering {
-    private NodeTiering() {}
+    private static final Duration TICK = Duration.ofSeconds(5);
 
-    static TieredStorage create(NodeConfig config, NodeStorage storage, ClusterView cluster, WallClock clock) {
-        return new TieredStorage(
-                store(config),
+    private final ObjectStore store;
+    private final TieredStorage storage;
+    private final StoreUpkeep upkeep;
+
+    NodeTiering(NodeConfig config, NodeStorage disk, ClusterView cluster, NodeMetadata metadata, WallClock clock) {
+        this.store = open(config);
+        this.storage = new TieredStorage(
+                store,
                 new TieredStorage.Broker(
-                        config.brokerId(), storage::clusterId, cluster::online, storage.events(), clock),
+                        config.brokerId(),
+                        disk::clusterId,
+                        cluster::online,
+                        new TieringSwitch(cluster::image, metadata::controller)::confirmOff,
+                        disk.events(),
+                        clock),
                 config.tiering().cacheBytes());
+        this.upkeep = new StoreUpkeep(
+                storage,
+                new StoreUpkeep.Cluster(
+                        () -> cluster.self().equals(cluster.controller()),
+                        topicId -> cluster.image().topic(topicId) != null),
+                config.log().retentionCheckInterval(),
+                config.tiering().keepDeleted());
     }
 
-    /**
-     * Rule U24. It is repeated with each check of the retention, because the store may be mounted late, or replaced.
-     */
-    static void markPresence(NodeConfig config, TieredStorage tiering, ActorSystem<?> system) {
-        if (config.tiering().store() != null) {
-            system.scheduler()
-                    .scheduleWithFixedDelay(
-                            Duration.ZERO,
-                            config.log().retentionCheckInterval(),
-                            tiering::markPresence,
-                            system.executionContext());
+    TieredStorage storage() {
+        return storage;
+    }
+
+    StoreUpkeep upkeep() {
+        return upkeep;
+    }
+
+    /** Call this when the broker serves. It can start again within its process, so the store is closed with it. */
+    void startUpkeep(ActorSystem<?> system) {
+        if (storage.hasStore()) {
+            system.scheduler().scheduleWithFixedDelay(Duration.ZERO, TICK, upkeep::tick, system.executionContext());
+            system.getWhenTerminated().thenRun(store::close);
         }
     }
 
-    private static ObjectStore store(NodeConfig config) {
-        Path directory = config.tiering().store();
-        if (directory == null) {
-            return new NoStore();
-        }
-        if (directory.equals(config.developmentStore())) {
+    private static ObjectStore open(NodeConfig config) {
+        StoreLocation location = config.tiering().store();
+        if (location instanceof StoreLocation.Directory directory
+                && directory.path().equals(config.developmentStore())) {
             try {
-                DurableFiles.createFolders(directory);
+                DurableFiles.createFolders(directory.path());
             } catch (IOException e) {
-                throw new StorageException("store=" + directory + " cannot be created: " + e, e);
+                throw new StorageException("store=" + directory.path() + " cannot be created: " + e, e);
             }
         }
-        return new DirectoryStore(directory);
+        return location == null ? new NoStore() : location.open();
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -78,9 +79,7 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     private void deleteAbandoned() throws IOException {
-        List<Listed> incoming = new ArrayList<>();
-        collect(INCOMING + "/", "", incoming);
-        for (Listed file : incoming) {
+        for (Listed file : read(INCOMING + "/").objects()) {
             if (System.currentTimeMillis() - file.storedMs() > ABANDONED_AFTER.toMillis()) {
                 Files.deleteIfExists(root.resolve(file.key()));
             }
@@ -139,41 +138,57 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     @Override
-    public List<Listed> list(String folder, String after) throws StoreException {
-        requireRoot();
-        List<Listed> found = new ArrayList<>();
-        try {
-            collect(folder, after, found);
-        } catch (IOException failed) {
-            throw failure("read", failed);
+    public List<Listed> list(String folder) throws StoreException {
+        Children children = children(folder);
+        List<Listed> found = new ArrayList<>(children.objects());
+        for (String below : children.folders()) {
+            found.addAll(list(below));
         }
-        requireRoot();
         found.sort(Comparator.comparing(Listed::key));
         return found;
     }
 
-    private void collect(String folder, String after, List<Listed> found) throws IOException {
+    @Override
+    public Children children(String folder) throws StoreException {
+        requireRoot();
+        Children found;
+        try {
+            found = read(folder);
+        } catch (IOException failed) {
+            throw failure("listed", failed);
+        }
+        requireRoot();
+        return found;
+    }
+
+    private Children read(String folder) throws IOException {
+        Children found = new Children(new ArrayList<>(), new ArrayList<>());
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
             for (Path entry : entries) {
                 String key = folder + entry.getFileName();
-                if (!NOT_LISTED.contains(key) && (key.compareTo(after) > 0 || after.startsWith(key))) {
-                    collect(entry, key, after, found);
+                if (!NOT_LISTED.contains(key)) {
+                    add(entry, key, found);
                 }
             }
         } catch (NoSuchFileException empty) {
-            // A folder exists only from its first object on.
+            // A folder exists only while it has objects.
         } catch (DirectoryIteratorException failed) {
             throw failed.getCause();
         }
+        found.objects().sort(Comparator.comparing(Listed::key));
+        found.folders().sort(Comparator.naturalOrder());
+        return found;
     }
 
-    private void collect(Path entry, String key, String after, List<Listed> found) throws IOException {
+    private static void add(Path entry, String key, Children found) throws IOException {
         try {
             BasicFileAttributes file = Files.readAttributes(entry, BasicFileAttributes.class);
             if (file.isDirectory()) {
-                collect(key + "/", after, found);
-            } else if (key.compareTo(after) > 0) {
-                found.add(new Listed(key, file.size(), file.lastModifiedTime().toMillis()));
+                found.folders().add(key + "/");
+            } else {
+                found.objects()
+                        .add(new Listed(
+                                key, file.size(), file.lastModifiedTime().toMillis()));
             }
         } catch (NoSuchFileException deletedMeanwhile) {
             // It is not listed.
@@ -182,8 +197,21 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public void delete(String key) throws StoreException {
-        if (!writing(() -> Files.deleteIfExists(root.resolve(key)))) {
+        Path file = root.resolve(key);
+        if (writing(() -> Files.deleteIfExists(file))) {
+            deleteEmptyFoldersAbove(file);
+        } else {
             requireRoot();
+        }
+    }
+
+    /** A link to a folder stays, because deleting it would succeed however much the folder has. */
+    private void deleteEmptyFoldersAbove(Path deleted) {
+        Path folder = Objects.requireNonNull(deleted.getParent());
+        if (!folder.equals(root)
+                && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+                && folder.toFile().delete()) {
+            deleteEmptyFoldersAbove(folder);
         }
     }
 

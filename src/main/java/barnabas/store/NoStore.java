@@ -16,7 +16,12 @@ public final class NoStore implements ObjectStore {
     }
 
     @Override
-    public List<Listed> list(String folder, String after) throws StoreException {
+    public List<Listed> list(String folder) throws StoreException {
+        throw failure();
+    }
+
+    @Override
+    public Children children(String folder) throws StoreException {
         throw failure();
     }
 

@@ -14,6 +14,13 @@ public interface ObjectStore {
     /** An object in a listing. */
     record Listed(String key, long sizeBytes, long storedMs) {}
 
+    /**
+     * What is directly in a folder, in the order of the keys.
+     *
+     * @param folders their keys end with a slash. A store may show a folder that has no objects any more
+     */
+    record Children(List<Listed> objects, List<String> folders) {}
+
     /** The bytes of an object. They are not in memory, and can be read more than once. */
     interface Content {
         Content EMPTY = of(new byte[0]);
@@ -56,14 +63,15 @@ public interface ObjectStore {
      * an empty list.
      *
      * @param folder empty, or ending with a slash
-     * @param after only keys that are greater than this are listed
      */
-    List<Listed> list(String folder, String after) throws StoreException;
+    List<Listed> list(String folder) throws StoreException;
 
-    default List<Listed> list(String folder) throws StoreException {
-        return list(folder, "");
-    }
+    /** The same without what is further down, which can be millions of objects. */
+    Children children(String folder) throws StoreException;
 
     /** Does nothing if there is no such object. */
     void delete(String key) throws StoreException;
+
+    /** Closes the connections. Later requests may fail. */
+    default void close() {}
 }

@@ -1,4 +1,4 @@
-/** Stores of objects for tiered storage: a directory that all brokers see. This package knows nothing of logs. */
+/** Stores of objects for tiered storage: a shared directory, or a bucket. This package knows nothing of logs. */
 @NullMarked
 package barnabas.store;
 

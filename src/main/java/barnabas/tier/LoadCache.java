@@ -29,7 +29,11 @@ final class LoadCache<V> {
     private static final int ENTRY_BYTES = 512;
 
     /** A range of an object. */
-    record Key(PartitionId partition, RemoteSegment segment, int position) {}
+    record Key(PartitionId partition, RemoteSegment segment, int position) {
+        static Key ofFooter(PartitionId partition, RemoteSegment segment) {
+            return new Key(partition, segment, segment.batchBytes());
+        }
+    }
 
     /** Runs the loads. */
     interface Loads {
@@ -45,7 +49,9 @@ final class LoadCache<V> {
         long bytes;
         Runnable wake;
         long askedNanos;
-        boolean released;
+
+        /** No reader has asked for it yet. */
+        boolean isAhead;
 
         @Nullable V value;
 
@@ -63,12 +69,16 @@ final class LoadCache<V> {
     private final Loads loads;
     private final LongSupplier nanoTime;
 
-    /** The entries whose loads have ended, the least recently used one first. */
-    private final Map<Key, Entry> ended = new LinkedHashMap<>(16, 0.75f, true);
+    /** The loaded entries that readers still need, in the order in which they were last asked for. */
+    private final Map<Key, Entry> held = new LinkedHashMap<>();
+
+    /** The loaded entries that give way to others, the oldest first. */
+    private final Map<Key, Entry> spare = new LinkedHashMap<>();
 
     private final Map<Key, Entry> loading = new HashMap<>();
     private final Map<Key, Entry> waiting = new LinkedHashMap<>();
     private long used;
+    private long spareBytes;
 
     LoadCache(long capacity, Loads loads, LongSupplier nanoTime) {
         this.capacity = capacity;
@@ -85,18 +95,14 @@ final class LoadCache<V> {
     V get(Key key, long bytes, Callable<V> load, Runnable wake) throws NotLoadedException, RemoteDamageException {
         synchronized (this) {
             long now = nanoTime.getAsLong();
-            Entry known = ended.get(key);
-            if (known != null && known.value != null) {
-                known.askedNanos = now;
-                known.released = false;
-                return known.value;
-            }
-            if (known != null && known.damage != null && now - known.askedNanos < KEPT_NANOS) {
+            releaseAbandoned(now);
+            Entry known = held.get(key);
+            if (known != null && known.damage != null) {
                 throw known.damage;
             }
-            if (known != null) {
-                ended.remove(key);
-                used -= known.bytes;
+            V value = hold(key, now);
+            if (value != null) {
+                return value;
             }
             Entry asked = loading.get(key);
             if (asked == null && (waiting.size() < WAITING_MAX || waiting.containsKey(key))) {
@@ -105,21 +111,77 @@ final class LoadCache<V> {
             if (asked != null) {
                 asked.askedNanos = now;
                 asked.wake = wake;
+                asked.isAhead = false;
             }
         }
         beginLoads();
         throw new NotLoadedException();
     }
 
-    /** The reader is done with a part, which now gives way to others. */
-    void release(Key key) {
+    /** Null unless the part is loaded. Forgets its damage. */
+    private @Nullable V hold(Key key, long now) {
+        makeSpare(key);
+        Entry known = spare.remove(key);
+        if (known == null) {
+            return null;
+        }
+        spareBytes -= known.bytes;
+        if (known.value == null) {
+            used -= known.bytes;
+        } else {
+            known.askedNanos = now;
+            known.isAhead = false;
+            held.put(key, known);
+        }
+        return known.value;
+    }
+
+    /**
+     * Begins to load a part that a reader will need soon, unless that would take room that others need now.
+     *
+     * @return the part, if it is loaded already
+     */
+    @Nullable V loadAhead(Key key, long bytes, Callable<V> load) {
         synchronized (this) {
-            Entry known = ended.get(key);
+            long now = nanoTime.getAsLong();
+            releaseAbandoned(now);
+            Entry known = held.getOrDefault(key, spare.get(key));
             if (known != null) {
-                known.released = true;
+                return known.value;
+            }
+            if (!loading.containsKey(key) && waiting.isEmpty() && used - spareBytes + bytes <= capacity / 2) {
+                Entry ahead = new Entry(key, bytes, load, () -> {});
+                ahead.askedNanos = now;
+                ahead.isAhead = true;
+                waiting.put(key, ahead);
             }
         }
         beginLoads();
+        return null;
+    }
+
+    /** The reader is done with a part, which now gives way to others. */
+    void release(Key key) {
+        makeSpare(key);
+        beginLoads();
+    }
+
+    private synchronized void makeSpare(Key key) {
+        Entry known = held.remove(key);
+        if (known != null) {
+            spare.put(key, known);
+            spareBytes += known.bytes;
+        }
+    }
+
+    private void releaseAbandoned(long now) {
+        while (!held.isEmpty()) {
+            Entry oldest = held.values().iterator().next();
+            if (now - oldest.askedNanos < KEPT_NANOS) {
+                return;
+            }
+            makeSpare(oldest.key);
+        }
     }
 
     private void beginLoads() {
@@ -156,9 +218,17 @@ final class LoadCache<V> {
 
     /** A part that is larger than the cache gets it for itself. */
     private boolean makeRoom(long bytes, long now) {
-        for (Iterator<Entry> all = ended.values().iterator(); used + bytes > capacity && all.hasNext(); ) {
+        releaseAbandoned(now);
+        for (Iterator<Entry> all = spare.values().iterator(); used + bytes > capacity && all.hasNext(); ) {
             Entry oldest = all.next();
-            if (oldest.released || now - oldest.askedNanos >= KEPT_NANOS) {
+            all.remove();
+            used -= oldest.bytes;
+            spareBytes -= oldest.bytes;
+        }
+        // The reader of a part that was loaded ahead may be the one that waits for this room.
+        for (Iterator<Entry> all = held.values().iterator(); used + bytes > capacity && all.hasNext(); ) {
+            Entry oldest = all.next();
+            if (oldest.isAhead) {
                 all.remove();
                 used -= oldest.bytes;
             }
@@ -177,7 +247,7 @@ final class LoadCache<V> {
                 entry.bytes = value == null ? ENTRY_BYTES : entry.bytes;
                 entry.askedNanos = nanoTime.getAsLong();
                 used += entry.bytes;
-                ended.put(entry.key, entry);
+                held.put(entry.key, entry);
             }
             wake = entry.wake;
         }

@@ -81,7 +81,7 @@ final class RemoteList {
     RemoteLog load() throws StoreException {
         Known before = known.get();
         LogOffsets log = offsets; // BEFORE the listing, so that this has all segments below the local start
-        PartitionListing listing = listFolder();
+        PartitionListing listing = reader.listFolder();
         List<RemoteSegment> usable = listing.segments().stream()
                 .filter(each -> !rejected.contains(each.name()))
                 .toList();
@@ -92,10 +92,6 @@ final class RemoteList {
         // If an upload has ended meanwhile, the listing may lack its segment.
         known.compareAndSet(before, listed);
         return Objects.requireNonNull(known.get()).log();
-    }
-
-    PartitionListing listFolder() throws StoreException {
-        return PartitionListing.of(reader.store().list(reader.keys().folder(reader.partition())));
     }
 
     /** The next listings leave this object out, so that its records are uploaded again. */

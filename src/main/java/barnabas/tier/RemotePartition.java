@@ -1,9 +1,11 @@
 package barnabas.tier;
 
+import barnabas.log.ClosedSegment;
 import barnabas.log.LogView;
 import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -26,7 +28,7 @@ public final class RemotePartition {
     RemotePartition(TieredStorage shared, PartitionId id, LeaderEpochs epochs, LogOffsets offsets, Runnable wake) {
         this.shared = shared;
         this.epochs = epochs;
-        RemoteReader reader = new RemoteReader(shared.store(), shared.keys(), id);
+        RemoteReader reader = new RemoteReader(shared.storeOf(id.topic()), shared.keys(), id);
         this.list = new RemoteList(reader, epochs, offsets);
         this.upkeep = new RemoteUpkeep(shared, reader, list, epochs);
         this.reads = new RemoteReads(shared, reader, list, wake);
@@ -48,6 +50,28 @@ public final class RemotePartition {
     /** The leader's log has moved. */
     public void follow(LogOffsets offsets) {
         list.follow(offsets);
+    }
+
+    /** Loads nothing. Only a partition that {@code copies} can lag. */
+    public RemoteStatus status(LogView log, boolean copies) {
+        RemoteLog listed = list.known();
+        LogOffsets offsets = list.offsets();
+        RemoteLog remote = listed == null ? new RemoteLog(List.of()) : listed.from(offsets.logStart());
+        long end = remote.nextUpload(Math.max(offsets.localStart(), log.startOffset()));
+        List<ClosedSegment> waiting = copies ? ClosedSegment.allFrom(log, end) : List.of();
+        return new RemoteStatus(
+                offsets.logStart(),
+                offsets.localStart(),
+                listed == null ? null : (Long) end,
+                remote.sizeBytes(),
+                waiting.size(),
+                waiting.stream().mapToLong(ClosedSegment::sizeBytes).sum(),
+                listed == null ? null : reads.damage(remote, offsets));
+    }
+
+    /** Lists the store if that is due, for a partition that uploads nothing. Completes as {@link #upload} does. */
+    public CompletionStage<Long> list() {
+        return run(() -> list.current().nextUpload(list.offsets().localStart()));
     }
 
     /** Uploads the next segment if one is due. Completes with the offset at which the next upload begins. */

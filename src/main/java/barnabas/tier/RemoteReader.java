@@ -4,6 +4,7 @@ import barnabas.log.file.Crc;
 import barnabas.model.PartitionId;
 import barnabas.store.MissingObjectException;
 import barnabas.store.ObjectStore;
+import barnabas.store.StoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
@@ -21,6 +22,13 @@ record RemoteReader(ObjectStore store, StoreKeys keys, PartitionId partition) {
     /** No segment has room for the aborted transactions of a larger one. */
     private static final int FOOTER_BYTES_MAX = 64 << 20;
 
+    /** A decoded footer takes about so many times its size. */
+    private static final int FOOTER_GROWTH = 3;
+
+    PartitionListing listFolder() throws StoreException {
+        return PartitionListing.of(store.list(keys.folder(partition)));
+    }
+
     Footer footer(RemoteSegment segment) throws IOException {
         return Footer.decode(
                 read(
@@ -32,7 +40,11 @@ record RemoteReader(ObjectStore store, StoreKeys keys, PartitionId partition) {
                 segment);
     }
 
-    static int footerBytes(RemoteSegment segment) {
+    static long decodedFooterBytes(RemoteSegment segment) {
+        return (long) FOOTER_GROWTH * footerBytes(segment);
+    }
+
+    private static int footerBytes(RemoteSegment segment) {
         return (int) Math.max(1, Math.min(FOOTER_BYTES_MAX, segment.objectBytes() - segment.batchBytes()));
     }
 

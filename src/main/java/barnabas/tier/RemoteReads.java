@@ -6,14 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a partition's records from what is loaded of the store (rules U10 to U14). No method blocks: what is missing
  * begins to load, and the method throws a {@link NotLoadedException}. It never skips damage or a gap. Thread-safe.
  */
 public final class RemoteReads {
-    /** A decoded footer takes about so many times its size. */
-    private static final int FOOTER_GROWTH = 3;
 
     /**
      * What a fetch may get.
@@ -32,16 +31,23 @@ public final class RemoteReads {
      */
     public record Batches(ByteBuffer bytes, List<AbortedTransaction> aborted, long nextOffset) {}
 
+    private record Damage(long offset, String cause) {}
+
     private final TieredStorage shared;
     private final RemoteReader reader;
     private final RemoteList list;
     private final Runnable wake;
+    private final ReadAhead readAhead;
+
+    /** What a reader has last found damaged, until that offset is read. */
+    private volatile @Nullable Damage lastDamage;
 
     RemoteReads(TieredStorage shared, RemoteReader reader, RemoteList list, Runnable wake) {
         this.shared = shared;
         this.reader = reader;
         this.list = list;
         this.wake = wake;
+        this.readAhead = new ReadAhead(shared, reader);
     }
 
     /** The segments in the store. */
@@ -67,6 +73,9 @@ public final class RemoteReads {
         // The console and dead letters seldom read on.
         if (chosen.nextOffset >= block.endOffset() || !limits.forClients()) {
             release(segment, block);
+        }
+        if (chosen.nextOffset >= block.endOffset() && limits.forClients()) {
+            readAhead.after(block, log(), list.offsets().localStart());
         }
         List<AbortedTransaction> aborted = footer.aborted().stream()
                 .filter(each -> each.lastOffset() >= offset && each.firstOffset() < chosen.nextOffset)
@@ -119,6 +128,16 @@ public final class RemoteReads {
         }
     }
 
+    /** Names a gap, or else the damage that a reader has found. Null if there is neither. */
+    @Nullable String damage(RemoteLog log, LogOffsets offsets) {
+        List<RemoteLog.Gap> gaps = log.gaps(offsets.logStart(), offsets.localStart());
+        if (!gaps.isEmpty()) {
+            return reader.describe(gaps.get(0));
+        }
+        Damage known = lastDamage;
+        return known == null || known.offset() < offsets.logStart() ? null : known.cause();
+    }
+
     RemoteSegment segmentAt(long offset) throws NotLoadedException, RemoteDamageException {
         RemoteLog log = log();
         RemoteSegment segment = log.at(offset);
@@ -132,14 +151,10 @@ public final class RemoteReads {
     }
 
     Footer footer(RemoteSegment segment, long forOffset) throws NotLoadedException, RemoteDamageException {
-        LoadCache.Key key = new LoadCache.Key(reader.partition(), segment, segment.batchBytes());
+        LoadCache.Key key = LoadCache.Key.ofFooter(reader.partition(), segment);
         try {
             Footer footer = shared.footers()
-                    .get(
-                            key,
-                            (long) FOOTER_GROWTH * RemoteReader.footerBytes(segment),
-                            () -> reader.footer(segment),
-                            wake);
+                    .get(key, RemoteReader.decodedFooterBytes(segment), () -> reader.footer(segment), wake);
             shared.footers().release(key);
             return footer;
         } catch (RemoteDamageException damage) {
@@ -150,8 +165,13 @@ public final class RemoteReads {
     LoadedBlock block(RemoteSegment segment, Footer.Block block, long forOffset)
             throws NotLoadedException, RemoteDamageException {
         try {
-            return shared.blocks()
+            LoadedBlock loaded = shared.blocks()
                     .get(key(segment, block), block.bytes(), () -> new LoadedBlock(reader.block(segment, block)), wake);
+            Damage known = lastDamage;
+            if (known != null && known.offset() >= block.firstOffset() && known.offset() < block.endOffset()) {
+                lastDamage = null;
+            }
+            return loaded;
         } catch (RemoteDamageException damage) {
             throw reported(damage, forOffset);
         }
@@ -171,6 +191,7 @@ public final class RemoteReads {
             throw new NotLoadedException(); // it was deleted meanwhile, which the next read finds out
         }
         list.loadSoon(shared.loads(), wake);
+        lastDamage = new Damage(offset, String.valueOf(damage.getMessage()));
         shared.reportDamage(reader.partition(), damage);
         return damage;
     }

@@ -96,11 +96,13 @@ final class RemoteUpkeep {
         if (logStart <= deletedBelow && System.nanoTime() - deletedNanos < DELETES_AGAIN_AFTER.toNanos()) {
             return logStart;
         }
-        PartitionListing listing = list.listFolder();
+        PartitionListing listing = reader.listFolder();
         Position own = new Position(epochs.own(), logStart);
         Position noted =
                 listing.starts().isEmpty() ? Position.START : listing.starts().last();
-        if (noted.compareTo(own) < 0 && noted.endOffset() != logStart) {
+        // A topic that was never tiered can have remote.log.delete.on.disable too, and gets no folder for that.
+        boolean isInStore = !listing.starts().isEmpty() || !listing.segments().isEmpty();
+        if (isInStore && noted.compareTo(own) < 0 && noted.endOffset() != logStart) {
             store.put(keys.start(partition, own), ObjectStore.Content.EMPTY);
             noted = own;
         }

@@ -3,7 +3,9 @@ package barnabas.tier;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
+import barnabas.store.ObjectStore;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Where the objects of one cluster are.
  *
  * <pre>
- * CLUSTER-ID/brokers/ID                                        empty; this broker sees this store
+ * CLUSTER-ID/brokers/ID                                          empty; this broker sees this store
+ * CLUSTER-ID/topics/NAME/TOPIC-ID/deleted                        empty; the topic was deleted
  * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/....segment          see {@link RemoteSegment}
  * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/start-OFFSET-EPOCH   empty; the log start, for a restore
  * </pre>
@@ -21,26 +24,45 @@ import org.jspecify.annotations.Nullable;
 public record StoreKeys(String clusterId) {
     private static final String START = "start-";
     private static final Pattern START_NAME = Pattern.compile(START + "(\\d{1,18})-(\\d{1,9})");
-    private static final Pattern OF_PARTITION =
-            Pattern.compile("([^/]+)/topics/([^/]+)/([\\w-]{22})/(0|[1-9]\\d{0,5})/[^/]+");
-
+    private static final Pattern OF_TOPIC = Pattern.compile("([^/]+)/topics/([^/]+)/([\\w-]{22})/.*");
+    private static final Pattern OF_PARTITION = Pattern.compile("(0|[1-9]\\d{0,5})/[^/]+");
     private static final Pattern OF_BROKER = Pattern.compile("[^/]+/brokers/\\d+");
 
-    /** The partition in whose folder an object is. */
-    record Owner(StoreKeys cluster, PartitionId partition) {}
-
-    /** Null if the key is not in the folder of a partition. */
-    static @Nullable Owner owner(String key) {
-        Matcher parts = OF_PARTITION.matcher(key);
-        if (!parts.matches()) {
-            return null;
+    /** The folder of a topic. */
+    record TopicFolder(StoreKeys cluster, String name, Uuid id) {
+        /** The one that has this key, or contains it. Null if there is none. */
+        static @Nullable TopicFolder of(String key) {
+            Matcher parts = OF_TOPIC.matcher(key);
+            if (!parts.matches()) {
+                return null;
+            }
+            Uuid id = Uuid.fromString(parts.group(3));
+            return id.toString().equals(parts.group(3))
+                    ? new TopicFolder(new StoreKeys(parts.group(1)), parts.group(2), id)
+                    : null;
         }
-        Uuid topicId = Uuid.fromString(parts.group(3));
-        return topicId.toString().equals(parts.group(3))
-                ? new Owner(
-                        new StoreKeys(parts.group(1)),
-                        new PartitionId(parts.group(2), Integer.parseInt(parts.group(4)), topicId))
-                : null;
+
+        String key() {
+            return cluster.topics() + name + "/" + id + "/";
+        }
+
+        String deletionMark() {
+            return key() + "deleted";
+        }
+
+        /** The partition of an object in this folder. Empty if no leader has written it. */
+        OptionalInt partitionOf(ObjectStore.Listed object) {
+            Matcher parts = OF_PARTITION.matcher(object.key().substring(key().length()));
+            return parts.matches()
+                            && (RemoteSegment.of(object) != null
+                                    || startOf(object.key()).isPresent())
+                    ? OptionalInt.of(Integer.parseInt(parts.group(1)))
+                    : OptionalInt.empty();
+        }
+    }
+
+    String topics() {
+        return clusterId + "/topics/";
     }
 
     String brokers() {
@@ -56,8 +78,7 @@ public record StoreKeys(String clusterId) {
     }
 
     String folder(PartitionId partition) {
-        return clusterId + "/topics/" + partition.topic() + "/" + partition.topicId() + "/" + partition.partition()
-                + "/";
+        return new TopicFolder(this, partition.topic(), partition.topicId()).key() + partition.partition() + "/";
     }
 
     /** @param start the log start, with the epoch of the leader that notes it */

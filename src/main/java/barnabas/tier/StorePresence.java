@@ -6,7 +6,6 @@ import barnabas.model.BrokerId;
 import barnabas.store.ObjectStore;
 import barnabas.store.StoreException;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,24 +24,38 @@ final class StorePresence {
         this.broker = broker;
     }
 
-    /** Writes this broker's mark, unless the store has it. */
-    void mark() throws IOException {
+    /** Writes this broker's mark, and tries each other kind of request, so that a missing permission shows at once. */
+    void probe() throws IOException {
         String own = keys().broker(broker.id());
-        if (!marks().contains(own)) {
+        marks(); // BEFORE the write, with which some servers would create a bucket whose name is misspelt
+        store.put(own, ObjectStore.Content.EMPTY);
+        store.get(own, 0, 1);
+        store.delete(own + ".probe");
+    }
+
+    /** Writes this broker's mark if the store has lost it. Returns the brokers that are online, and have none. */
+    List<BrokerId> refresh() throws IOException {
+        Set<String> marks = marks();
+        String own = keys().broker(broker.id());
+        if (!marks.contains(own)) {
             store.put(own, ObjectStore.Content.EMPTY);
         }
+        return unmarked(marks, Set.of());
+    }
+
+    private List<BrokerId> unmarked(Set<String> marks, Set<BrokerId> replicas) {
+        return Stream.concat(replicas.stream(), broker.online().get().stream())
+                .distinct()
+                .filter(other -> !other.equals(broker.id()) && !marks.contains(keys().broker(other)))
+                .sorted()
+                .toList();
     }
 
     /**
      * Whether these brokers, and all that are online, have left their marks in this store. Reports those that have not.
      */
     boolean isSharedBy(Set<BrokerId> replicas) throws StoreException {
-        Set<String> marks = marks();
-        List<BrokerId> missing = Stream.concat(replicas.stream(), broker.online().get().stream())
-                .distinct()
-                .filter(other -> !other.equals(broker.id()) && !marks.contains(keys().broker(other)))
-                .sorted(Comparator.comparingInt(BrokerId::value))
-                .toList();
+        List<BrokerId> missing = unmarked(marks(), replicas);
         if (!missing.isEmpty()) {
             String cause = "the store " + store + " has no mark of the brokers " + missing
                     + ", so no local segment is deleted: give all brokers the same tiering.store";

@@ -64,6 +64,13 @@ public final class StoredPartition {
         return losses;
     }
 
+    /** Reads everything, and returns what is lost. What retention deletes meanwhile is no loss. Blocks. */
+    public List<Loss> verify() throws IOException {
+        List<Loss> losses = forEachCommitted(record -> {});
+        long startNow = reader.listFolder().logStart();
+        return losses.stream().filter(loss -> loss.to() > startNow).toList();
+    }
+
     private void read(RemoteSegment segment, Consumer<LogRecord> visitor, List<Loss> losses) throws IOException {
         Footer footer = reader.footer(segment);
         AbortedBatches aborted = new AbortedBatches(footer.aborted());

@@ -7,15 +7,19 @@ import barnabas.log.WallClock;
 import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
+import barnabas.store.NoStore;
 import barnabas.store.ObjectStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
 
 /**
  * The store of a broker, and what its tiered partitions share. It costs nothing until one of them leads. Thread-safe.
@@ -33,9 +37,15 @@ public final class TieredStorage {
      *
      * @param clusterId is asked only when the cluster exists
      * @param online the brokers that are alive
+     * @param confirmSwitchedOff asks the controller whether a topic is to lose its remote records (rule U20)
      */
     public record Broker(
-            BrokerId id, Supplier<String> clusterId, Supplier<List<BrokerId>> online, Events events, WallClock clock) {}
+            BrokerId id,
+            Supplier<String> clusterId,
+            Supplier<List<BrokerId>> online,
+            Function<Uuid, CompletionStage<Boolean>> confirmSwitchedOff,
+            Events events,
+            WallClock clock) {}
 
     private final Broker broker;
     private final WatchedStore store;
@@ -45,7 +55,8 @@ public final class TieredStorage {
     private final LoadCache.Loads loads;
     private final LoadCache<Footer> footers;
     private final LoadCache<LoadedBlock> blocks;
-    private final AtomicBoolean marking = new AtomicBoolean();
+    private final boolean hasStore;
+    private final Map<String, StoreTraffic> traffic = new ConcurrentHashMap<>();
 
     public TieredStorage(ObjectStore store, Broker broker, long cacheBytes) {
         this(store, broker, cacheBytes, Upload.Sizes.DEFAULT);
@@ -55,6 +66,7 @@ public final class TieredStorage {
         this.broker = broker;
         this.store = new WatchedStore(store, broker.events(), broker.clock(), HANGS_AFTER);
         this.sizes = sizes;
+        this.hasStore = !(store instanceof NoStore);
         this.presence = new StorePresence(this.store, broker);
         this.loads = new StoreLoads(new StoreThreads("barnabas-store-read-", READ_THREADS), this.store);
         this.footers = new LoadCache<>(cacheBytes / FOOTERS_DIVISOR, loads, System::nanoTime);
@@ -83,15 +95,13 @@ public final class TieredStorage {
         return new RemotePartition(this, partition, epochs, offsets, wake);
     }
 
-    /** Shows the other brokers that this one sees the store (rule U24). Does not block. The store reports a failure. */
-    public void markPresence() {
-        if (marking.compareAndSet(false, true)) {
-            upkeep.call(() -> {
-                        presence.mark();
-                        return true;
-                    })
-                    .whenComplete((marked, failure) -> marking.set(false));
-        }
+    public boolean hasStore() {
+        return hasStore;
+    }
+
+    /** Completes with true only if the topic was switched off at some moment AFTER this call (rule U20). */
+    public CompletionStage<Boolean> confirmSwitchedOff(Uuid topicId) {
+        return broker.confirmSwitchedOff().apply(topicId);
     }
 
     /** How long a partition waits after its upkeep has failed. */
@@ -111,6 +121,14 @@ public final class TieredStorage {
 
     WatchedStore store() {
         return store;
+    }
+
+    ObjectStore storeOf(String topic) {
+        return new CountedStore(store, traffic.computeIfAbsent(topic, first -> new StoreTraffic()));
+    }
+
+    Map<String, StoreTraffic> traffic() {
+        return traffic;
     }
 
     StoreKeys keys() {

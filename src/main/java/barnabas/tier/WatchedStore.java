@@ -3,6 +3,7 @@ package barnabas.tier;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
+import barnabas.store.MissingObjectException;
 import barnabas.store.ObjectStore;
 import barnabas.store.StoreException;
 import java.io.IOException;
@@ -10,10 +11,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,10 +39,12 @@ final class WatchedStore implements ObjectStore {
     private final InstantSource clock;
     private final Duration hangsAfter;
 
-    // A store that is full or read-only can still be read, and may still delete.
+    // A store that is full or read-only can still be read, and a bucket has a permission for each of these.
+    private final Outage listings = new Outage("listed");
     private final Outage reads = new Outage("read");
     private final Outage writes = new Outage("written");
     private final Outage deletions = new Outage("deleted from");
+    private final List<Outage> outages = List.of(listings, writes, reads, deletions);
 
     /**
      * @param hangsAfter a request that takes longer is reported. It cannot be ended, because a file system may ignore
@@ -54,10 +61,15 @@ final class WatchedStore implements ObjectStore {
         T run() throws E;
     }
 
+    private record Failure(String cause, long atNanos) {}
+
     /** The failures of one kind of request since its last success. */
     private final class Outage {
         private final String done;
-        private boolean lasts;
+
+        /** Null while such requests succeed. */
+        private volatile @Nullable Failure latest;
+
         private long sinceNanos;
         private long reportedNanos;
 
@@ -83,6 +95,8 @@ final class WatchedStore implements ObjectStore {
             } catch (IOException failure) {
                 if (failure instanceof StoreException ofStore) {
                     failed(ofStore);
+                } else if (failure instanceof MissingObjectException) {
+                    succeeded();
                 }
                 throw failure;
             } finally {
@@ -92,9 +106,10 @@ final class WatchedStore implements ObjectStore {
 
         private synchronized void failed(StoreException failure) {
             long now = System.nanoTime();
+            boolean lasts = latest != null;
+            latest = new Failure(String.valueOf(failure.getMessage()), now);
             if (!lasts || now - reportedNanos >= REPORTED_EVERY.toNanos()) {
                 sinceNanos = lasts ? sinceNanos : now;
-                lasts = true;
                 reportedNanos = now;
                 LOG.error("{}", failure.getMessage());
                 events.emit(
@@ -103,18 +118,18 @@ final class WatchedStore implements ObjectStore {
         }
 
         private synchronized void succeeded() {
-            if (lasts) {
+            if (latest != null) {
                 events.emit(Event.of(
                                 EventKind.STORE_AVAILABLE,
                                 clock.millis(),
                                 "the store " + store + " can be " + done + " again")
                         .took(lastedMs()));
-                lasts = false;
+                latest = null;
             }
         }
 
         synchronized long lastedMs() {
-            return lasts ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos) : 0;
+            return latest != null ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos) : 0;
         }
 
         /** Grows with the outage, however many partitions have failed in it. The jitter keeps them apart. */
@@ -126,12 +141,31 @@ final class WatchedStore implements ObjectStore {
 
     /** How long to wait after a read has failed. */
     Duration readPause() {
-        return reads.pause();
+        return Collections.max(List.of(listings.pause(), reads.pause()));
     }
 
     /** How long to wait after work has failed that reads, writes and deletes. */
     Duration upkeepPause() {
-        return Collections.max(List.of(reads.pause(), writes.pause(), deletions.pause()));
+        return Collections.max(outages.stream().map(Outage::pause).toList());
+    }
+
+    private Optional<Failure> latestFailure() {
+        return outages.stream()
+                .map(outage -> outage.latest)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(Failure::atNanos));
+    }
+
+    /** Why requests fail. Null while the last one of each kind has succeeded. */
+    @Nullable String failure() {
+        return latestFailure().map(Failure::cause).orElse(null);
+    }
+
+    /** Whether nobody repeats what has failed, so that only a probe would find the end of the outage. */
+    boolean needsProbe() {
+        return latestFailure()
+                .filter(last -> System.nanoTime() - last.atNanos() > 2 * PAUSE_MAX.toNanos())
+                .isPresent();
     }
 
     @Override
@@ -148,8 +182,13 @@ final class WatchedStore implements ObjectStore {
     }
 
     @Override
-    public List<Listed> list(String folder, String after) throws StoreException {
-        return reads.watch(() -> store.list(folder, after));
+    public List<Listed> list(String folder) throws StoreException {
+        return listings.watch(() -> store.list(folder));
+    }
+
+    @Override
+    public Children children(String folder) throws StoreException {
+        return listings.watch(() -> store.children(folder));
     }
 
     @Override

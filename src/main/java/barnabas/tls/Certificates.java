@@ -81,7 +81,7 @@ final class Certificates {
         }
     }
 
-    private static X509TrustManager trusted(@Nullable KeyStore authorities) throws GeneralSecurityException {
+    static X509TrustManager trusted(@Nullable KeyStore authorities) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(authorities);
         for (TrustManager manager : factory.getTrustManagers()) {
@@ -99,8 +99,10 @@ final class Certificates {
      */
     static Certificates read(CertificateFiles files) {
         try {
-            Certificates read =
-                    new Certificates(KeyStores.loadKeyStore(files), files.password(), KeyStores.loadTrustStore(files));
+            Certificates read = new Certificates(
+                    KeyStores.loadKeyStore(files),
+                    files.password(),
+                    KeyStores.loadTrustStore(files.ca(), files.caPassword()));
             TestHandshake.run(read.serverEngine(ClientCertificates.NONE));
             return read;
         } catch (GeneralSecurityException | SSLException unusable) {

@@ -3,6 +3,7 @@ package barnabas.tls;
 import barnabas.tls.UnusableFile.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
@@ -77,14 +78,13 @@ final class KeyStores {
     }
 
     /** Null for the CAs that Java trusts. */
-    static @Nullable KeyStore loadTrustStore(CertificateFiles files) throws GeneralSecurityException {
-        if (files.ca() == null) {
+    static @Nullable KeyStore loadTrustStore(@Nullable Path ca, String password) throws GeneralSecurityException {
+        if (ca == null) {
             return null;
         }
-        KeyFile file = KeyFile.read(files.ca(), Part.CA);
+        KeyFile file = KeyFile.read(ca, Part.CA);
         if (file.isStore()) {
-            return file.store(
-                    file.isOpenStore() && files.caPassword().isEmpty() ? null : files.caPassword(), Part.CA_PASSWORD);
+            return file.store(file.isOpenStore() && password.isEmpty() ? null : password, Part.CA_PASSWORD);
         }
         KeyStore store = empty();
         for (X509Certificate authority : file.certificates()) {

@@ -40,7 +40,7 @@ public final class PackageTable {
             Map.entry("transaction", pure(1)),
             Map.entry("queue", pure(1)),
             Map.entry("balance", pure(2)),
-            Map.entry("store", level(0)),
+            Map.entry("store", level(0, "model")),
             Map.entry("sockets", level(0)),
             Map.entry("tls", level(0, "input")),
             Map.entry("access", level(0, "model", "input")),

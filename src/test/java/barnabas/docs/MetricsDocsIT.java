@@ -36,12 +36,16 @@ class MetricsDocsIT {
     private static final Pattern NAME_IN_CODE = Pattern.compile("\"((?:barnabas|kafka)_\\w+)\"");
 
     @RegisterExtension
-    static final BrokerProcess BROKER = BrokerProcess.create();
+    static final BrokerProcess BROKER = withAStore(BrokerProcess.create());
+
+    private static BrokerProcess withAStore(BrokerProcess broker) {
+        return broker.with("tiering.store = \"" + broker.folder() + "\"");
+    }
 
     @Test
     void everyMetricIsListedWithItsTypeLabelsAndMeaning() throws Exception {
         Clients clients = Clients.of(BROKER);
-        clients.createTopic(TOPIC, 1, 1, Map.of());
+        clients.createTopic(TOPIC, 1, 1, Map.of("remote.storage.enable", "true"));
         try (Admin admin = clients.admin();
                 Producer<byte[], byte[]> producer = clients.producer(Map.of("transactional.id", "copier"));
                 var worker = new KafkaShareConsumer<>(

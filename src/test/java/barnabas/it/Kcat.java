@@ -20,17 +20,8 @@ record Kcat(String bootstrap) {
 
     /** The same for the address of another listener. */
     static Kcat at(String bootstrap) {
-        Assumptions.assumeTrue(isInstalled(), "kcat is not installed: apt-get install kcat");
+        Assumptions.assumeTrue(Installed.has("kcat"), "kcat is not installed: apt-get install kcat");
         return new Kcat(bootstrap);
-    }
-
-    private static boolean isInstalled() {
-        for (String folder : System.getenv("PATH").split(":")) {
-            if (Files.isExecutable(Path.of(folder, "kcat"))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Runs kcat with {@code input} on its standard input, and returns its standard output. */

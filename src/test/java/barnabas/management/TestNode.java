@@ -33,6 +33,7 @@ import barnabas.management.metrics.QueueUsage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.server.ManagementSubjects;
+import barnabas.tier.StoreHealth;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
@@ -128,6 +129,7 @@ public final class TestNode implements AutoCloseable {
                         new ProduceGate(),
                         meters,
                         new FlushCounters(() -> 0),
+                        () -> new StoreHealth(null, null, List.of(), List.of(), Map.of()),
                         filter -> new EventLog.Found(List.of(), 0),
                         topic -> 1,
                         Duration.ofMinutes(15),

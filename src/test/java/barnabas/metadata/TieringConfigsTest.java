@@ -55,9 +55,22 @@ class TieringConfigsTest {
     }
 
     @Test
-    void tieringCannotBeSwitchedOff() {
-        assertRefused(change(CLUSTER, TIERED, Map.of()), "cannot be switched off");
-        assertRefused(change(CLUSTER, TIERED, Map.of(ENABLE, "false")), "cannot be switched off");
+    void switchingOffNeedsTheConsentToDelete() {
+        assertRefused(change(CLUSTER, TIERED, Map.of()), "needs remote.log.delete.on.disable=true");
+        assertRefused(change(CLUSTER, TIERED, Map.of(ENABLE, "false")), "needs remote.log.delete.on.disable=true");
+        assertThat(change(CLUSTER, TIERED, Map.of(ENABLE, "false", "remote.log.delete.on.disable", "true")))
+                .isEqualTo(Outcome.DONE);
+    }
+
+    @Test
+    void aTopicThatUploadsNoMoreCannotHaveALocalRetention() {
+        String noCopies = "remote.log.copy.disable";
+
+        assertRefused(
+                change(CLUSTER, TIERED, Map.of(ENABLE, "true", noCopies, "true", "local.retention.ms", "1")),
+                "Set local.retention.ms to -2");
+        assertThat(change(CLUSTER, TIERED, Map.of(ENABLE, "true", noCopies, "true", "local.retention.ms", "-2")))
+                .isEqualTo(Outcome.DONE);
     }
 
     @Test

@@ -8,12 +8,14 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorRef;
 import barnabas.config.TopicSettings;
+import barnabas.config.TopicSettings.Tiering.Mode;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.log.AbortedBatches;
 import barnabas.log.ClosedSegment;
 import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
+import barnabas.tier.SmallBlocks;
 import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinResult;
 import java.io.IOException;
@@ -46,7 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A tiered log beside an untiered one with the same batches, and what a broken store does to it. */
 class RemoteReadTest {
     /** The brokers keep one closed segment. */
-    private static final TopicSettings.Tiering TAIL = new TopicSettings.Tiering(true, 1000, -1);
+    private static final TopicSettings.Tiering TAIL = new TopicSettings.Tiering(Mode.COPYING, 1000, -1);
 
     private static final int TIMES = 400;
 
@@ -260,6 +262,92 @@ class RemoteReadTest {
         assertThat(read(tiered, offset(tiered, -2), READ_UNCOMMITTED)).isNotEmpty();
     }
 
+    private void switchTo(Mode mode, long retentionBytes) {
+        actor.tell(new ReplicaCommand.Reconfigure(
+                ReplicaHost.withRetention(retentionBytes, TopicSettings.Tiering.keepingAll(mode))));
+    }
+
+    private void answerForTheController(boolean isSwitchedOff) {
+        await("the leader asks")
+                .until(host.switchOffQuestions::poll, Objects::nonNull)
+                .complete(isSwitchedOff);
+    }
+
+    private void writeSeveralSegments() {
+        for (int i = 0; i < 50; i++) {
+            assertThat(ReplicaHost.produce(tiered, -1, Batches.of("new")).error())
+                    .isEqualTo(Errors.NONE);
+        }
+    }
+
+    /** Rule U20. */
+    @Test
+    void switchingOffDeletesWhatIsOnlyInTheStoreAndLaterTheCopies() throws IOException {
+        keepOnlyTheTail();
+        long localStart = offset(tiered, -4);
+
+        switchTo(Mode.DELETING, -1);
+        answerForTheController(true);
+
+        await("the log begins on the disk").until(() -> offset(tiered, -2) == localStart);
+        await("the objects are gone").ignoreExceptions().until(() -> objects().stream()
+                .allMatch(object -> baseOffset(object) >= localStart));
+        assertThat(offset(tiered, -5)).isEqualTo(-1);
+        result(tiered.deleteRecords(tiered.snapshot().latestOffset()).toCompletableFuture());
+        await("the copies are gone").ignoreExceptions().until(() -> objects().isEmpty());
+    }
+
+    /** Rule U20: after its start, a broker passes through all settings that a topic ever had. */
+    @Test
+    void aSwitchInAnOldImageDeletesNothing() throws IOException {
+        List<String> all = read(tiered, 0, READ_UNCOMMITTED);
+        keepOnlyTheTail();
+
+        switchTo(Mode.DELETING, -1);
+        answerForTheController(false);
+        actor.tell(new ReplicaCommand.Reconfigure(ReplicaHost.withRetention(-1, TAIL)));
+        writeSeveralSegments();
+        keepOnlyTheTail();
+
+        assertThat(read(tiered, 0, READ_UNCOMMITTED)).containsSequence(all);
+    }
+
+    /** Rules U17, U20. */
+    @Test
+    void withoutCopyingTheStoreIsStillReadAndItsRetentionGoesOn() throws IOException {
+        keepOnlyTheTail();
+        await("nothing waits").until(() -> tiered.remoteStatus().lagBytes() == 0);
+        List<Path> before = objects();
+
+        switchTo(Mode.READ_ONLY, 9000);
+        writeSeveralSegments();
+        applyRetentionUntil("objects are deleted", () -> !Files.exists(before.get(0)));
+
+        assertThat(offset(tiered, -2)).isLessThan(offset(tiered, -4));
+        assertThat(fetch(tiered, offset(tiered, -4) - 1, READ_UNCOMMITTED).error())
+                .isEqualTo(Errors.NONE);
+        assertThat(tiered.remoteStatus().lagBytes()).isZero();
+        await().ignoreExceptions().untilAsserted(() -> assertThat(objects()).isSubsetOf(before));
+    }
+
+    /** Rule U13. */
+    @Test
+    void theNextBlockIsLoadedBeforeItsReaderAsks() throws IOException {
+        keepOnlyTheTail();
+        Path first = objects().get(0);
+        long footerBytes = Files.size(first)
+                - Long.parseLong(first.getFileName().toString().split("_", -1)[5]);
+        long withOneBlock = SmallBlocks.fetchedBytes(host.shared.tiering()) + footerBytes + SmallBlocks.BLOCK_BYTES;
+
+        await("the first block is read")
+                .until(() -> tiered.fetchToSend(0, -1, 1000, true, READ_UNCOMMITTED)
+                                .batches()
+                                .size()
+                        > 0);
+
+        await("more is loaded").until(() -> SmallBlocks.fetchedBytes(host.shared.tiering()) > withOneBlock);
+    }
+
     /** What can happen to an object. */
     enum Harm {
         DELETED,
@@ -296,9 +384,11 @@ class RemoteReadTest {
         assertThat(offset(tiered, -2)).isZero();
         assertThat(tiered.fetch(harmed, -1, 1, true).error()).isEqualTo(Errors.CORRUPT_MESSAGE);
         assertThat(tiered.damaged()).isFalse();
+        assertThat(tiered.remoteStatus().damage()).contains("offsets " + harmed + "-");
 
         result(tiered.deleteRecords(next).toCompletableFuture());
         assertThat(read(tiered, next, READ_UNCOMMITTED)).isNotEmpty();
+        await("the damage is given up").until(() -> tiered.remoteStatus().damage() == null);
     }
 
     /** Rule U8. */
@@ -321,10 +411,7 @@ class RemoteReadTest {
         keepOnlyTheTail();
         long localStart = offset(tiered, -4);
         Files.move(store, dir.resolve("unmounted"));
-        for (int i = 0; i < 50; i++) {
-            assertThat(ReplicaHost.produce(tiered, -1, Batches.of("new")).error())
-                    .isEqualTo(Errors.NONE);
-        }
+        writeSeveralSegments();
         actor.tell(new ReplicaCommand.ApplyRetention(true));
 
         assertThat(awaitEvent(EventKind.STORE_UNAVAILABLE)).contains(store + " does not exist");
@@ -334,8 +421,11 @@ class RemoteReadTest {
         assertThat(tiered.fetch(0, -1, 1000, true).error()).isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
         assertThat(offset(tiered, -4)).isEqualTo(localStart);
 
+        assertThat(tiered.remoteStatus().lags()).isTrue();
+
         Files.move(dir.resolve("unmounted"), store);
         keepOnlyTheTail();
+        await("nothing waits").until(() -> tiered.remoteStatus().lagBytes() == 0);
         assertThat(read(tiered, 0, READ_UNCOMMITTED)).first().asString().startsWith("0 ");
     }
 }

@@ -43,8 +43,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -69,6 +71,10 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
     final AtomicReference<Instant> now = new AtomicReference<>(Instant.ofEpochMilli(1_000_000));
     final AtomicBoolean clockTrusted = new AtomicBoolean(true);
     final BlockingQueue<Event> happened = new LinkedBlockingQueue<>();
+
+    /** The test answers these for the controller (rule U20). */
+    final Queue<CompletableFuture<Boolean>> switchOffQuestions = new ConcurrentLinkedQueue<>();
+
     final FlakyStateLog stateLog;
 
     /** Called for each event, on the thread that reports it. */
@@ -124,8 +130,20 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 request -> coordination.join(request),
                 SmallBlocks.storage(
                         new DirectoryStore(storeOf(dir)),
-                        new TieredStorage.Broker(broker, () -> "cluster", List::of, happened::add, clock())));
+                        new TieredStorage.Broker(
+                                broker,
+                                () -> "cluster",
+                                List::of,
+                                topic -> askWhetherSwitchedOff(),
+                                happened::add,
+                                clock())));
         storage = new ReplicaStorage(shared, ORDERS);
+    }
+
+    private CompletableFuture<Boolean> askWhetherSwitchedOff() {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        switchOffQuestions.add(answer);
+        return answer;
     }
 
     /** Hosts whose directories are in the same folder share it. It exists only if a test creates it. */

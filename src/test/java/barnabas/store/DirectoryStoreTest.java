@@ -85,6 +85,6 @@ class DirectoryStoreTest extends ObjectStoreContract {
 
         assertThat(recent).exists();
         assertThat(old).doesNotExist();
-        assertThat(keys("", "")).containsExactly("a");
+        assertThat(keys("")).containsExactly("a");
     }
 }

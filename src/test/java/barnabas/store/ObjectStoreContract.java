@@ -26,8 +26,8 @@ abstract class ObjectStoreContract {
         return StandardCharsets.UTF_8.decode(store().get(key, position, length)).toString();
     }
 
-    List<String> keys(String folder, String after) throws IOException {
-        return store().list(folder, after).stream().map(Listed::key).toList();
+    List<String> keys(String folder) throws IOException {
+        return store().list(folder).stream().map(Listed::key).toList();
     }
 
     @Test
@@ -61,9 +61,10 @@ abstract class ObjectStoreContract {
             store().put(key, Content.EMPTY);
         }
 
-        assertThat(keys("t/1/", "")).containsExactly("t/1/a", "t/1/b", "t/1/c/d");
-        assertThat(keys("", "t/1/b")).containsExactly("t/1/c/d", "t/10/a", "u/1/a");
-        assertThat(keys("v/", "")).isEmpty();
+        assertThat(keys("t/1/")).containsExactly("t/1/a", "t/1/b", "t/1/c/d");
+        assertThat(store().children("t/").folders()).containsExactly("t/1/", "t/10/");
+        assertThat(store().children("t/1/").objects()).extracting(Listed::key).containsExactly("t/1/a", "t/1/b");
+        assertThat(keys("v/")).isEmpty();
     }
 
     @Test
@@ -79,7 +80,7 @@ abstract class ObjectStoreContract {
         store().delete("a/b");
         store().delete("a/b");
 
-        assertThat(keys("", "")).isEmpty();
+        assertThat(keys("")).isEmpty();
     }
 
     /** Rule U1. */
@@ -102,6 +103,6 @@ abstract class ObjectStoreContract {
         assertThatThrownBy(() -> store().put("a/b", failing))
                 .isInstanceOf(IOException.class)
                 .isNotInstanceOf(StoreException.class);
-        assertThat(keys("", "")).isEmpty();
+        assertThat(keys("")).isEmpty();
     }
 }

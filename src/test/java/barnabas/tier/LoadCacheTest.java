@@ -156,4 +156,27 @@ class LoadCacheTest implements LoadCache.Loads {
 
         assertThat(get(1)).isEqualTo("part 1");
     }
+
+    @Test
+    void readingAheadTakesHalfOfTheRoomAtMostAndGetsItBackFromAReaderThatHasLeft() {
+        cache.loadAhead(key(1), PART_BYTES, () -> "ahead 1");
+        cache.loadAhead(key(2), PART_BYTES, () -> "too far ahead");
+        askAndLoad();
+        assertThat(get(1)).isEqualTo("ahead 1");
+
+        pass(10);
+        cache.loadAhead(key(2), PART_BYTES, () -> "ahead 2");
+        askAndLoad();
+
+        assertThat(get(2)).isEqualTo("ahead 2");
+    }
+
+    @Test
+    void aPartThatWasLoadedAheadGivesWayToOneThatAReaderWaitsFor() {
+        cache.loadAhead(key(3), PART_BYTES, () -> "ahead");
+
+        askAndLoad(1, 2);
+
+        assertThat(List.of(get(1), get(2))).containsExactly("part 1", "part 2");
+    }
 }

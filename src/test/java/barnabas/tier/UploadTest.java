@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -67,7 +68,13 @@ class UploadTest {
     private RemotePartition lead(int epoch, int batchesPerSegment) {
         TieredStorage storage = new TieredStorage(
                 store,
-                new TieredStorage.Broker(new BrokerId(1), () -> "cluster", List::of, event -> {}, Instant::now),
+                new TieredStorage.Broker(
+                        new BrokerId(1),
+                        () -> "cluster",
+                        List::of,
+                        topic -> new CompletableFuture<>(),
+                        event -> {},
+                        Instant::now),
                 0,
                 new Upload.Sizes(batchesPerSegment * BATCH_BYTES, 3 * BATCH_BYTES));
         LeaderEpochs epochs = new LeaderEpochs(Position.START, new TreeMap<>(Map.of(0L, EPOCH)), epoch);

@@ -35,7 +35,7 @@ class WatchedStoreTest {
     void anOutageIsReportedOnceAndSoIsItsEnd() throws IOException {
         ObjectStore store = watched(folder.resolve("late"), Duration.ofMinutes(1));
         assertThatThrownBy(() -> store.list("")).isInstanceOf(StoreException.class);
-        assertThatThrownBy(() -> store.get("a", 0, 1)).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> store.children("")).isInstanceOf(StoreException.class);
         Files.createDirectory(folder.resolve("late"));
         store.list("");
 

@@ -33,7 +33,7 @@ final class RemoteListCommand extends Subcommand {
 
     /**
      * A topic in JSON. {@code newest} is the time of its newest record, or null. {@code missingOffsets} counts those in
-     * gaps.
+     * gaps. {@code deleted} is the time from which {@code tiering.keep-deleted} counts, or null.
      */
     record Entry(
             String cluster,
@@ -42,7 +42,8 @@ final class RemoteListCommand extends Subcommand {
             int partitions,
             long sizeBytes,
             @Nullable String newest,
-            long missingOffsets) {
+            long missingOffsets,
+            @Nullable String deleted) {
         static Entry of(StoreCatalog.Topic topic) {
             List<StoredPartition> all = topic.partitions();
             long newestMs = all.stream()
@@ -60,7 +61,8 @@ final class RemoteListCommand extends Subcommand {
                     all.stream()
                             .flatMap(each -> each.log().gaps(each.logStart(), each.endOffset()).stream())
                             .mapToLong(gap -> gap.to() - gap.from())
-                            .sum());
+                            .sum(),
+                    topic.deleted() == null ? null : topic.deleted().toString());
         }
     }
 
@@ -79,7 +81,7 @@ final class RemoteListCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        StoreCatalog catalog = store.read();
+        StoreCatalog catalog = store.read(null);
         Listing listing = new Listing(
                 catalog.topics().stream().map(Entry::of).toList(),
                 catalog.unknown().stream().map(ObjectStore.Listed::key).toList());
@@ -88,13 +90,15 @@ final class RemoteListCommand extends Subcommand {
     }
 
     private static String topics(List<Entry> topics) {
-        var table = new Table("TOPIC", "PARTITIONS", "SIZE", "NEWEST RECORD", "MISSING OFFSETS", "TOPIC ID", "CLUSTER");
+        var table = new Table(
+                "TOPIC", "PARTITIONS", "SIZE", "NEWEST RECORD", "MISSING OFFSETS", "DELETED", "TOPIC ID", "CLUSTER");
         topics.forEach(each -> table.row(
                 each.topic(),
                 each.partitions(),
                 Sizes.rounded(each.sizeBytes()),
                 Objects.toString(each.newest(), "-"),
                 each.missingOffsets(),
+                Objects.toString(each.deleted(), "-"),
                 each.topicId(),
                 each.cluster()));
         return topics.isEmpty() ? "The store has no topics.\n" : table.toString();

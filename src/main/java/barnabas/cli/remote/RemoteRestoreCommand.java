@@ -6,7 +6,6 @@ import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
-import barnabas.events.Printable;
 import barnabas.tier.StoreCatalog;
 import barnabas.tier.StoredPartition;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code barnabas remote restore} (rules U28, U30). It only reads the store, so a drill cannot harm the source. */
 @Command(
@@ -44,9 +42,6 @@ final class RemoteRestoreCommand extends KafkaCommand {
             @Nullable String lastRecord,
             List<StoredPartition.Loss> lost) {}
 
-    @Parameters(paramLabel = "TOPIC", description = "The name of the topic in the store")
-    private String topic = "";
-
     @Option(
             names = "--as",
             paramLabel = "NAME",
@@ -54,14 +49,8 @@ final class RemoteRestoreCommand extends KafkaCommand {
             description = "The name of the new topic, which must not exist")
     private String name = "";
 
-    @Option(
-            names = "--topic-id",
-            paramLabel = "ID",
-            description = "Which one, if the store has several topics of this name")
-    private @Nullable String topicId;
-
     @Mixin
-    private final StoreOptions store = new StoreOptions();
+    private final StoredTopicOptions topic = new StoredTopicOptions();
 
     @Mixin
     private final FormatOption format = new FormatOption();
@@ -72,7 +61,7 @@ final class RemoteRestoreCommand extends KafkaCommand {
 
     @Override
     public Integer call() throws Exception {
-        StoreCatalog.Topic source = choose(store.read());
+        StoreCatalog.Topic source = topic.read();
         List<Restored> restored = new ArrayList<>();
         try (RestoredTopic target =
                 RestoredTopic.create(connection, name, source.partitions().size())) {
@@ -90,22 +79,6 @@ final class RemoteRestoreCommand extends KafkaCommand {
         }
         terminal.print(format.of(restored, () -> text(restored)));
         return restored.stream().allMatch(each -> each.lost().isEmpty()) ? 0 : CommandFailure.FAILED;
-    }
-
-    private StoreCatalog.Topic choose(StoreCatalog catalog) {
-        List<StoreCatalog.Topic> found = catalog.topics().stream()
-                .filter(each -> each.name().equals(topic)
-                        && (topicId == null || each.id().toString().equals(topicId)))
-                .toList();
-        if (found.size() != 1) {
-            throw CommandFailure.failed(
-                    found.isEmpty()
-                            ? "The store has no topic '" + topic + "'" + (topicId == null ? "" : " with this id")
-                                    + ": see `barnabas remote list`."
-                            : "The store has " + found.size() + " topics '" + topic
-                                    + "': see `barnabas remote list`, and choose one with --topic-id.");
-        }
-        return found.get(0);
     }
 
     private static Restored restore(StoredPartition partition, RestoredTopic target) throws IOException {
@@ -127,11 +100,7 @@ final class RemoteRestoreCommand extends KafkaCommand {
         restored.forEach(each -> table.row(
                 each.partition(), each.records(), each.start(), each.end(), Objects.toString(each.lastRecord(), "-")));
         StringBuilder text = new StringBuilder(table.toString());
-        restored.forEach(each -> each.lost().forEach(loss -> text.append("LOST in partition ")
-                .append(each.partition())
-                .append(": ")
-                .append(Printable.of(loss.cause()))
-                .append(".\n")));
+        restored.forEach(each -> text.append(RemoteVerifyCommand.describeLosses(each.partition(), each.lost())));
         return text + "Restored "
                 + restored.stream().mapToLong(Restored::records).sum() + " records into '" + name
                 + "', which has no retention.\n"

@@ -2,11 +2,15 @@ package barnabas.cli.remote;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.config.ConfigException;
+import barnabas.config.TieringRows;
 import barnabas.server.config.NodeConfig;
-import barnabas.store.DirectoryStore;
+import barnabas.store.ObjectStore;
 import barnabas.store.StoreException;
+import barnabas.store.StoreLocation;
 import barnabas.tier.StoreCatalog;
+import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -20,39 +24,48 @@ final class StoreOptions {
 
     @Option(
             names = "--store",
-            paramLabel = "DIRECTORY",
+            paramLabel = "STORE",
             description =
-                    "The store itself. Default: the environment's BARNABAS_TIERING_STORE, else that of `barnabas start --dev` in this directory")
-    private @Nullable Path store;
+                    "The store itself: a directory, or s3://BUCKET/PREFIX with the variables BARNABAS_TIERING_S3_*. Default: the environment's BARNABAS_TIERING_STORE, else that of `barnabas start --dev` in this directory")
+    private @Nullable String store;
 
-    /** Lists the whole store. */
-    StoreCatalog read() {
+    /** Lists the topics of one name, or with null the whole store. */
+    StoreCatalog read(@Nullable String topic) {
+        ObjectStore opened = location().open();
         try {
-            return StoreCatalog.read(new DirectoryStore(directory()));
+            return topic == null ? StoreCatalog.read(opened) : StoreCatalog.read(opened, topic);
         } catch (StoreException failed) {
             String hint = config == null && store == null ? ". Name the store with --config or --store" : "";
             throw CommandFailure.failed("Nothing can be listed, because " + failed.getMessage() + hint + ".", failed);
         }
     }
 
-    private Path directory() {
+    private StoreLocation location() {
         if (store != null && config != null) {
             throw CommandFailure.usage("--config and --store both name the store. Leave one out.");
         }
-        if (store != null) {
-            return store.toAbsolutePath();
+        if (store != null && !store.contains("://")) {
+            return new StoreLocation.Directory(Path.of(store).toAbsolutePath());
         }
         try {
-            Path configured = (config == null ? NodeConfig.development(warning -> {}) : NodeConfig.load(config))
-                    .tiering()
-                    .store();
+            StoreLocation configured = settings().tiering().store();
             if (configured == null) {
                 throw CommandFailure.failed(config + " has no tiering.store: name the store with --store.");
             }
             return configured;
         } catch (ConfigException refused) {
             throw CommandFailure.failed(
-                    "The store is not known: " + refused.getMessage() + ". Or name it with --store.", refused);
+                    "The store is not known: " + refused.getMessage()
+                            + (store == null ? ". Or name it with --store." : "."),
+                    refused);
         }
+    }
+
+    private NodeConfig settings() {
+        if (store != null) {
+            return NodeConfig.of(
+                    ConfigFactory.parseMap(Map.of("barnabas." + TieringRows.STORE.name(), store), "--store"));
+        }
+        return config == null ? NodeConfig.development(warning -> {}) : NodeConfig.load(config);
     }
 }

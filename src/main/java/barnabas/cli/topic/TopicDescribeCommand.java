@@ -28,6 +28,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,12 +42,16 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  barnabas topic describe orders", "  barnabas topic describe orders --format json"
         })
 final class TopicDescribeCommand extends KafkaCommand {
+    /** A leader may have to wait for the store, which must not hold up all the rest. */
+    private static final int STORE_TIMEOUT_MS = 3000;
+
     /** One topic in JSON; {@code configs} contains only the settings of the topic itself. */
     record Topic(String name, String id, boolean internal, Map<String, String> configs, List<Partition> partitions) {}
 
     /**
      * One partition in JSON. The leader, its epoch and the offsets are null if there is no leader, or if it does not
-     * respond. Consumers with {@code read_committed} read only up to {@code lastStableOffset}.
+     * respond. Consumers with {@code read_committed} read only up to {@code lastStableOffset}. Only tiered topics have
+     * the last two offsets.
      */
     record Partition(
             int partition,
@@ -56,7 +61,9 @@ final class TopicDescribeCommand extends KafkaCommand {
             List<Integer> inSync,
             @Nullable Long startOffset,
             @Nullable Long endOffset,
-            @Nullable Long lastStableOffset) {}
+            @Nullable Long lastStableOffset,
+            @Nullable Long localStartOffset,
+            @Nullable Long remoteEndOffset) {}
 
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The names of the topics")
     private List<String> topics = List.of();
@@ -97,17 +104,25 @@ final class TopicDescribeCommand extends KafkaCommand {
 
     private static Topic topic(Admin admin, TopicDescription topic) throws InterruptedException, ExecutionException {
         // Send both requests at once, so that leaders that do not respond cause only one timeout.
-        var earliest =
-                listOffsets(admin, topic, OffsetSpec.earliest(), Topics::hasLeader, IsolationLevel.READ_UNCOMMITTED);
-        var latest = listOffsets(admin, topic, OffsetSpec.latest(), Topics::hasLeader, IsolationLevel.READ_UNCOMMITTED);
+        var earliest = listOffsets(admin, topic, OffsetSpec.earliest(), Topics::hasLeader, new ListOffsetsOptions());
+        var latest = listOffsets(admin, topic, OffsetSpec.latest(), Topics::hasLeader, new ListOffsetsOptions());
         var starts = offsets(earliest, topic);
         var ends = offsets(latest, topic);
         // Ask for these AFTER the ends. Otherwise, new records would look like those of an open transaction.
         Predicate<TopicPartitionInfo> responded = info -> ends.containsKey(info.partition());
         var stables = offsets(
-                listOffsets(admin, topic, OffsetSpec.latest(), responded, IsolationLevel.READ_COMMITTED),
+                listOffsets(
+                        admin,
+                        topic,
+                        OffsetSpec.latest(),
+                        responded,
+                        new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)),
                 topic,
                 responded);
+        Map<String, String> configs = configs(admin, topic.name());
+        Predicate<TopicPartitionInfo> tiered = responded.and(any -> isTiered(configs));
+        var localStarts = tierOffsets(admin, topic, OffsetSpec.earliestLocal(), tiered);
+        var lastUploaded = tierOffsets(admin, topic, OffsetSpec.latestTiered(), tiered);
         var partitions = new ArrayList<Partition>();
         for (TopicPartitionInfo info : topic.partitions()) {
             ListOffsetsResultInfo end = ends.get(info.partition());
@@ -119,10 +134,28 @@ final class TopicDescribeCommand extends KafkaCommand {
                     ids(info.isr()),
                     offset(starts.get(info.partition())),
                     offset(end),
-                    offset(stables.get(info.partition()))));
+                    offset(stables.get(info.partition())),
+                    offset(localStarts.get(info.partition())),
+                    offsetAfter(lastUploaded.get(info.partition()))));
         }
-        return new Topic(
-                topic.name(), topic.topicId().toString(), topic.isInternal(), configs(admin, topic.name()), partitions);
+        return new Topic(topic.name(), topic.topicId().toString(), topic.isInternal(), configs, partitions);
+    }
+
+    private static boolean isTiered(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
+    }
+
+    private static Map<Integer, ListOffsetsResultInfo> tierOffsets(
+            Admin admin, TopicDescription topic, OffsetSpec spec, Predicate<TopicPartitionInfo> which)
+            throws InterruptedException, ExecutionException {
+        return offsets(
+                listOffsets(admin, topic, spec, which, new ListOffsetsOptions().timeoutMs(STORE_TIMEOUT_MS)),
+                topic,
+                which);
+    }
+
+    private static @Nullable Long offsetAfter(@Nullable ListOffsetsResultInfo last) {
+        return last == null || last.offset() < 0 ? null : (Long) (last.offset() + 1);
     }
 
     /** Without a leader, a request would only time out. */
@@ -131,13 +164,13 @@ final class TopicDescribeCommand extends KafkaCommand {
             TopicDescription topic,
             OffsetSpec spec,
             Predicate<TopicPartitionInfo> which,
-            IsolationLevel isolation) {
+            ListOffsetsOptions options) {
         return admin.listOffsets(
                 topic.partitions().stream()
                         .filter(which)
                         .collect(Collectors.toMap(
                                 info -> new TopicPartition(topic.name(), info.partition()), info -> spec)),
-                new ListOffsetsOptions(isolation));
+                options);
     }
 
     /**
@@ -208,7 +241,17 @@ final class TopicDescribeCommand extends KafkaCommand {
         topic.configs()
                 .forEach((name, value) ->
                         text.append(name).append(" = ").append(value).append('\n'));
-        return text.append(table).toString();
+        return text.append(table)
+                .append(isTiered(topic.configs()) ? "\n" + tiers(topic) : "")
+                .toString();
+    }
+
+    private static Table tiers(Topic topic) {
+        var table = new Table("PARTITION", "LOCAL START", "REMOTE END");
+        topic.partitions()
+                .forEach(each ->
+                        table.row(each.partition(), shown(each.localStartOffset()), shown(each.remoteEndOffset())));
+        return table;
     }
 
     /** The end of the partition, and in brackets how far consumers with {@code read_committed} can read. */

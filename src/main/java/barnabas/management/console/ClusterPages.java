@@ -129,11 +129,21 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
 
     CompletionStage<HttpResponse> topic(String name, Map<String, String> parameters) {
         String after = parameters.getOrDefault("after", "");
-        return api.get(Api.uri(List.of("topics", name), Map.of("limit", Integer.toString(PAGE_SIZE), "after", after)))
+        String done = parameters.getOrDefault("done", "");
+        Map<String, String> page = Map.of("limit", Integer.toString(PAGE_SIZE), "after", after);
+        CompletionStage<Api.Answer> tiering = api.get(Api.uri(List.of("topics", name, "tiering"), page));
+        return api.get(Api.uri(List.of("topics", name), page))
                 .thenCombine(
                         events(Map.of("topic", name, "limit", Integer.toString(EVENTS_BESIDE))), AnswerAndEvents::new)
-                .thenCompose(both ->
-                        pageWithEvents("topic", both, after, Form.EMPTY, "done", parameters.getOrDefault("done", "")));
+                .thenCompose(both -> tiering.thenCompose(inStore -> pageWithEvents(
+                        "topic",
+                        both,
+                        after,
+                        Form.EMPTY,
+                        "done",
+                        done,
+                        "tiering",
+                        inStore.isOk() ? inStore.body() : null)));
     }
 
     CompletionStage<HttpResponse> groups(Map<String, String> parameters) {

@@ -22,6 +22,7 @@ public record ManagementChecks(ApiReader api, DoctorReport findings) {
         checkSecurity();
         new MemberChecks(findings).run(api);
         new BalanceChecks(findings).run(api);
+        new StoreChecks(findings).run(api);
     }
 
     /**

@@ -24,6 +24,7 @@ import barnabas.management.http.Endpoint;
 import barnabas.management.http.Subject;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
+import barnabas.tier.StoreHealth;
 import barnabas.transaction.TransactionView;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /** {@code /metrics} for Prometheus, in its text format or as OpenMetrics, as the client requests. */
@@ -46,6 +48,7 @@ public final class MetricsApi implements Subject {
     private final ClusterMetrics cluster;
     private final TrafficMetrics traffic;
     private final DiskMetrics disk;
+    private final TierMetrics tier;
     private final BalanceMetrics balance;
     private final TransactionMetrics transactions;
     private final TransactionCoordinators coordinators;
@@ -71,6 +74,7 @@ public final class MetricsApi implements Subject {
             QueueUsage queueUsage,
             Meters meters,
             FlushCounters flushes,
+            Supplier<StoreHealth> store,
             ToIntFunction<TopicImage> minInSync,
             Duration transactionTimeoutMax,
             BooleanSupplier serving,
@@ -78,6 +82,7 @@ public final class MetricsApi implements Subject {
         this.cluster = new ClusterMetrics(view, replicas, minInSync, serving);
         this.traffic = new TrafficMetrics(meters);
         this.disk = new DiskMetrics(flushes);
+        this.tier = new TierMetrics(replicas, store);
         this.balance = new BalanceMetrics(plans);
         this.transactions =
                 new TransactionMetrics(replicas, meters.transactions(), transactionTimeoutMax, System::nanoTime);
@@ -130,6 +135,7 @@ public final class MetricsApi implements Subject {
         cluster.add(families);
         traffic.add(families);
         disk.add(families);
+        tier.add(families);
         balance.add(families);
         GroupMetrics.add(families, all.groups());
         shares.add(families, all.shares());

@@ -16,6 +16,7 @@ import barnabas.log.CleanerSettings;
 import barnabas.management.access.Access;
 import barnabas.management.access.Tls;
 import barnabas.model.BrokerId;
+import barnabas.store.StoreLocation;
 import barnabas.tls.BrokerCertificates;
 import barnabas.tls.LiveCertificates;
 import barnabas.tls.PortCertificates;
@@ -27,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +156,7 @@ public record NodeConfig(
             Flush flush) {}
 
     /** The settings of tiered storage. {@code store} is null if this broker has none. */
-    public record Tiering(@Nullable Path store, long cacheBytes) {}
+    public record Tiering(@Nullable StoreLocation store, long cacheBytes, Duration keepDeleted) {}
 
     /** The resources that compaction may use, and how often it looks for work. */
     public record Cleaner(CleanerSettings settings, Duration checkInterval) {}
@@ -198,10 +198,14 @@ public record NodeConfig(
     /** The defaults, for experiments on one machine: everything may be changed over HTTP, and topics can be tiered. */
     public static NodeConfig development(Consumer<String> warn) {
         NodeConfig defaults = load(null, warn);
-        Path store = Objects.requireNonNullElse(defaults.tiering().store(), defaults.developmentStore());
-        return of(defaults.config()
-                .withValue("barnabas.management.writable", ConfigValueFactory.fromAnyRef(true))
-                .withValue("barnabas." + TieringRows.STORE.name(), ConfigValueFactory.fromAnyRef(store.toString())));
+        Config changed =
+                defaults.config().withValue("barnabas.management.writable", ConfigValueFactory.fromAnyRef(true));
+        if (defaults.tiering().store() == null) {
+            changed = changed.withValue(
+                    "barnabas." + TieringRows.STORE.name(),
+                    ConfigValueFactory.fromAnyRef(defaults.developmentStore().toString()));
+        }
+        return of(changed);
     }
 
     /** The store of {@code start --dev}. It is the only one that a broker creates (rule U24). */

@@ -17,7 +17,6 @@ import barnabas.config.ManagementRows;
 import barnabas.config.NodeRows;
 import barnabas.config.Setting;
 import barnabas.config.ShareRows;
-import barnabas.config.TieringRows;
 import barnabas.config.TlsRows;
 import barnabas.config.TopicRows;
 import barnabas.config.TopicSettings.Flush;
@@ -110,7 +109,7 @@ record NodeConfigReader(Config node) {
                 transactions(),
                 balance(),
                 log(),
-                tiering(),
+                new TieringReader(node).read(),
                 limits(),
                 read(NodeRows.EVENTS_BYTES),
                 threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,
@@ -379,13 +378,6 @@ record NodeConfigReader(Config node) {
                         read(LogRows.CLEANER_CHECK_INTERVAL)),
                 new Scrubber.Settings(read(LogRows.SCRUBBER_BYTES_PER_SECOND), read(LogRows.SCRUBBER_INTERVAL)),
                 Flush.valueOf(read(LogRows.FLUSH).toUpperCase(Locale.ROOT)));
-    }
-
-    private NodeConfig.Tiering tiering() {
-        long cache = read(TieringRows.CACHE_BYTES);
-        return new NodeConfig.Tiering(
-                isGiven(TieringRows.STORE) ? Path.of(read(TieringRows.STORE)) : null,
-                cache == 0 ? Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8) : cache);
     }
 
     private Limits limits() {

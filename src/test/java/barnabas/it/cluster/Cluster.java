@@ -20,8 +20,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -229,13 +231,36 @@ public final class Cluster implements AutoCloseable {
 
     /** Changes settings of a group, which need not exist. */
     public void configureGroup(String group, Map<String, String> settings) throws Exception {
+        configure(new ConfigResource(ConfigResource.Type.GROUP, group), settings);
+    }
+
+    public void configureTopic(String topic, Map<String, String> settings) throws Exception {
+        configure(new ConfigResource(ConfigResource.Type.TOPIC, topic), settings);
+    }
+
+    private void configure(ConfigResource resource, Map<String, String> settings) throws Exception {
         List<AlterConfigOp> changes = settings.entrySet().stream()
                 .map(setting -> new AlterConfigOp(
                         new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
-        admin().incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes))
-                .all()
-                .get(15, TimeUnit.SECONDS);
+        admin().incrementalAlterConfigs(Map.of(resource, changes)).all().get(15, TimeUnit.SECONDS);
+    }
+
+    public long offset(TopicPartition partition, OffsetSpec wanted) throws Exception {
+        return admin().listOffsets(Map.of(partition, wanted))
+                .partitionResult(partition)
+                .get()
+                .offset();
+    }
+
+    /** Waits until all that a tiered topic has now has left the leaders' disks. */
+    public void awaitOnlyInStore(String topic) throws Exception {
+        for (TopicPartitionInfo info : describe(topic).partitions()) {
+            TopicPartition partition = new TopicPartition(topic, info.partition());
+            long end = offset(partition, OffsetSpec.latest());
+            await(partition + " is only in the store below " + end)
+                    .until(() -> offset(partition, OffsetSpec.earliestLocal()) >= end);
+        }
     }
 
     public TopicDescription describe(String topic) throws Exception {

@@ -2,7 +2,9 @@ package barnabas.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.cli.CommandRun;
 import barnabas.it.cluster.history.Verdict;
+import barnabas.store.S3Server;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ class FaultsIT {
     }
 
     private static final int LOG_SHOWN = 12_000;
+    private static final long SEED = Long.getLong("faults.seed", 1);
 
     /** The rolling restart is left out, because it takes as long as all other faults together. */
     @Test
@@ -79,12 +82,52 @@ class FaultsIT {
                 FaultPlan.soakLength());
     }
 
+    /**
+     * The brokers keep one second of the busy topic. A reader that begins anew every minute gets the rest from a bucket.
+     */
+    @Test
+    @Tag("soak")
+    @Timeout(10_800)
+    void longFaultsCauseNoAnomaliesInATieredTopic() throws Exception {
+        FaultPlan plan = plan(FaultPlan.selected(), FaultPlan.LONGEST_IN_SOAK, Duration.ofSeconds(4));
+        try (S3Server s3 = S3Server.start();
+                Cluster cluster = Cluster.proxied(s3.settings("faults"), "log.retention-check-interval = 1s")) {
+            cluster.start()
+                    .createTopic(
+                            "faults",
+                            PARTITIONS,
+                            Map.of(
+                                    "remote.storage.enable",
+                                    "true",
+                                    "segment.ms",
+                                    "1000",
+                                    "local.retention.ms",
+                                    "1000"));
+            try (Workload busy = new Workload(cluster, "faults", PARTITIONS)) {
+                startClients(busy, Load.LIGHT);
+                Availability availability = busy.availability();
+                Run run = new Run(cluster, busy, availability);
+                long end = System.nanoTime() + FaultPlan.soakLength().toNanos();
+                for (int round = 0; System.nanoTime() - end < 0 && availability.isClean(); round++) {
+                    try (Reader ignored = busy.readOnce("again-" + round)) {
+                        run.faults(plan, Duration.ofMinutes(1));
+                    }
+                }
+                cluster.awaitOnlyInStore("faults");
+                // The report compares the replicas' files, so these must keep some records.
+                cluster.configureTopic("faults", Map.of("local.retention.ms", "-2"));
+                busy.awaitAcks();
+                assertClean(run.report(), availability);
+            }
+            System.out.println(CommandRun.of("remote verify faults --config " + s3.configFile("faults"))
+                    .succeeded());
+            assertThat(cluster.broker(1).get("/api/events?kind=remote-damaged")).contains("\"events\":[]");
+        }
+    }
+
     private static void underFaults(Load load, Set<Fault> kinds, Duration longest, Duration calm, Duration length)
             throws Exception {
-        long seed = Long.getLong("faults.seed", 1);
-        System.out.println("faults.seed=" + seed);
-        FaultPlan plan =
-                new FaultPlan(seed, PARTITIONS, kinds, longest, calm).beginningWith(List.of(Fault.KILL_LEADER));
+        FaultPlan plan = plan(kinds, longest, calm);
         try (Cluster cluster = Cluster.proxied()) {
             try {
                 cluster.start();
@@ -92,7 +135,7 @@ class FaultsIT {
                 cluster.createTopic("idle", load.idlePartitions, Map.of());
                 underFaults(cluster, load, plan, length);
             } catch (Exception | AssertionError failed) {
-                System.err.println("seed=" + seed + System.lineSeparator() + cluster.logs(LOG_SHOWN));
+                System.err.println("seed=" + SEED + System.lineSeparator() + cluster.logs(LOG_SHOWN));
                 throw failed;
             }
         }
@@ -104,14 +147,8 @@ class FaultsIT {
                 .toList();
         try (Workload busy = new Workload(cluster, "faults", PARTITIONS);
                 Workload idle = new Workload(cluster, "idle", load.idlePartitions)) {
-            busy.write("default", Workload.DEFAULTS, load.busyRecordsPerSecond)
-                    .write("impatient", Workload.IMPATIENT, load.busyRecordsPerSecond)
-                    .writeEachPartitionAlone(10)
-                    .readEachPartitionAlone()
-                    .read("live");
             idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, load.idleRecordsPerSecond);
-            busy.awaitAcks();
-            busy.awaitReads();
+            startClients(busy, load);
             Availability availability = load == Load.LIGHT ? busy.availability() : new Availability(cluster, List.of());
             Run run = new Run(cluster, busy, availability).beside(idle);
             try (RepeatedRequest ignored = Requests.deleteWhatAllHaveRead(cluster.clients(), idle.history(), emptied)) {
@@ -119,11 +156,30 @@ class FaultsIT {
             }
             Run.Report report = run.report();
             Verdict ofIdle = idle.verdict();
-            System.out.println(report + System.lineSeparator() + "idle partitions: " + ofIdle);
-            System.out.println(availability);
-            assertThat(availability.anomalies()).isEmpty();
-            assertThat(report.clean()).as(report.toString()).isTrue();
+            System.out.println("idle partitions: " + ofIdle);
+            assertClean(report, availability);
             assertThat(ofIdle.clean()).as(ofIdle.toString()).isTrue();
         }
+    }
+
+    private static FaultPlan plan(Set<Fault> kinds, Duration longest, Duration calm) {
+        System.out.println("faults.seed=" + SEED);
+        return new FaultPlan(SEED, PARTITIONS, kinds, longest, calm).beginningWith(List.of(Fault.KILL_LEADER));
+    }
+
+    private static void startClients(Workload busy, Load load) {
+        busy.write("default", Workload.DEFAULTS, load.busyRecordsPerSecond)
+                .write("impatient", Workload.IMPATIENT, load.busyRecordsPerSecond)
+                .writeEachPartitionAlone(10)
+                .readEachPartitionAlone()
+                .read("live");
+        busy.awaitAcks();
+        busy.awaitReads();
+    }
+
+    private static void assertClean(Run.Report report, Availability availability) {
+        System.out.println(report + System.lineSeparator() + availability);
+        assertThat(availability.anomalies()).isEmpty();
+        assertThat(report.clean()).as(report.toString()).isTrue();
     }
 }

@@ -90,17 +90,10 @@ class TieredIT {
         }
     }
 
-    private static long offset(TopicPartition partition, OffsetSpec wanted) throws Exception {
-        return cluster.admin()
-                .listOffsets(Map.of(partition, wanted))
-                .partitionResult(partition)
-                .get()
-                .offset();
-    }
-
     private static void awaitOnlyInStore(TopicPartition partition) {
         await("the brokers have deleted their segments")
-                .until(() -> offset(partition, OffsetSpec.earliestLocal()) == offset(partition, OffsetSpec.latest()));
+                .until(() -> cluster.offset(partition, OffsetSpec.earliestLocal())
+                        == cluster.offset(partition, OffsetSpec.latest()));
     }
 
     private static List<ConsumerRecord<byte[], byte[]>> readCommitted() {
@@ -126,12 +119,13 @@ class TieredIT {
         ConsumerRecord<byte[], byte[]> middle = records.get(350);
 
         assertThat(records).extracting(TieredIT::value).isEqualTo(COMMITTED);
-        assertThat(offset(PARTITION, OffsetSpec.forTimestamp(middle.timestamp())))
+        assertThat(cluster.offset(PARTITION, OffsetSpec.forTimestamp(middle.timestamp())))
                 .isEqualTo(middle.offset());
-        assertThat(offset(PARTITION, OffsetSpec.maxTimestamp()))
+        assertThat(cluster.offset(PARTITION, OffsetSpec.maxTimestamp()))
                 .isEqualTo(records.get(records.size() - 1).offset());
-        assertThat(offset(PARTITION, OffsetSpec.earliest())).isZero();
-        assertThat(offset(PARTITION, OffsetSpec.latestTiered())).isEqualTo(offset(PARTITION, OffsetSpec.latest()) - 1);
+        assertThat(cluster.offset(PARTITION, OffsetSpec.earliest())).isZero();
+        assertThat(cluster.offset(PARTITION, OffsetSpec.latestTiered()))
+                .isEqualTo(cluster.offset(PARTITION, OffsetSpec.latest()) - 1);
         await("no broker has the records").until(() -> cluster.nodes().stream().allMatch(node -> bytesOn(node) < 1000));
     }
 
@@ -142,6 +136,8 @@ class TieredIT {
             assertThat(cluster.broker(node.id())
                             .get("/api/topics/" + TOPIC + "/messages?limit=1&time=" + (FIRST_MS + 150)))
                     .contains("\"150\"", "aborted");
+            assertThat(cluster.broker(node.id()).get("/api/topics/" + TOPIC + "/tiering"))
+                    .contains("\"remoteEndOffset\":" + cluster.offset(PARTITION, OffsetSpec.latest()));
         }
     }
 
@@ -251,18 +247,42 @@ class TieredIT {
         assertThat(readCommitted()).extracting(TieredIT::value).isEqualTo(before);
     }
 
-    /** Rule U24. */
+    /** Rule U20. A broker that starts reads the switch in the past of the metadata log. */
     @Test
     @Order(7)
+    void switchingOffDeletesTheRemoteRecordsButNotThoseOfLaterTiering() throws Exception {
+        long localStart = cluster.offset(PARTITION, OffsetSpec.earliestLocal());
+        cluster.configureTopic(TOPIC, Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
+        await("the log begins on the disks")
+                .until(() -> cluster.offset(PARTITION, OffsetSpec.earliest()) == localStart);
+
+        cluster.configureTopic(TOPIC, TIERED);
+        COMMITTED.clear();
+        write(1);
+        awaitOnlyInStore(PARTITION);
+        Node leader = cluster.leader(TOPIC, 0);
+        leader.kill();
+        leader.start();
+
+        assertThat(readCommitted()).extracting(TieredIT::value).isEqualTo(COMMITTED);
+        cluster.awaitInSync(TOPIC, Duration.ofMinutes(1));
+        cluster.electPreferredLeaders();
+    }
+
+    /** Rule U24. */
+    @Test
+    @Order(8)
     void aBrokerWithADirectoryOfItsOwnIsNamedAndNothingIsDeleted(@TempDir Path own) throws Exception {
         Node stranger = cluster.addBroker("tiering.store = \"" + own + "\"");
         stranger.start();
-        long localStart = offset(PARTITION, OffsetSpec.earliestLocal());
+        long localStart = cluster.offset(PARTITION, OffsetSpec.earliestLocal());
         write(1);
 
         BrokerProcess leader = cluster.broker(cluster.leader(TOPIC, 0).id());
         await("the leader names it").until(() -> leader.get("/api/events?kind=store-not-shared")
                 .contains("brokers [" + stranger.id() + "]"));
-        assertThat(offset(PARTITION, OffsetSpec.earliestLocal())).isEqualTo(localStart);
+        assertThat(cluster.offset(PARTITION, OffsetSpec.earliestLocal())).isEqualTo(localStart);
+        await().untilAsserted(() ->
+                assertThat(leader.get("/api/doctor")).contains("brokers [" + stranger.id() + "] do not see"));
     }
 }

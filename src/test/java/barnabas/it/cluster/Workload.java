@@ -104,6 +104,11 @@ public final class Workload implements AutoCloseable {
         return this;
     }
 
+    /** Reads the topic from its beginning to its end. The caller closes the reader. */
+    Reader readOnce(String name) {
+        return new Reader(name, cluster.clients(), history, topic, partitions, Reader::isAtTheEnd);
+    }
+
     /**
      * Adds a reader that begins at the end of each partition. After each change of a leader, Kafka's consumer asks whether
      * the log was truncated. If it believes so, it fails with the policy {@code none}, and skips records with
@@ -200,7 +205,7 @@ public final class Workload implements AutoCloseable {
         }
         stop();
         history.end();
-        try (Reader end = new Reader("end", cluster.clients(), history, topic, partitions, Reader::isAtTheEnd)) {
+        try (Reader end = readOnce("end")) {
             awaitEnd(end);
         }
         return history.verdict();

@@ -1,6 +1,6 @@
 package barnabas.it.disk;
 
-import java.io.File;
+import barnabas.it.Installed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Runs programs of the system, and compiles the C files in {@code src/test/resources/disk}. */
@@ -18,10 +17,7 @@ final class Programs {
     /** Skips the test unless all these programs are installed. */
     static void assumeInstalled(String... programs) {
         for (String program : programs) {
-            Assumptions.assumeTrue(
-                    Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                            .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
-                    "this test needs the program " + program);
+            Assumptions.assumeTrue(Installed.has(program), "this test needs the program " + program);
         }
     }
 

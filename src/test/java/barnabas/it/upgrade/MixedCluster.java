@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A cluster of three brokers with default settings, each of the old or the new version. It checks that the brokers
- * answer for each other.
+ * A cluster of three brokers with almost default settings, each of the old or the new version. It checks that the
+ * brokers answer for each other.
  */
 final class MixedCluster implements AutoCloseable {
     /** A kind of forwarded request: the version of the broker that received it, and that of the controller. */
@@ -39,7 +39,8 @@ final class MixedCluster implements AutoCloseable {
             "top --once");
 
     private final Version old;
-    private final Cluster cluster = Cluster.barnabas("groups.offsets-partitions = 50");
+    private final Cluster cluster =
+            Cluster.barnabas("groups.offsets-partitions = 50", "log.retention-check-interval = 3s");
     private final Map<Integer, Version> versions = new HashMap<>();
     private final Set<Forwarded> forwarded = new HashSet<>();
     private int created;
@@ -48,6 +49,21 @@ final class MixedCluster implements AutoCloseable {
     MixedCluster(Version old) {
         this.old = old;
         cluster.nodes().forEach(node -> install(node, old));
+        cluster.nodes().forEach(this::giveStore);
+    }
+
+    /** In the environment, because older versions refuse a setting that they do not know. */
+    private void giveStore(Node node) {
+        cluster.broker(node.id())
+                .through(List.of(
+                        "env", "BARNABAS_TIERING_STORE=" + cluster.broker(1).folder()));
+    }
+
+    /** Of the new version, and not started yet. */
+    Node addBroker() {
+        Node added = cluster.addBroker();
+        giveStore(added);
+        return added;
     }
 
     void start() throws IOException {

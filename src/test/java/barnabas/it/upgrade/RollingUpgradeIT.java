@@ -93,6 +93,18 @@ class RollingUpgradeIT {
             if (levelRises) {
                 raisesTheLevel(brokers, old, oldLevel);
             }
+            // In the end, the clients read from the store what the old version has written.
+            brokers.cluster()
+                    .configureTopic(
+                            ClientsAtWork.TOPIC,
+                            Map.of(
+                                    "remote.storage.enable",
+                                    "true",
+                                    "segment.ms",
+                                    "1000",
+                                    "local.retention.ms",
+                                    "1000"));
+            brokers.cluster().awaitOnlyInStore(ClientsAtWork.TOPIC);
             if (oldLevel < FeatureLevel.BALANCING) {
                 aFourthBrokerGetsNothingUnasked(brokers);
             } else {
@@ -138,7 +150,7 @@ class RollingUpgradeIT {
 
     /** Rule W1: neither an upgrade nor its finalization may move data. */
     private static void aFourthBrokerGetsNothingUnasked(MixedCluster brokers) throws Exception {
-        Node fourth = brokers.cluster().addBroker();
+        Node fourth = brokers.addBroker();
 
         JsonNode plan = planAfterStartOf(fourth, brokers);
 
@@ -151,7 +163,7 @@ class RollingUpgradeIT {
 
     /** Rule W1: a cluster that began with a balancer has the mode {@code on}, and an upgrade keeps it. */
     private static void theBalancerStaysOn(MixedCluster brokers) throws Exception {
-        JsonNode plan = planAfterStartOf(brokers.cluster().addBroker(), brokers);
+        JsonNode plan = planAfterStartOf(brokers.addBroker(), brokers);
 
         assertThat(plan.path("mode").asText()).isEqualTo("on");
     }

@@ -1,0 +1,100 @@
+package barnabas.management.doctor;
+
+import barnabas.events.Printable;
+import barnabas.management.tiering.TieringViews;
+import barnabas.management.tiering.TieringViews.BrokerTiering;
+import barnabas.management.tiering.TieringViews.TieredPartition;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The checks of {@code barnabas doctor} for tiered storage. A cluster without a store gets no line. */
+record StoreChecks(DoctorReport findings) {
+    private static final String STORE = "store";
+    private static final int NAMED_MAX = 5;
+
+    void run(ApiReader api) throws InterruptedException {
+        try {
+            check(api.get("/api/tiering", TieringViews.Tiering.class).brokers());
+        } catch (ApiReader.RequestFailed unavailable) {
+            if (unavailable.status() != HttpURLConnection.HTTP_NOT_FOUND) { // as older brokers answer
+                findings.addUnchecked(STORE, unavailable.sentence());
+            }
+        }
+    }
+
+    void check(List<BrokerTiering> brokers) {
+        checkAccess(brokers);
+        first(brokers, BrokerTiering::damaged)
+                .forEach(each -> findings.addProblem(
+                        STORE,
+                        name(each) + ": " + Printable.of(String.valueOf(each.damage())),
+                        "`barnabas remote verify " + each.topic()
+                                + "` names all damage; bring the objects back from a backup, or delete the records"));
+        String lagging = first(brokers, BrokerTiering::lagging)
+                .map(each -> name(each) + " by " + each.lagSegments() + " segments")
+                .collect(Collectors.joining(", "));
+        if (!lagging.isEmpty()) {
+            findings.addNote(
+                    STORE,
+                    "uploads lag, such as " + lagging,
+                    "if that lasts, the disks fill: look for an open transaction or a slow store");
+        }
+        first(brokers, BrokerTiering::unknownTopics)
+                .forEach(folder -> findings.addNote(
+                        STORE,
+                        Printable.of(folder) + " belongs to no topic, and is not marked as deleted",
+                        "restore it with `barnabas remote restore`, or delete this folder"));
+    }
+
+    private void checkAccess(List<BrokerTiering> brokers) {
+        Map<String, List<Integer>> failures = new TreeMap<>();
+        brokers.stream().filter(each -> each.failure() != null).forEach(each -> failures.computeIfAbsent(
+                        each.failure(), any -> new ArrayList<>())
+                .add(each.broker()));
+        failures.forEach(
+                (failure, ids) -> findings.addProblem(
+                        STORE,
+                        "brokers " + ids + ": " + Printable.of(failure),
+                        "mend the store, or correct the settings and restart; until then, disks fill and readers of old records wait"));
+        if (failures.isEmpty() && brokers.stream().anyMatch(each -> each.store() != null)) {
+            checkShared(brokers);
+        }
+    }
+
+    private void checkShared(List<BrokerTiering> brokers) {
+        String unshared = brokers.stream()
+                .filter(each -> each.store() == null || !each.notSharedWith().isEmpty())
+                .limit(NAMED_MAX)
+                .map(each -> each.store() == null
+                        ? "broker " + each.broker() + " has none"
+                        : "brokers " + each.notSharedWith() + " do not see that of broker " + each.broker())
+                .collect(Collectors.joining("; "));
+        if (unshared.isEmpty()) {
+            findings.addOk(
+                    STORE,
+                    Printable.of(String.valueOf(brokers.get(0).store())) + ", tiered partitions: "
+                            + brokers.stream()
+                                    .mapToInt(BrokerTiering::partitions)
+                                    .sum());
+        } else {
+            findings.addProblem(
+                    STORE,
+                    unshared,
+                    "give all brokers the same tiering.store; until then, no local segment is deleted");
+        }
+    }
+
+    private static <T> Stream<T> first(List<BrokerTiering> brokers, Function<BrokerTiering, List<T>> items) {
+        return brokers.stream().map(items).flatMap(List::stream).limit(NAMED_MAX);
+    }
+
+    private static String name(TieredPartition partition) {
+        return partition.topic() + "-" + partition.partition();
+    }
+}

@@ -1,0 +1,85 @@
+package barnabas.store;
+
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/**
+ * Why a request to a bucket has failed, in the words of the broker's settings (rule U22).
+ *
+ * @param isTransient whether the same request may succeed a moment later
+ */
+record S3Failure(String reason, boolean isTransient) {
+    private static final int MESSAGE_CHARACTERS_MAX = 200;
+    private static final String CHECK_ENDPOINT = "check tiering.s3.endpoint";
+
+    /** @param permission what the bucket's policy must allow for this request */
+    static S3Failure of(RuntimeException failure, StoreLocation.Bucket bucket, String permission) {
+        return failure instanceof S3Exception response && response.awsErrorDetails() != null
+                ? ofResponse(response, bucket, permission)
+                : withoutResponse(failure, bucket);
+    }
+
+    private static S3Failure ofResponse(S3Exception response, StoreLocation.Bucket bucket, String permission) {
+        AwsErrorDetails error = response.awsErrorDetails();
+        int status = response.statusCode();
+        String code = Objects.toString(error.errorCode(), "");
+        String answer = shortened(
+                (status + " " + code).strip() + (error.errorMessage() == null ? "" : ", " + error.errorMessage()));
+        if (status >= 500 || status == 429 || code.equals("RequestTimeout") || code.equals("BadDigest")) {
+            return new S3Failure(server(bucket) + " is busy or has failed (" + answer + ")", true);
+        }
+        String region = error.sdkHttpResponse()
+                .firstMatchingHeader("x-amz-bucket-region")
+                .orElse(bucket.region());
+        String advice =
+                switch (code) {
+                    case "InvalidAccessKeyId" -> "the server does not know tiering.s3.access-key";
+                    case "SignatureDoesNotMatch" -> "tiering.s3.secret-key does not belong to the access key";
+                    case "AccessDenied" -> "the credentials lack the permission " + permission;
+                    case "NoSuchBucket" -> "there is no bucket '" + bucket.name()
+                            + "': create it, or correct tiering.store";
+                    case "PermanentRedirect",
+                            "AuthorizationHeaderMalformed",
+                            "IllegalLocationConstraintException",
+                            "InvalidRegion" -> "tiering.s3.region is " + bucket.region() + ", and the bucket is in "
+                            + (region.equals(bucket.region()) ? "another region" : shortened(region));
+                    case "RequestTimeTooSkewed" -> "the clocks of this machine and the server differ";
+                    case "" -> server(bucket) + " does not answer as S3 does: " + CHECK_ENDPOINT;
+                    default -> server(bucket) + " refuses the request";
+                };
+        return new S3Failure(advice + " (" + answer + ")", false);
+    }
+
+    private static S3Failure withoutResponse(RuntimeException failure, StoreLocation.Bucket bucket) {
+        String check = bucket.endpoint() == null ? "check tiering.s3.region" : CHECK_ENDPOINT;
+        if (failure instanceof ApiCallAttemptTimeoutException) {
+            return new S3Failure(server(bucket) + " does not answer in time", true);
+        }
+        Throwable root = failure;
+        while (root.getCause() != null && !(root instanceof CertificateException)) {
+            root = root.getCause();
+        }
+        String detail = " (" + shortened(Objects.toString(root.getMessage(), root.toString())) + ")";
+        if (root instanceof CertificateException) {
+            return new S3Failure(
+                    "the certificate of " + server(bucket) + " is not trusted: check tiering.s3.ca" + detail, false);
+        }
+        if (detail.contains("load credentials")) { // the SDK has no type for this
+            return new S3Failure("tiering.s3.credentials is aws, and the SDK finds none" + detail, false);
+        }
+        return new S3Failure("there is no valid response from " + server(bucket) + ": " + check + detail, true);
+    }
+
+    private static String server(StoreLocation.Bucket bucket) {
+        return Objects.toString(bucket.endpoint(), "Amazon S3 in " + bucket.region());
+    }
+
+    /** A server can answer anything. */
+    private static String shortened(String text) {
+        String line = text.replaceAll("[\\s\\p{Cntrl}]+", " ");
+        return line.length() <= MESSAGE_CHARACTERS_MAX ? line : line.substring(0, MESSAGE_CHARACTERS_MAX) + "...";
+    }
+}

@@ -1,0 +1,114 @@
+package barnabas.tier;
+
+import barnabas.log.WallClock;
+import barnabas.store.ObjectStore;
+import barnabas.store.StoreException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One pass over a cluster's topics in the store, which marks and removes the deleted ones (rule U19). */
+final class TopicSweep {
+    private static final Duration INTERVAL = Duration.ofHours(1);
+    private static final Logger LOG = LoggerFactory.getLogger(TopicSweep.class);
+
+    /** What a broker knows of a topic id. */
+    enum TopicState {
+        EXISTS,
+        DELETED,
+        /** The metadata may be behind, or may have been lost in part. So this is no reason to delete. */
+        UNKNOWN
+    }
+
+    /**
+     * @param unknown the folders of unknown topics without a mark
+     * @param nextAfter when the next pass is due
+     */
+    record Result(List<String> unknown, Duration nextAfter) {}
+
+    private final ObjectStore store;
+    private final WallClock clock;
+    private final Duration keepDeleted;
+    private final List<String> unknown = new ArrayList<>();
+    private long nextAfterMs = INTERVAL.toMillis();
+
+    TopicSweep(ObjectStore store, WallClock clock, Duration keepDeleted) {
+        this.store = store;
+        this.clock = clock;
+        this.keepDeleted = keepDeleted;
+    }
+
+    /** Lists no objects of topics that exist. Blocks. */
+    Result run(StoreKeys cluster, Function<Uuid, TopicState> states) throws IOException {
+        for (String ofName : store.children(cluster.topics()).folders()) {
+            for (String ofId : store.children(ofName).folders()) {
+                StoreKeys.TopicFolder topic = StoreKeys.TopicFolder.of(ofId);
+                if (topic != null) {
+                    sweep(topic, states.apply(topic.id()));
+                }
+            }
+        }
+        return new Result(List.copyOf(unknown), Duration.ofMillis(nextAfterMs));
+    }
+
+    private void sweep(StoreKeys.TopicFolder topic, TopicState state) throws IOException {
+        if (state == TopicState.EXISTS) {
+            return;
+        }
+        ObjectStore.Children children = store.children(topic.key());
+        Optional<ObjectStore.Listed> mark = children.objects().stream()
+                .filter(object -> object.key().equals(topic.deletionMark()))
+                .findFirst();
+        if (mark.isPresent()) {
+            removeIfDue(topic, children.folders(), mark.get().storedMs());
+        } else if (hasObjects(topic, children.folders())) {
+            if (state == TopicState.DELETED) {
+                store.put(topic.deletionMark(), ObjectStore.Content.EMPTY);
+                nextAfterMs = Math.min(nextAfterMs, keepDeleted.toMillis());
+            } else {
+                unknown.add(topic.key());
+            }
+        }
+    }
+
+    private boolean hasObjects(StoreKeys.TopicFolder topic, List<String> partitions) throws StoreException {
+        for (String partition : partitions) {
+            if (!objects(topic, partition).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What others have put there is left alone. */
+    private List<ObjectStore.Listed> objects(StoreKeys.TopicFolder topic, String partition) throws StoreException {
+        return store.list(partition).stream()
+                .filter(object -> topic.partitionOf(object).isPresent())
+                .toList();
+    }
+
+    /** The mark goes LAST, so that the next pass continues after a failure. */
+    private void removeIfDue(StoreKeys.TopicFolder topic, List<String> partitions, long markedMs)
+            throws StoreException {
+        OptionalLong now = clock.trustedMillis();
+        long leftMs = now.isEmpty() ? INTERVAL.toMillis() : keepDeleted.toMillis() - (now.getAsLong() - markedMs);
+        if (leftMs > 0) {
+            nextAfterMs = Math.min(nextAfterMs, leftMs);
+            return;
+        }
+        for (String partition : partitions) {
+            for (ObjectStore.Listed object : objects(topic, partition)) {
+                store.delete(object.key());
+            }
+        }
+        store.delete(topic.deletionMark());
+        LOG.info("removed the deleted topic={} id={} from the store", topic.name(), topic.id());
+    }
+}
