@@ -162,7 +162,9 @@ public final class TopicConfigs {
 
     private static Tiering tiering(Layers topic) {
         if (!topic.value(TieringRows.ENABLED)) {
-            return topic.value(TieringRows.DELETE_ON_DISABLE) ? Tiering.keepingAll(Tiering.Mode.DELETING) : Tiering.OFF;
+            return topic.value(TieringRows.DELETE_ON_DISABLE)
+                    ? Tiering.keepingAll(Tiering.Mode.SWITCHED_OFF)
+                    : Tiering.OFF;
         }
         return topic.value(TieringRows.COPY_DISABLED)
                 ? Tiering.keepingAll(Tiering.Mode.READ_ONLY)

@@ -39,7 +39,7 @@ public record TopicSettings(
             /** {@code remote.log.copy.disable}: no more uploads. */
             READ_ONLY,
             /** Off with {@code remote.log.delete.on.disable}: the records that are only in the store are deleted. */
-            DELETING
+            SWITCHED_OFF
         }
 
         /** Without a local retention. */

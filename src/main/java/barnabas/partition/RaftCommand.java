@@ -84,7 +84,7 @@ sealed interface RaftCommand extends ReplicaCommand {
     }
 
     /** The store has all segments that end at or below {@code nextOffset}. */
-    record Uploaded(RemotePartition leadership, long nextOffset) implements OfStore {}
+    record RemoteEndKnown(RemotePartition leadership, long nextOffset) implements OfStore {}
 
     /** The brokers may delete their segments below this offset (rule U8). */
     record Confirmed(RemotePartition leadership, long localStart) implements OfStore {}

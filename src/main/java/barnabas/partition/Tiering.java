@@ -106,7 +106,7 @@ final class Tiering {
 
     /** After a switch off, the store still has copies of local records, which go as the log start passes them. */
     private boolean usesStore() {
-        return mode() == Mode.DELETING ? storage.hasStore() : mode() != Mode.OFF;
+        return mode() == Mode.SWITCHED_OFF ? storage.hasStore() : mode() != Mode.OFF;
     }
 
     /** They must stay readable also while the broker has outdated settings, after its start. */
@@ -122,7 +122,7 @@ final class Tiering {
     }
 
     private void beginNext(RemotePartition leading, ReplicaStatus status) {
-        if (mode() == Mode.DELETING && hasRemoteRecords()) {
+        if (mode() == Mode.SWITCHED_OFF && hasRemoteRecords()) {
             // Noted BEFORE the question. These settings may be old, and the topic tiered again since (rule U20).
             long localStart = node.starts().localStart();
             await(
@@ -135,7 +135,7 @@ final class Tiering {
         } else if (mode() == Mode.COPYING) {
             beginCopyOrDrop(leading, status);
         } else if (mode() == Mode.READ_ONLY && nextUpload == UNKNOWN) {
-            await(leading, leading.list(), next -> new RaftCommand.Uploaded(leading, next));
+            await(leading, leading.list(), next -> new RaftCommand.RemoteEndKnown(leading, next));
         }
     }
 
@@ -150,7 +150,7 @@ final class Tiering {
             await(
                     leading,
                     leading.upload(appender.view(), readers.published().lastStableOffset()),
-                    next -> new RaftCommand.Uploaded(leading, next));
+                    next -> new RaftCommand.RemoteEndKnown(leading, next));
         }
     }
 
@@ -184,8 +184,8 @@ final class Tiering {
             return null;
         }
         busy = false;
-        if (result instanceof RaftCommand.Uploaded uploaded) {
-            nextUpload = uploaded.nextOffset();
+        if (result instanceof RaftCommand.RemoteEndKnown known) {
+            nextUpload = known.nextOffset();
         } else if (result instanceof RaftCommand.Confirmed confirmed) {
             nextUpload = UNKNOWN; // the store may have lost segments
             return mode() == Mode.COPYING ? new Input.DropLocal(confirmed.localStart()) : null;

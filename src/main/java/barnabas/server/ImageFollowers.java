@@ -58,11 +58,13 @@ record ImageFollowers(
         }
         runTimeSettings.apply(image);
         applied.accept(reached);
-        List<Uuid> deleted = Stream.concat(
-                        records.stream()
-                                .filter(MetadataRecord.TopicDeleted.class::isInstance)
-                                .map(record -> ((MetadataRecord.TopicDeleted) record).topicId()),
-                        offline.deletionsProvenBy(image).stream())
+        List<Uuid> deletedByRecord = records.stream()
+                .filter(MetadataRecord.TopicDeleted.class::isInstance)
+                .map(record -> ((MetadataRecord.TopicDeleted) record).topicId())
+                .toList();
+        // The store may have the last copy of a topic that is only missing, as after a forced recovery (rule U19).
+        deletedByRecord.forEach(topic -> storeUpkeep.topicDeleted(topic, before.topic(topic)));
+        List<Uuid> deleted = Stream.concat(deletedByRecord.stream(), offline.deletionsProvenBy(image).stream())
                 .distinct()
                 .toList();
         tellBroker(image, deleted);
@@ -72,7 +74,6 @@ record ImageFollowers(
         deleted.forEach(coordinators::topicDeleted);
         for (Uuid topic : deleted) {
             TopicImage known = before.topic(topic);
-            storeUpkeep.topicDeleted(topic, known);
             if (known != null) {
                 transactions.topicDeleted(known.name());
             }

@@ -2,7 +2,7 @@ package barnabas.server;
 
 import akka.actor.typed.ActorSystem;
 import barnabas.broker.ClusterView;
-import barnabas.broker.TieringSwitch;
+import barnabas.broker.SwitchOffCheck;
 import barnabas.log.WallClock;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.StorageException;
@@ -34,7 +34,7 @@ final class NodeTiering {
                         config.brokerId(),
                         disk::clusterId,
                         cluster::online,
-                        new TieringSwitch(cluster::image, metadata::controller)::confirmOff,
+                        new SwitchOffCheck(cluster::image, metadata::controller)::confirmOff,
                         disk.events(),
                         clock),
                 config.tiering().cacheBytes());

@@ -3,6 +3,7 @@ package barnabas.store;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -12,7 +13,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  * @param isTransient whether the same request may succeed a moment later
  */
 record S3Failure(String reason, boolean isTransient) {
-    private static final int MESSAGE_CHARACTERS_MAX = 200;
+    private static final int MESSAGE_CHARACTERS_MAX = 400;
     private static final String CHECK_ENDPOINT = "check tiering.s3.endpoint";
 
     /** @param permission what the bucket's policy must allow for this request */
@@ -58,6 +59,12 @@ record S3Failure(String reason, boolean isTransient) {
         if (failure instanceof ApiCallAttemptTimeoutException) {
             return new S3Failure(server(bucket) + " does not answer in time", true);
         }
+        // The only other service is the one for roles. The SDK has no type for a chain that finds nothing.
+        if (failure instanceof AwsServiceException
+                || String.valueOf(failure.getMessage()).contains("load credentials")) {
+            return new S3Failure(
+                    "tiering.s3.credentials is aws, and the SDK gets none (" + failure.getMessage() + ")", false);
+        }
         Throwable root = failure;
         while (root.getCause() != null && !(root instanceof CertificateException)) {
             root = root.getCause();
@@ -67,9 +74,7 @@ record S3Failure(String reason, boolean isTransient) {
             return new S3Failure(
                     "the certificate of " + server(bucket) + " is not trusted: check tiering.s3.ca" + detail, false);
         }
-        if (detail.contains("load credentials")) { // the SDK has no type for this
-            return new S3Failure("tiering.s3.credentials is aws, and the SDK finds none" + detail, false);
-        }
+
         return new S3Failure("there is no valid response from " + server(bucket) + ": " + check + detail, true);
     }
 

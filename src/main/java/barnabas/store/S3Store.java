@@ -197,8 +197,8 @@ final class S3Store implements ObjectStore {
                 .build();
     }
 
-    /** @param done completes "the store cannot be" */
-    private <T, E extends IOException> T send(String done, String permission, Request<T, E> request)
+    /** @param action completes "the store cannot be" */
+    private <T, E extends IOException> T send(String action, String permission, Request<T, E> request)
             throws E, StoreException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -207,7 +207,7 @@ final class S3Store implements ObjectStore {
                 S3Failure failure = S3Failure.of(thrown, bucket, permission);
                 if (!failure.isTransient() || attempt == ATTEMPTS) {
                     throw new StoreException(
-                            "the store " + bucket + " cannot be " + done + ": " + failure.reason(), thrown);
+                            "the store " + bucket + " cannot be " + action + ": " + failure.reason(), thrown);
                 }
                 pause(attempt);
             }

@@ -36,6 +36,13 @@ public record Footer(List<Block> blocks, List<AbortedTransaction> aborted) {
      */
     public record Block(long firstOffset, long endOffset, int position, int bytes, long newestMs, int crc) {}
 
+    Block blockAt(long offset) {
+        return blocks.stream()
+                .filter(each -> each.endOffset() > offset)
+                .findFirst()
+                .orElseThrow();
+    }
+
     ByteBuffer encode(PartitionId partition, Position base, Position end) {
         ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + ROW_BYTES * (blocks.size() + aborted.size()));
         out.put(identity(partition, base, end)).putInt(blocks.size()).putInt(aborted.size());

@@ -147,6 +147,12 @@ final class LoadCache<V> {
             releaseAbandoned(now);
             Entry known = held.getOrDefault(key, spare.get(key));
             if (known != null) {
+                if (known.isAhead
+                        && known.value != null
+                        && held.remove(key) != null) { // its reader is slow, and has not left
+                    known.askedNanos = now;
+                    held.put(key, known);
+                }
                 return known.value;
             }
             if (!loading.containsKey(key) && waiting.isEmpty() && used - spareBytes + bytes <= capacity / 2) {

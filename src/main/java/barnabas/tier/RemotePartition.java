@@ -23,6 +23,7 @@ public final class RemotePartition {
     private final RemoteList list;
     private final RemoteUpkeep upkeep;
     private final RemoteReads reads;
+    private final KnownDamage damage;
     private volatile boolean ended;
 
     RemotePartition(TieredStorage shared, PartitionId id, LeaderEpochs epochs, LogOffsets offsets, Runnable wake) {
@@ -31,7 +32,8 @@ public final class RemotePartition {
         RemoteReader reader = new RemoteReader(shared.storeOf(id.topic()), shared.keys(), id);
         this.list = new RemoteList(reader, epochs, offsets);
         this.upkeep = new RemoteUpkeep(shared, reader, list, epochs);
-        this.reads = new RemoteReads(shared, reader, list, wake);
+        this.damage = new KnownDamage(reader, list);
+        this.reads = new RemoteReads(shared, reader, list, damage, wake);
     }
 
     public int leaderEpoch() {
@@ -66,17 +68,24 @@ public final class RemotePartition {
                 remote.sizeBytes(),
                 waiting.size(),
                 waiting.stream().mapToLong(ClosedSegment::sizeBytes).sum(),
-                listed == null ? null : reads.damage(remote, offsets));
+                damage.first());
     }
 
     /** Lists the store if that is due, for a partition that uploads nothing. Completes as {@link #upload} does. */
     public CompletionStage<Long> list() {
-        return run(() -> list.current().nextUpload(list.offsets().localStart()));
+        return run(() -> {
+            damage.recheck();
+            return list.current().nextUpload(list.offsets().localStart());
+        });
     }
 
     /** Uploads the next segment if one is due. Completes with the offset at which the next upload begins. */
     public CompletionStage<Long> upload(LogView log, long lastStableOffset) {
-        return run(() -> upkeep.upload(log, lastStableOffset));
+        return run(() -> {
+            long next = upkeep.upload(log, lastStableOffset);
+            damage.recheck();
+            return next;
+        });
     }
 
     /** Completes with the offset below which the brokers may delete their segments, {@code due} at most (rule U8). */

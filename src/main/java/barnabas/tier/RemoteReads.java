@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a partition's records from what is loaded of the store (rules U10 to U14). No method blocks: what is missing
@@ -31,21 +30,18 @@ public final class RemoteReads {
      */
     public record Batches(ByteBuffer bytes, List<AbortedTransaction> aborted, long nextOffset) {}
 
-    private record Damage(long offset, String cause) {}
-
     private final TieredStorage shared;
     private final RemoteReader reader;
     private final RemoteList list;
     private final Runnable wake;
     private final ReadAhead readAhead;
+    private final KnownDamage knownDamage;
 
-    /** What a reader has last found damaged, until that offset is read. */
-    private volatile @Nullable Damage lastDamage;
-
-    RemoteReads(TieredStorage shared, RemoteReader reader, RemoteList list, Runnable wake) {
+    RemoteReads(TieredStorage shared, RemoteReader reader, RemoteList list, KnownDamage knownDamage, Runnable wake) {
         this.shared = shared;
         this.reader = reader;
         this.list = list;
+        this.knownDamage = knownDamage;
         this.wake = wake;
         this.readAhead = new ReadAhead(shared, reader);
     }
@@ -64,10 +60,7 @@ public final class RemoteReads {
     public Batches read(long offset, Limits limits) throws NotLoadedException, RemoteDamageException {
         RemoteSegment segment = segmentAt(offset);
         Footer footer = footer(segment, offset);
-        Footer.Block block = footer.blocks().stream()
-                .filter(each -> each.endOffset() > offset)
-                .findFirst()
-                .orElseThrow();
+        Footer.Block block = footer.blockAt(offset);
         Selection chosen = new Selection(offset, limits);
         block(segment, block, offset).forEach(offset, chosen::add);
         // The console and dead letters seldom read on.
@@ -128,16 +121,6 @@ public final class RemoteReads {
         }
     }
 
-    /** Names a gap, or else the damage that a reader has found. Null if there is neither. */
-    @Nullable String damage(RemoteLog log, LogOffsets offsets) {
-        List<RemoteLog.Gap> gaps = log.gaps(offsets.logStart(), offsets.localStart());
-        if (!gaps.isEmpty()) {
-            return reader.describe(gaps.get(0));
-        }
-        Damage known = lastDamage;
-        return known == null || known.offset() < offsets.logStart() ? null : known.cause();
-    }
-
     RemoteSegment segmentAt(long offset) throws NotLoadedException, RemoteDamageException {
         RemoteLog log = log();
         RemoteSegment segment = log.at(offset);
@@ -165,15 +148,11 @@ public final class RemoteReads {
     LoadedBlock block(RemoteSegment segment, Footer.Block block, long forOffset)
             throws NotLoadedException, RemoteDamageException {
         try {
-            LoadedBlock loaded = shared.blocks()
+            return shared.blocks()
                     .get(key(segment, block), block.bytes(), () -> new LoadedBlock(reader.block(segment, block)), wake);
-            Damage known = lastDamage;
-            if (known != null && known.offset() >= block.firstOffset() && known.offset() < block.endOffset()) {
-                lastDamage = null;
-            }
-            return loaded;
+
         } catch (RemoteDamageException damage) {
-            throw reported(damage, forOffset);
+            throw reported(damage, Math.max(forOffset, block.firstOffset()));
         }
     }
 
@@ -191,7 +170,7 @@ public final class RemoteReads {
             throw new NotLoadedException(); // it was deleted meanwhile, which the next read finds out
         }
         list.loadSoon(shared.loads(), wake);
-        lastDamage = new Damage(offset, String.valueOf(damage.getMessage()));
+        knownDamage.add(offset, damage);
         shared.reportDamage(reader.partition(), damage);
         return damage;
     }

@@ -66,21 +66,21 @@ public final class StoreUpkeep {
 
     private final TieredStorage storage;
     private final Cluster cluster;
-    private final Duration markInterval;
+    private final Duration presenceInterval;
     private final Duration keepDeleted;
-    private final Job marking = new Job(this::mark);
+    private final Job presence = new Job(this::refreshPresence);
     private final Job sweeping = new Job(this::sweep);
     private final Set<Uuid> deleted = new LinkedHashSet<>();
     private volatile boolean probed;
-    private volatile List<BrokerId> unmarked = List.of();
+    private volatile List<BrokerId> absentBrokers = List.of();
     private volatile List<BrokerId> notSharedWith = List.of();
     private volatile List<String> unknownTopics = List.of();
 
-    /** @param markInterval how often the broker looks for its mark, because the store may have been replaced */
-    public StoreUpkeep(TieredStorage storage, Cluster cluster, Duration markInterval, Duration keepDeleted) {
+    /** @param presenceInterval how often the broker looks for its mark, because the store may have been replaced */
+    public StoreUpkeep(TieredStorage storage, Cluster cluster, Duration presenceInterval, Duration keepDeleted) {
         this.storage = storage;
         this.cluster = cluster;
-        this.markInterval = markInterval;
+        this.presenceInterval = presenceInterval;
         this.keepDeleted = keepDeleted;
     }
 
@@ -88,9 +88,9 @@ public final class StoreUpkeep {
     public void tick() {
         if (storage.store().needsProbe()) {
             probed = false;
-            marking.request();
+            presence.request();
         }
-        marking.beginIfDue();
+        presence.beginIfDue();
         if (cluster.isController().getAsBoolean()) {
             sweeping.beginIfDue();
         } else {
@@ -99,16 +99,16 @@ public final class StoreUpkeep {
         }
     }
 
-    private Duration mark() throws IOException {
+    private Duration refreshPresence() throws IOException {
         if (!probed) {
             storage.presence().probe();
             probed = true;
         }
         // A broker that has just started may not have written its mark yet, so it has to be missing twice.
-        List<BrokerId> before = unmarked;
-        unmarked = storage.presence().refresh();
-        notSharedWith = unmarked.stream().filter(before::contains).toList();
-        return unmarked.isEmpty() ? markInterval : Duration.ZERO;
+        List<BrokerId> before = absentBrokers;
+        absentBrokers = storage.presence().refresh();
+        notSharedWith = absentBrokers.stream().filter(before::contains).toList();
+        return absentBrokers.isEmpty() ? presenceInterval : Duration.ZERO;
     }
 
     private Duration sweep() throws IOException {
@@ -147,9 +147,11 @@ public final class StoreUpkeep {
     }
 
     public StoreHealth health() {
+        // Without a store, no request can succeed. So the failure ends when the broker no longer needs one.
+        boolean hasEnded = !storage.hasStore() && storage.store().needsProbe();
         return new StoreHealth(
                 storage.hasStore() ? storage.store().toString() : null,
-                storage.store().failure(),
+                hasEnded ? null : storage.store().failure(),
                 notSharedWith,
                 unknownTopics,
                 Map.copyOf(storage.traffic()));

@@ -37,6 +37,7 @@ final class TopicSweep {
     private final WallClock clock;
     private final Duration keepDeleted;
     private final List<String> unknown = new ArrayList<>();
+    private final List<StoreKeys.TopicFolder> expired = new ArrayList<>();
     private long nextAfterMs = INTERVAL.toMillis();
 
     TopicSweep(ObjectStore store, WallClock clock, Duration keepDeleted) {
@@ -45,7 +46,7 @@ final class TopicSweep {
         this.keepDeleted = keepDeleted;
     }
 
-    /** Lists no objects of topics that exist. Blocks. */
+    /** Marks come FIRST, because removing can take hours, or fail each time. Blocks. */
     Result run(StoreKeys cluster, Function<Uuid, TopicState> states) throws IOException {
         for (String ofName : store.children(cluster.topics()).folders()) {
             for (String ofId : store.children(ofName).folders()) {
@@ -55,19 +56,25 @@ final class TopicSweep {
                 }
             }
         }
+        for (StoreKeys.TopicFolder topic : expired) {
+            remove(topic);
+        }
         return new Result(List.copyOf(unknown), Duration.ofMillis(nextAfterMs));
     }
 
     private void sweep(StoreKeys.TopicFolder topic, TopicState state) throws IOException {
-        if (state == TopicState.EXISTS) {
-            return;
-        }
+
         ObjectStore.Children children = store.children(topic.key());
         Optional<ObjectStore.Listed> mark = children.objects().stream()
                 .filter(object -> object.key().equals(topic.deletionMark()))
                 .findFirst();
-        if (mark.isPresent()) {
-            removeIfDue(topic, children.folders(), mark.get().storedMs());
+        if (state == TopicState.EXISTS) {
+            if (mark.isPresent()) {
+                // A backup has brought it back. With the old mark, its next deletion could not be undone.
+                store.delete(topic.deletionMark());
+            }
+        } else if (mark.isPresent()) {
+            noteExpiry(topic, mark.get().storedMs());
         } else if (hasObjects(topic, children.folders())) {
             if (state == TopicState.DELETED) {
                 store.put(topic.deletionMark(), ObjectStore.Content.EMPTY);
@@ -94,16 +101,19 @@ final class TopicSweep {
                 .toList();
     }
 
-    /** The mark goes LAST, so that the next pass continues after a failure. */
-    private void removeIfDue(StoreKeys.TopicFolder topic, List<String> partitions, long markedMs)
-            throws StoreException {
+    private void noteExpiry(StoreKeys.TopicFolder topic, long markedMs) {
         OptionalLong now = clock.trustedMillis();
         long leftMs = now.isEmpty() ? INTERVAL.toMillis() : keepDeleted.toMillis() - (now.getAsLong() - markedMs);
         if (leftMs > 0) {
             nextAfterMs = Math.min(nextAfterMs, leftMs);
-            return;
+        } else {
+            expired.add(topic);
         }
-        for (String partition : partitions) {
+    }
+
+    /** The mark goes LAST, so that the next pass continues after a failure. */
+    private void remove(StoreKeys.TopicFolder topic) throws StoreException {
+        for (String partition : store.children(topic.key()).folders()) {
             for (ObjectStore.Listed object : objects(topic, partition)) {
                 store.delete(object.key());
             }

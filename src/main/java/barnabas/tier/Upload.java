@@ -8,6 +8,7 @@ import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
 import barnabas.store.ObjectStore;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,9 @@ final class Upload implements ObjectStore.Content {
     record Sizes(int segmentBytes, int blockBytes) {
         static final Sizes DEFAULT = new Sizes(128 << 20, 4 << 20);
     }
+
+    /** The SDK of S3 asks for 4 KiB at a time, which would be a system call each. */
+    private static final int READ_BYTES = 64 * 1024;
 
     private final Path file;
     private final int firstPosition;
@@ -135,7 +139,8 @@ final class Upload implements ObjectStore.Content {
     /** Opens the file for itself, because an interrupt would close a shared channel for all its users (rule U21). */
     @Override
     public InputStream open() throws IOException {
-        return new SequenceInputStream(new SecondPass(), new ByteArrayInputStream(Utils.toArray(footer)));
+        return new SequenceInputStream(
+                new BufferedInputStream(new SecondPass(), READ_BYTES), new ByteArrayInputStream(Utils.toArray(footer)));
     }
 
     /** The batches. Each block must still match its CRC, so the store accepts only what was verified. */

@@ -17,6 +17,10 @@ import barnabas.testkit.network.Network;
 import barnabas.testkit.network.Way;
 import barnabas.testkit.process.Folders;
 import barnabas.testkit.process.FreePorts;
+import barnabas.testkit.process.LocalBroker;
+import com.sun.net.httpserver.HttpServer;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +30,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -101,6 +107,32 @@ class TieringCostIT {
         }
     }
 
+    /** Shows the brokers' own cost, as with a server on another machine: this one discards what it gets. */
+    @Test
+    void produceWithABucketThatCostsNothing() throws Exception {
+        HttpServer server = HttpServer.create(LocalBroker.address(0), 0);
+        ExecutorService threads = Executors.newCachedThreadPool();
+        server.setExecutor(threads);
+        server.createContext("/", exchange -> {
+            byte[] empty = "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>"
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+            exchange.sendResponseHeaders(200, empty.length);
+            exchange.getResponseBody().write(empty);
+            exchange.close();
+        });
+        server.start();
+        try {
+            assertThat(produceRatio(
+                            "tier-produce, discarding bucket",
+                            S3Server.settings(server.getAddress().getPort(), "produce")))
+                    .isGreaterThanOrEqualTo(0.7);
+        } finally {
+            server.stop(0);
+            threads.shutdown();
+        }
+    }
+
     private double produceRatio(String what, String store) throws Exception {
         try (Cluster cluster = brokers(3, store)) {
             cluster.start();
@@ -159,8 +191,7 @@ class TieringCostIT {
         int port = FreePorts.take(1).get(0);
         try (S3Server s3 = S3Server.start();
                 Network network = new Network();
-                Cluster cluster =
-                        brokers(1, s3.settings("far"), "tiering.s3.endpoint = \"http://127.0.0.1:" + port + "\"")) {
+                Cluster cluster = brokers(1, S3Server.settings(port, "far"))) {
             network.proxy(new Way(Way.CLIENTS, 1, Channel.KAFKA), port, s3.port());
             fill(cluster.start(), 1_000_000_000, 1);
             network.delay(Way.CLIENTS, 1, Duration.ofMillis(100), Channel.KAFKA);

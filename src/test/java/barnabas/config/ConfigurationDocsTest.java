@@ -29,10 +29,10 @@ import org.junit.jupiter.api.Test;
 class ConfigurationDocsTest {
     /** A row of the manual: the setting, Kafka's names in brackets, the default, the rest. */
     private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| `([a-z.-]+)`(?: \\(([^)]*)\\))? \\| (?:`([^`]*)` |[^|`]*)\\|(.*)\\|$");
+            Pattern.compile("(?m)^\\| `([a-z0-9.-]+)`(?: \\(([^)]*)\\))? \\| (?:`([^`]*)` |[^|`]*)\\|(.*)\\|$");
 
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    private static final Pattern VARIABLE = Pattern.compile("BARNABAS_[A-Z_]+");
+    private static final Pattern VARIABLE = Pattern.compile("BARNABAS_[A-Z0-9_]+");
 
     /** The manual describes their defaults, which are other settings. */
     private static final Set<String> DERIVED = Set.of("cluster.seeds", "cluster.voters");

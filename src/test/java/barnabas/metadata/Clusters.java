@@ -12,10 +12,10 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** Small clusters for tests. */
-final class Clusters {
+public final class Clusters {
     private Clusters() {}
 
-    static MetadataImage of(int... brokers) {
+    public static MetadataImage of(int... brokers) {
         MetadataImage image = MetadataImage.EMPTY.replay(new MetadataRecord.ClusterFormed("cluster"));
         for (int broker : brokers) {
             image = image.replay(new MetadataRecord.BrokerRegistered(
@@ -56,7 +56,8 @@ final class Clusters {
     }
 
     /** Adds a topic whose partitions are all on broker 1. */
-    static MetadataImage withTopic(MetadataImage image, String name, int partitions, Map<String, String> configs) {
+    public static MetadataImage withTopic(
+            MetadataImage image, String name, int partitions, Map<String, String> configs) {
         return image.replay(new MetadataRecord.TopicCreated(
                 idOf(name),
                 name,

@@ -286,7 +286,7 @@ class RemoteReadTest {
         keepOnlyTheTail();
         long localStart = offset(tiered, -4);
 
-        switchTo(Mode.DELETING, -1);
+        switchTo(Mode.SWITCHED_OFF, -1);
         answerForTheController(true);
 
         await("the log begins on the disk").until(() -> offset(tiered, -2) == localStart);
@@ -303,7 +303,7 @@ class RemoteReadTest {
         List<String> all = read(tiered, 0, READ_UNCOMMITTED);
         keepOnlyTheTail();
 
-        switchTo(Mode.DELETING, -1);
+        switchTo(Mode.SWITCHED_OFF, -1);
         answerForTheController(false);
         actor.tell(new ReplicaCommand.Reconfigure(ReplicaHost.withRetention(-1, TAIL)));
         writeSeveralSegments();
@@ -389,6 +389,21 @@ class RemoteReadTest {
         result(tiered.deleteRecords(next).toCompletableFuture());
         assertThat(read(tiered, next, READ_UNCOMMITTED)).isNotEmpty();
         await("the damage is given up").until(() -> tiered.remoteStatus().damage() == null);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELETED", "CHANGED"})
+    void damageEndsWithItsRepairAlsoIfNobodyReads(Harm harm) throws IOException {
+        keepOnlyTheTail();
+        Path object = objects().get(1);
+        Path backup = Files.copy(object, dir.resolve("backup"));
+        harm.apply(object, backup);
+        fetch(tiered, baseOffset(object), READ_UNCOMMITTED);
+        assertThat(tiered.remoteStatus().damage()).isNotNull();
+
+        Files.move(backup, object, StandardCopyOption.ATOMIC_MOVE);
+
+        applyRetentionUntil("the damage has ended", () -> tiered.remoteStatus().damage() == null);
     }
 
     /** Rule U8. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 class EnvironmentTest {
-    private static final Pattern NAME = Pattern.compile("\\b(?:BARNABAS_[A-Z_]+|JAVA_HOME|JAVA_OPTS)\\b");
+    private static final Pattern NAME = Pattern.compile("\\b(?:BARNABAS_[A-Z0-9_]+|JAVA_HOME|JAVA_OPTS)\\b");
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *#.*$|(?s:<!--.*?-->)");
     private static final ConfigValue MARK = ConfigValueFactory.fromAnyRef("set by the environment");
 

@@ -68,8 +68,8 @@ public final class S3Server implements AutoCloseable {
             command.add("-" + part + ".port.grpc=" + free.next());
         }
         ProcessBuilder weed = new ProcessBuilder(command);
-        // It would create seven volumes, and hold up writes for the 15 s that it waits before the second one.
-        weed.environment().put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
+        // Fewer collections leave more of the processors to the brokers.
+        weed.environment().putAll(Map.of("GOGC", "off", "GOMEMLIMIT", "1GiB"));
         process = weed.directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
@@ -95,11 +95,13 @@ public final class S3Server implements AutoCloseable {
             await("SeaweedFS has a bucket")
                     .ignoreExceptions()
                     .until(() -> admin.createBucket(create -> create.bucket(BUCKET)) != null);
-            // Its volumes are ready later than its port.
-            await("SeaweedFS takes objects")
-                    .ignoreExceptions()
-                    .until(() -> admin.putObject(put -> put.bucket(BUCKET).key("ready"), RequestBody.fromString("yes"))
-                            != null);
+            // From its first object until 15 s after its start, it holds up writes and waits for more volume servers.
+            for (String key : List.of("first", "second")) {
+                await("SeaweedFS takes objects")
+                        .ignoreExceptions()
+                        .until(() -> admin.putObject(put -> put.bucket(BUCKET).key(key), RequestBody.fromString(key))
+                                != null);
+            }
             return server;
         } catch (ConditionTimeoutException failed) {
             System.err.println(Files.readString(server.folder.resolve("log")));
@@ -125,8 +127,13 @@ public final class S3Server implements AutoCloseable {
 
     /** The settings of a broker whose store is this folder of the bucket. */
     public String settings(String prefix) {
+        return settings(port(), prefix);
+    }
+
+    /** The same with another port of this machine. */
+    public static String settings(int port, String prefix) {
         return "tiering { store = \"s3://%s/%s\", s3 { endpoint = \"http://127.0.0.1:%d\", access-key = %s, secret-key = %s } }"
-                .formatted(BUCKET, prefix, port(), BROKER, SECRET);
+                .formatted(BUCKET, prefix, port, BROKER, SECRET);
     }
 
     /** The same as a file, for {@code barnabas remote}. */

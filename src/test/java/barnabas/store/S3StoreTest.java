@@ -3,22 +3,29 @@ package barnabas.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.it.Certificates;
 import barnabas.model.Secret;
 import barnabas.testkit.process.LocalBroker;
+import barnabas.tls.Authorities;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,16 +49,20 @@ class S3StoreTest {
             (answers.size() > 1 ? answers.remove() : answers.element()).handle(exchange);
         });
         server.start();
-        store = new StoreLocation.Bucket(
+        store = open("http", server, null);
+        loadTheSdk();
+    }
+
+    private static ObjectStore open(String scheme, HttpServer at, TrustManager authorities) {
+        return new StoreLocation.Bucket(
                         "records",
                         "prod/",
-                        URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+                        URI.create(scheme + "://127.0.0.1:" + at.getAddress().getPort()),
                         "us-east-1",
                         true,
-                        null,
+                        authorities,
                         new StoreLocation.AccessKeys(new Secret("id"), new Secret("secret")))
                 .open();
-        loadTheSdk();
     }
 
     /** On a busy machine, loading its classes can use up an attempt, which tests count. */
@@ -172,5 +183,25 @@ class S3StoreTest {
                         each.getRequestURI() + " " + each.getRequestHeaders().getFirst("Content-MD5"))
                 .hasSize(2)
                 .containsOnly("/records/prod/a " + md5);
+    }
+
+    @Test
+    void aPrivateCaIsTrustedOnlyIfItIsNamed(@TempDir Path folder) throws Exception {
+        Certificates certificates = new Certificates(folder);
+        HttpsServer secure = HttpsServer.create(LocalBroker.address(0), 0);
+        secure.setHttpsConfigurator(
+                new HttpsConfigurator(Certificates.serving(certificates.key("s3", "ip:127.0.0.1"))));
+        secure.createContext("/", answer(200, LISTING.formatted(false)));
+        secure.start();
+        ObjectStore trusting = open("https", secure, Authorities.read(certificates.pem("s3")));
+        ObjectStore other = open("https", secure, null);
+        try {
+            assertThat(trusting.list("")).isEmpty();
+            assertThatThrownBy(() -> other.list("")).hasMessageContaining("is not trusted: check tiering.s3.ca");
+        } finally {
+            trusting.close();
+            other.close();
+            secure.stop(0);
+        }
     }
 }

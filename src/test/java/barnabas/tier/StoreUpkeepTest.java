@@ -112,12 +112,22 @@ class StoreUpkeepTest implements WallClock {
     }
 
     @Test
-    void aMarkDeletesNothingOfATopicThatExistsOrWhileTheClockIsInDoubt() throws IOException {
+    void aTopicThatABackupHasBroughtBackGetsItsTimeAgain() throws IOException {
         sweep(TopicSweep.TopicState.DELETED);
         ahead = DAY;
 
         sweep(TopicSweep.TopicState.EXISTS);
+        sweep(TopicSweep.TopicState.DELETED);
+
+        assertThat(isStored(OLD)).isTrue();
+    }
+
+    @Test
+    void nothingIsRemovedWhileTheClockIsInDoubt() throws IOException {
+        sweep(TopicSweep.TopicState.DELETED);
+        ahead = DAY;
         clockIsTrusted = false;
+
         sweep(TopicSweep.TopicState.DELETED);
 
         assertThat(isStored(OLD)).isTrue();
@@ -140,7 +150,9 @@ class StoreUpkeepTest implements WallClock {
     @Test
     void theNextControllerRemovesADeletedTopicAndAlsoAnUploadThatArrivesAfterThat() throws IOException {
         StoreUpkeep upkeep = upkeep(1);
+        isController = false;
         upkeep.topicDeleted(OLD.id(), null);
+        isController = true;
         tickUntil(upkeep, () -> !isStored(OLD));
 
         isController = false;

@@ -61,7 +61,7 @@ final class RemoteRestoreCommand extends KafkaCommand {
 
     @Override
     public Integer call() throws Exception {
-        StoreCatalog.Topic source = topic.read();
+        StoreCatalog.Topic source = topic.read(terminal);
         List<Restored> restored = new ArrayList<>();
         try (RestoredTopic target =
                 RestoredTopic.create(connection, name, source.partitions().size())) {

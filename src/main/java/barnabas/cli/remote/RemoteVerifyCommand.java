@@ -40,7 +40,7 @@ final class RemoteVerifyCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        List<Verified> verified = topic.read().partitions().stream()
+        List<Verified> verified = topic.read(terminal).partitions().stream()
                 .map(RemoteVerifyCommand::verify)
                 .toList();
         terminal.print(format.of(verified, () -> text(verified)));

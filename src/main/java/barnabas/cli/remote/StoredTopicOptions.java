@@ -1,6 +1,7 @@
 package barnabas.cli.remote;
 
 import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.Terminal;
 import barnabas.tier.StoreCatalog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ final class StoredTopicOptions {
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
-    StoreCatalog.Topic read() {
+    StoreCatalog.Topic read(Terminal terminal) {
         List<StoreCatalog.Topic> found = store.read(topic).topics().stream()
                 .filter(each -> each.name().equals(topic)
                         && (topicId == null || each.id().toString().equals(topicId)))
@@ -35,6 +36,13 @@ final class StoredTopicOptions {
                             : "The store has " + found.size() + " topics '" + topic
                                     + "': see `barnabas remote list`, and choose one with --topic-id.");
         }
-        return found.get(0);
+        StoreCatalog.Topic chosen = found.get(0);
+        if (chosen.deleted() != null) {
+            terminal.err()
+                    .println(
+                            "barnabas: The topic was deleted at " + chosen.deleted()
+                                    + ". After tiering.keep-deleted, its brokers remove it, and whole partitions can be missing.");
+        }
+        return chosen;
     }
 }

@@ -20,7 +20,11 @@ record StoreChecks(DoctorReport findings) {
 
     void run(ApiReader api) throws InterruptedException {
         try {
-            check(api.get("/api/tiering", TieringViews.Tiering.class).brokers());
+            TieringViews.Tiering tiering = api.get("/api/tiering", TieringViews.Tiering.class);
+            check(tiering.brokers());
+            if (!tiering.silent().isEmpty() && hasStore(tiering.brokers())) {
+                findings.addUnchecked(STORE, "brokers " + tiering.silent() + " have not reported");
+            }
         } catch (ApiReader.RequestFailed unavailable) {
             if (unavailable.status() != HttpURLConnection.HTTP_NOT_FOUND) { // as older brokers answer
                 findings.addUnchecked(STORE, unavailable.sentence());
@@ -28,7 +32,7 @@ record StoreChecks(DoctorReport findings) {
         }
     }
 
-    void check(List<BrokerTiering> brokers) {
+    private void check(List<BrokerTiering> brokers) {
         checkAccess(brokers);
         first(brokers, BrokerTiering::damaged)
                 .forEach(each -> findings.addProblem(
@@ -62,9 +66,13 @@ record StoreChecks(DoctorReport findings) {
                         STORE,
                         "brokers " + ids + ": " + Printable.of(failure),
                         "mend the store, or correct the settings and restart; until then, disks fill and readers of old records wait"));
-        if (failures.isEmpty() && brokers.stream().anyMatch(each -> each.store() != null)) {
+        if (failures.isEmpty() && hasStore(brokers)) {
             checkShared(brokers);
         }
+    }
+
+    private static boolean hasStore(List<BrokerTiering> brokers) {
+        return brokers.stream().anyMatch(each -> each.store() != null);
     }
 
     private void checkShared(List<BrokerTiering> brokers) {
@@ -72,8 +80,8 @@ record StoreChecks(DoctorReport findings) {
                 .filter(each -> each.store() == null || !each.notSharedWith().isEmpty())
                 .limit(NAMED_MAX)
                 .map(each -> each.store() == null
-                        ? "broker " + each.broker() + " has none"
-                        : "brokers " + each.notSharedWith() + " do not see that of broker " + each.broker())
+                        ? "broker " + each.broker() + " has no store"
+                        : "brokers " + each.notSharedWith() + " do not see the store of broker " + each.broker())
                 .collect(Collectors.joining("; "));
         if (unshared.isEmpty()) {
             findings.addOk(

@@ -50,7 +50,8 @@ record EnvironmentVariables(Map<String, String> values, Set<String> defaulted) i
             return null;
         }
         String variable = "environment variable " + path;
-        return ConfigValueFactory.fromAnyRef(value, isSecret(path) ? variable : variable + "='" + value + "'");
+        boolean isHidden = isSecret(path) || value.contains("@"); // as in a URL with a password
+        return ConfigValueFactory.fromAnyRef(value, isHidden ? variable : variable + "='" + value + "'");
     }
 
     private static boolean isSecret(String name) {

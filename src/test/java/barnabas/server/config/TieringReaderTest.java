@@ -53,4 +53,12 @@ class TieringReaderTest {
                 .hasMessageContainingAll("tiering." + name, advice)
                 .hasMessageNotContaining("hush");
     }
+
+    @Test
+    void aPasswordInTheUrlOfAVariableIsNotPrinted() {
+        assertThatThrownBy(() ->
+                        NodeConfig.of(ConfigFactory.empty(), Map.of("BARNABAS_TIERING_STORE", "s3://id:hush@records")))
+                .hasMessageContaining("BARNABAS_TIERING_STORE")
+                .hasMessageNotContaining("hush");
+    }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param controller null until this broker has registered
  */
-public record TieringSwitch(Supplier<MetadataImage> image, Supplier<@Nullable ControllerApi> controller) {
+public record SwitchOffCheck(Supplier<MetadataImage> image, Supplier<@Nullable ControllerApi> controller) {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
     /** Completes with false if the controller does not answer. Never fails. */

@@ -1,0 +1,75 @@
+package barnabas.tier;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/** What is missing or damaged of a partition in the store, until it is repaired or deleted (rule U12). Thread-safe. */
+final class KnownDamage {
+    private static final int OFFSETS_MAX = 16;
+    private static final Duration RECHECK_PAUSE = Duration.ofSeconds(10);
+
+    private final RemoteReader reader;
+    private final RemoteList list;
+
+    /** The offsets at which readers have failed, with the causes. */
+    private final NavigableMap<Long, String> found = new ConcurrentSkipListMap<>();
+
+    private volatile long recheckNanos = System.nanoTime();
+
+    KnownDamage(RemoteReader reader, RemoteList list) {
+        this.reader = reader;
+        this.list = list;
+    }
+
+    void add(long offset, RemoteDamageException damage) {
+        if (found.size() < OFFSETS_MAX) {
+            found.put(offset, String.valueOf(damage.getMessage()));
+        }
+    }
+
+    /** Names a gap, or else what a reader has found. Null if there is neither. Does not block. */
+    @Nullable String first() {
+        RemoteLog log = list.known();
+        LogOffsets offsets = list.offsets();
+        List<RemoteLog.Gap> gaps = log == null ? List.of() : log.gaps(offsets.logStart(), offsets.localStart());
+        if (!gaps.isEmpty()) {
+            return reader.describe(gaps.get(0));
+        }
+        found.headMap(offsets.logStart()).clear();
+        return found.values().stream().findFirst().orElse(null);
+    }
+
+    /** Notices that an operator has brought objects back, also if nobody reads them. Blocks. */
+    void recheck() throws IOException {
+        if (System.nanoTime() - recheckNanos < 0 || first() == null) {
+            return;
+        }
+        try {
+            RemoteLog log = list.load();
+            for (long offset : found.keySet()) {
+                if (!isIntact(log.at(offset), offset)) {
+                    break;
+                }
+                found.remove(offset);
+            }
+        } finally {
+            recheckNanos = System.nanoTime() + RECHECK_PAUSE.toNanos();
+        }
+    }
+
+    private boolean isIntact(@Nullable RemoteSegment segment, long offset) throws IOException {
+        if (segment == null) {
+            return false;
+        }
+        try {
+            reader.block(segment, reader.footer(segment).blockAt(offset));
+            return true;
+        } catch (RemoteDamageException still) {
+            return false;
+        }
+    }
+}
