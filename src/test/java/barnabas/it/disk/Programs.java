@@ -11,18 +11,18 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /** Runs programs of the system, and compiles the C files in {@code src/test/resources/disk}. */
-final class Programs {
+public final class Programs {
     private Programs() {}
 
     /** Skips the test unless all these programs are installed. */
-    static void assumeInstalled(String... programs) {
+    public static void assumeInstalled(String... programs) {
         for (String program : programs) {
             Assumptions.assumeTrue(Installed.has(program), "this test needs the program " + program);
         }
     }
 
     /** Returns what the command prints, and throws if it fails. */
-    static String run(String... command) throws IOException {
+    public static String run(String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (process.onExit().join().exitValue() != 0) {
