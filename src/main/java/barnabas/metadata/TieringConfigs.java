@@ -116,7 +116,7 @@ public final class TieringConfigs {
             Setting<Long> local, Map<String, String> configs, String totalName, long total) {
         Long own = local.ofTopic(configs);
         boolean copies = !Boolean.TRUE.equals(TieringRows.COPY_DISABLED.ofTopic(configs));
-        if (!copies && own != null && own != TieringRows.AS_RETENTION && own != total && total >= 0) {
+        if (!copies && own != null && own != TieringRows.AS_RETENTION && own != total) {
             return invalid("With " + COPY_DISABLE + "=true, the brokers keep all new records. Set " + local.topicName()
                     + " to -2, or to the value of " + totalName + ".");
         }

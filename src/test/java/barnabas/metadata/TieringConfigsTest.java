@@ -69,6 +69,9 @@ class TieringConfigsTest {
         assertRefused(
                 change(CLUSTER, TIERED, Map.of(ENABLE, "true", noCopies, "true", "local.retention.ms", "1")),
                 "Set local.retention.ms to -2");
+        assertRefused(
+                change(CLUSTER, TIERED, Map.of(ENABLE, "true", noCopies, "true", "local.retention.bytes", "1")),
+                "Set local.retention.bytes to -2");
         assertThat(change(CLUSTER, TIERED, Map.of(ENABLE, "true", noCopies, "true", "local.retention.ms", "-2")))
                 .isEqualTo(Outcome.DONE);
     }
