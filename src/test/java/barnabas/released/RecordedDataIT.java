@@ -84,6 +84,10 @@ class RecordedDataIT {
         RecordedDataArchive.unpack(archive, broker.dataDir());
         movePeers(broker.dataDir().resolve("peers"));
         NOTHING_EXPIRES.forEach(broker::with);
+        RecordedDataTiering tiering = new RecordedDataTiering(broker);
+        if (Files.exists(tiering.store())) {
+            broker.with(tiering.setting());
+        }
         broker.with(RecordedDataTransactions.SETTING)
                 .with(RecordedDataQueue.SETTING)
                 .with("security.authorization = observe");

@@ -159,6 +159,9 @@ final class RecordedDataReader implements AutoCloseable {
         offsets(partitions);
         producers(partitions);
         records(partitions);
+        get(admin.listPartitionReassignments().reassignments())
+                .forEach((partition, move) -> data.add(
+                        "move of " + partition, "from " + move.removingReplicas() + " to " + move.addingReplicas()));
     }
 
     private void offsets(List<TopicPartition> partitions) throws Exception {

@@ -83,12 +83,16 @@ class RecordedDataRecorderIT {
     @Test
     void recordsADataDirectory() throws Exception {
         Files.createDirectories(target);
-        broker.with("cluster.metadata-snapshot-bytes = 4 KiB").start();
+        RecordedDataTiering tiering = new RecordedDataTiering(broker);
+        broker.with("cluster.metadata-snapshot-bytes = 4 KiB")
+                .with(tiering.setting())
+                .start();
         try (Admin admin = Clients.of(broker).admin()) {
             new RecordedDataTopics(broker, admin).create();
             new RecordedDataTransactions(broker).create(admin);
             new RecordedDataQueue(broker).create(admin);
             new RecordedDataPlacement(broker).create(admin);
+            tiering.create(admin);
             AccessSettings.create(admin);
             use(admin, 0);
             awaitMetadataSnapshot(admin);
@@ -105,6 +109,7 @@ class RecordedDataRecorderIT {
         long flushedBytes;
         try (Admin admin = Clients.of(broker).admin()) {
             use(admin, 1);
+            beginAMoveThatCannotEnd(admin);
         }
         broker.kill();
 
@@ -231,6 +236,16 @@ class RecordedDataRecorderIT {
                         get(admin.listPartitionReassignments().reassignments()).isEmpty());
         other.terminate();
         assertThat(other.awaitEnd().exitCode()).isZero();
+    }
+
+    /** The other broker has stopped. */
+    private void beginAMoveThatCannotEnd(Admin admin) throws Exception {
+        get(admin.createTopics(List.of(new NewTopic("moving", Map.of(0, List.of(1)))))
+                .all());
+        writeTo("moving", 1);
+        get(admin.alterPartitionReassignments(
+                        Map.of(new TopicPartition("moving", 0), Optional.of(new NewPartitionReassignment(List.of(2)))))
+                .all());
     }
 
     private static void barnabas(String... arguments) throws Exception {
