@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parts of objects in memory, with the loads that bring them there (rule U13). A part stays until another one needs its
- * room, and gives way only if its reader is done with it or has left. Plain LRU would evict parts before their first
- * use when many partitions catch up. No method blocks. Thread-safe.
+ * room. It gives way only if its reader is done with it, has left, or has not asked for it yet. Plain LRU would evict
+ * parts before their first use when many partitions catch up. No method blocks. Thread-safe.
  */
 final class LoadCache<V> {
     /** How long a part is kept for a reader that does not come back, and how long damage is remembered. */
@@ -147,9 +147,8 @@ final class LoadCache<V> {
             releaseAbandoned(now);
             Entry known = held.getOrDefault(key, spare.get(key));
             if (known != null) {
-                if (known.isAhead
-                        && known.value != null
-                        && held.remove(key) != null) { // its reader is slow, and has not left
+                // Its reader is slow, and has not left.
+                if (known.isAhead && known.value != null && held.remove(key) != null) {
                     known.askedNanos = now;
                     held.put(key, known);
                 }

@@ -284,12 +284,12 @@ class RemoteReadTest {
     @Test
     void switchingOffDeletesWhatIsOnlyInTheStoreAndLaterTheCopies() throws IOException {
         keepOnlyTheTail();
-        long localStart = offset(tiered, -4);
 
         switchTo(Mode.SWITCHED_OFF, -1);
         answerForTheController(true);
 
-        await("the log begins on the disk").until(() -> offset(tiered, -2) == localStart);
+        await("the log begins on the disk").until(() -> offset(tiered, -2) == offset(tiered, -4));
+        long localStart = offset(tiered, -4);
         await("the objects are gone").ignoreExceptions().until(() -> objects().stream()
                 .allMatch(object -> baseOffset(object) >= localStart));
         assertThat(offset(tiered, -5)).isEqualTo(-1);

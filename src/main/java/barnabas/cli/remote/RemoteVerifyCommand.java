@@ -19,8 +19,8 @@ import picocli.CommandLine.Mixin;
         name = "verify",
         description = {
             "Read all that the store has of a topic, and name each gap and each damaged object.",
-            "The exit code is 1 if there is one. The command asks no broker, so it cannot tell objects that are missing at"
-                    + " the end from records that were not uploaded yet; `barnabas doctor` can."
+            "The exit code is 1 if there is one. The command asks no broker, so it cannot tell objects that are"
+                    + " missing at the end from records that were not uploaded yet; `barnabas doctor` can."
         },
         footer = {"", "Examples:", "  barnabas remote verify orders --config conf/node.conf"})
 final class RemoteVerifyCommand extends Subcommand {

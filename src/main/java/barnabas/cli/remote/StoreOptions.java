@@ -26,7 +26,9 @@ final class StoreOptions {
             names = "--store",
             paramLabel = "STORE",
             description =
-                    "The store itself: a directory, or s3://BUCKET/PREFIX with the variables BARNABAS_TIERING_S3_*. Default: the environment's BARNABAS_TIERING_STORE, else that of `barnabas start --dev` in this directory")
+                    "The store itself: a directory, or s3://BUCKET/PREFIX with the variables BARNABAS_TIERING_S3_*."
+                            + " Default: the environment's BARNABAS_TIERING_STORE,"
+                            + " else that of `barnabas start --dev` in this directory")
     private @Nullable String store;
 
     /** Lists the topics of one name, or with null the whole store. */

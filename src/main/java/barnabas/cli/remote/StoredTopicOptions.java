@@ -39,9 +39,9 @@ final class StoredTopicOptions {
         StoreCatalog.Topic chosen = found.get(0);
         if (chosen.deleted() != null) {
             terminal.err()
-                    .println(
-                            "barnabas: The topic was deleted at " + chosen.deleted()
-                                    + ". After tiering.keep-deleted, its brokers remove it, and whole partitions can be missing.");
+                    .println("barnabas: The topic was deleted at " + chosen.deleted()
+                            + ". After tiering.keep-deleted, its brokers remove it,"
+                            + " and whole partitions can be missing.");
         }
         return chosen;
     }

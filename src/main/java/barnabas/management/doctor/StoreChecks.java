@@ -61,11 +61,11 @@ record StoreChecks(DoctorReport findings) {
         brokers.stream().filter(each -> each.failure() != null).forEach(each -> failures.computeIfAbsent(
                         each.failure(), any -> new ArrayList<>())
                 .add(each.broker()));
-        failures.forEach(
-                (failure, ids) -> findings.addProblem(
-                        STORE,
-                        "brokers " + ids + ": " + Printable.of(failure),
-                        "mend the store, or correct the settings and restart; until then, disks fill and readers of old records wait"));
+        failures.forEach((failure, ids) -> findings.addProblem(
+                STORE,
+                "brokers " + ids + ": " + Printable.of(failure),
+                "mend the store, or correct the settings and restart;"
+                        + " until then, disks fill and readers of old records wait"));
         if (failures.isEmpty() && hasStore(brokers)) {
             checkShared(brokers);
         }

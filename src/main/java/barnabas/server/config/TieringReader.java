@@ -47,9 +47,10 @@ record TieringReader(Config node) {
             throw TieringRows.STORE.invalidValue(
                     node,
                     store.contains("://")
-                            ? "it is not s3://BUCKET/PREFIX with letters, digits and ._- only. The server's URL belongs in tiering.s3.endpoint"
-                            : "'" + store
-                                    + "' is not an absolute path, and another working directory would make it another store");
+                            ? "it is not s3://BUCKET/PREFIX with letters, digits and ._- only."
+                                    + " The server's URL belongs in tiering.s3.endpoint"
+                            : "'" + store + "' is not an absolute path,"
+                                    + " and another working directory would make it another store");
         }
         return new StoreLocation.Bucket(
                 parts.group(1),
