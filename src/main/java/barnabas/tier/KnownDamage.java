@@ -50,7 +50,7 @@ final class KnownDamage {
         }
         try {
             RemoteLog log = list.load();
-            for (long offset : found.keySet()) {
+            for (long offset : List.copyOf(found.keySet())) {
                 if (!isIntact(log.at(offset), offset)) {
                     break;
                 }
