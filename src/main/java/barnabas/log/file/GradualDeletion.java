@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class GradualDeletion {
     /** A multiple of all page sizes. A cut within a page would zero bytes that a socket may still have to send. */
     static final long STEP_BYTES = 2 << 20;
+
+    private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(GradualDeletion.class);
 
@@ -50,8 +53,16 @@ public final class GradualDeletion {
             for (long steps = (channel.size() - 1) / STEP_BYTES; steps > 0; steps--) {
                 long beganNanos = System.nanoTime();
                 channel.truncate(steps * STEP_BYTES);
-                LockSupport.parkNanos(System.nanoTime() - beganNanos); // leaves half of the disk's time to others
+                LockSupport.parkNanos(pauseAfter(System.nanoTime() - beganNanos));
             }
         }
+    }
+
+    /**
+     * Leaves half of the disk's time to others. But a step lasts minutes if the machine or its disk stands still, and
+     * replicas need these threads to open.
+     */
+    static long pauseAfter(long stepNanos) {
+        return Math.min(stepNanos, PAUSE_NANOS_MAX);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,5 +31,11 @@ class GradualDeletionTest {
         assertThat(only).hasSize(GradualDeletion.STEP_BYTES);
         assertThat(backup).hasSize(BYTES);
         assertThat(elsewhere).hasSize(BYTES);
+    }
+
+    @Test
+    void aPauseIsAsLongAsItsStepButDoesNotRepeatAStandstill() {
+        assertThat(GradualDeletion.pauseAfter(3_000_000)).isEqualTo(3_000_000);
+        assertThat(GradualDeletion.pauseAfter(TimeUnit.MINUTES.toNanos(2))).isLessThan(TimeUnit.SECONDS.toNanos(1));
     }
 }
