@@ -20,14 +20,16 @@ final class Worker implements AutoCloseable {
 
     /**
      * If a poll begins just as records arrive, Kafka's consumer fetches once more, and locks records that it has not
-     * returned. Tests that say which member holds which record must get theirs within one poll.
+     * returned. Tests that say which member holds which record must get theirs within one poll. Only a member's first
+     * records wait this long, because a renewed record does not end a poll.
      */
-    private static final Duration POLL_OF_TAKE = Duration.ofSeconds(10);
+    private static final Duration FIRST_POLL = Duration.ofSeconds(10);
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
     private final ShareConsumer<String, String> consumer;
     private final Mode mode;
+    private boolean hasHadRecords;
 
     Worker(String bootstrap, String group, Mode mode, Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(mode.settings());
@@ -61,16 +63,17 @@ final class Worker implements AutoCloseable {
     private List<ConsumerRecord<String, String>> poll(Duration atMost) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
         consumer.poll(atMost).forEach(records::add);
+        hasHadRecords |= !records.isEmpty();
         return records;
     }
 
     /** Returns the records of the first poll that has some, and does not acknowledge them. */
     List<ConsumerRecord<String, String>> take() {
         long began = System.nanoTime();
-        List<ConsumerRecord<String, String>> records = poll(POLL_OF_TAKE);
+        List<ConsumerRecord<String, String>> records = poll(hasHadRecords ? POLL : FIRST_POLL);
         while (records.isEmpty()) {
             requireTimeLeft(began, records);
-            records = poll(POLL_OF_TAKE);
+            records = poll();
         }
         return records;
     }

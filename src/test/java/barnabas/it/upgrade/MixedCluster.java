@@ -49,20 +49,12 @@ final class MixedCluster implements AutoCloseable {
     MixedCluster(Version old) {
         this.old = old;
         cluster.nodes().forEach(node -> install(node, old));
-        cluster.nodes().forEach(this::giveStore);
-    }
-
-    /** In the environment, because older versions refuse a setting that they do not know. */
-    private void giveStore(Node node) {
-        cluster.broker(node.id())
-                .through(List.of(
-                        "env", "BARNABAS_TIERING_STORE=" + cluster.broker(1).folder()));
     }
 
     /** Of the new version, and not started yet. */
     Node addBroker() {
         Node added = cluster.addBroker();
-        giveStore(added);
+        install(added, Version.NEW);
         return added;
     }
 
@@ -80,7 +72,11 @@ final class MixedCluster implements AutoCloseable {
 
     /** Sets the version in which this node starts the next time. */
     void install(Node node, Version version) {
-        cluster.broker(node.id()).from(version.distribution());
+        // The store is in the environment, because all versions read the same file, and older ones would refuse it.
+        String store = version.equals(Version.NEW) ? cluster.broker(1).folder().toString() : "";
+        cluster.broker(node.id())
+                .from(version.distribution())
+                .through(List.of("env", "BARNABAS_TIERING_STORE=" + store));
         versions.put(node.id(), version);
     }
 
