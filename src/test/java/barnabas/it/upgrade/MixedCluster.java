@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
+import barnabas.testkit.process.Folders;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,6 +42,7 @@ final class MixedCluster implements AutoCloseable {
             "top --once");
 
     private final Version old;
+    private final Path storeFolder = Files.createTempDirectory("store-");
     private final Cluster cluster =
             Cluster.barnabas("groups.offsets-partitions = 50", "log.retention-check-interval = 3s");
     private final Map<Integer, Version> versions = new HashMap<>();
@@ -46,7 +50,7 @@ final class MixedCluster implements AutoCloseable {
     private int created;
 
     /** The brokers have this release until another version is installed. */
-    MixedCluster(Version old) {
+    MixedCluster(Version old) throws IOException {
         this.old = old;
         cluster.nodes().forEach(node -> install(node, old));
     }
@@ -73,7 +77,7 @@ final class MixedCluster implements AutoCloseable {
     /** Sets the version in which this node starts the next time. */
     void install(Node node, Version version) {
         // The store is in the environment, because all versions read the same file, and older ones would refuse it.
-        String store = version.equals(Version.NEW) ? cluster.broker(1).folder().toString() : "";
+        String store = version.equals(Version.NEW) ? storeFolder.toString() : "";
         cluster.broker(node.id())
                 .from(version.distribution())
                 .through(List.of("env", "BARNABAS_TIERING_STORE=" + store));
@@ -194,5 +198,6 @@ final class MixedCluster implements AutoCloseable {
     @Override
     public void close() {
         cluster.close();
+        Folders.delete(storeFolder);
     }
 }
