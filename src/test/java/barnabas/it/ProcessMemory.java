@@ -12,11 +12,11 @@ import java.util.List;
  * @param heap bytes of the objects that are in use
  * @param resident bytes of physical memory, with the free parts of the heap
  */
-record ProcessMemory(long heap, long resident) {
+public record ProcessMemory(long heap, long resident) {
     private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
 
     /** Collects the garbage of the process first. */
-    static ProcessMemory of(long pid) throws IOException, InterruptedException {
+    public static ProcessMemory of(long pid) throws IOException, InterruptedException {
         List<String> objects =
                 Child.run(ANSWER_MAX, List.of("jcmd", "-J-Xmx64m", Long.toString(pid), "GC.class_histogram"));
         String total = objects.get(objects.size() - 1); // Total, the number of objects, their bytes

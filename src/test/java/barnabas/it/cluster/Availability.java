@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BinaryOperator;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /**
  * Checks that clients work while a fault lasts, and that no broker restarts unless a fault has touched it. For a single
@@ -55,6 +56,12 @@ final class Availability {
         this.cluster = cluster;
         this.clients = List.copyOf(clients);
         cluster.nodes().forEach(node -> restarts.put(node, countRestarts(node)));
+    }
+
+    /** Watches the clients of both. */
+    Availability and(Availability other) {
+        return new Availability(
+                cluster, Stream.concat(clients.stream(), other.clients.stream()).toList());
     }
 
     static Duration requestTimeout(Map<String, ?> clientSettings) {

@@ -18,15 +18,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -165,11 +162,11 @@ class BalancingIT {
     }
 
     private void limitCopies(long bytesPerSecond) throws Exception {
-        set(new ConfigResource(ConfigResource.Type.BROKER, ""), "barnabas.balance.bytes-per-second", bytesPerSecond);
+        cluster.configureAllBrokers(Map.of("barnabas.balance.bytes-per-second", Long.toString(bytesPerSecond)));
     }
 
     private void pinTheArchivesLeaders() throws Exception {
-        set(new ConfigResource(ConfigResource.Type.TOPIC, ARCHIVE), "barnabas.leader.racks", "r4");
+        cluster.configureTopic(ARCHIVE, Map.of("barnabas.leader.racks", "r4"));
         await("broker 4 leads the archive")
                 .atMost(TIMEOUT)
                 .ignoreExceptions()
@@ -203,14 +200,6 @@ class BalancingIT {
                                 .map(QuorumInfo.ReplicaState::replicaId)
                                 .collect(Collectors.toSet()),
                         Set.of(2, 3, 4)::equals);
-    }
-
-    private void set(ConfigResource resource, String name, Object value) throws Exception {
-        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(name, value.toString()), AlterConfigOp.OpType.SET);
-        cluster.admin()
-                .incrementalAlterConfigs(Map.of(resource, List.of(change)))
-                .all()
-                .get();
     }
 
     private static List<Integer> replicas(JsonNode plan, String when) {

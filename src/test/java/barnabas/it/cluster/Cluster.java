@@ -71,13 +71,23 @@ public final class Cluster implements AutoCloseable {
 
     /** Barnabas brokers as above. They and their clients encrypt all connections, and need certificates. */
     public static Cluster encryptedBarnabas(int count, String heap, List<String> settings) throws IOException {
+        return encrypted(count, null, heap, settings);
+    }
+
+    /** The same with the proxies of {@link #proxied}. */
+    static Cluster encryptedAndProxied(int count, String... settings) throws IOException {
+        return encrypted(count, new Network(), SMALL, List.of(settings));
+    }
+
+    private static Cluster encrypted(int count, Network network, String heap, List<String> settings)
+            throws IOException {
         ClusterTls tls = ClusterTls.create(count);
-        List<BarnabasNode> nodes = BarnabasNode.cluster(count, null, settings);
+        List<BarnabasNode> nodes = BarnabasNode.cluster(count, network, settings);
         nodes.forEach(node -> {
             node.broker().heap(heap + ClusterTls.JAVA_OPTIONS);
             tls.barnabas(node.id()).forEach(node.broker()::with);
         });
-        return new Cluster(nodes, null, false, tls);
+        return new Cluster(nodes, network, false, tls);
     }
 
     /** Three Barnabas brokers with proxies for connections from brokers and clients, not started yet. */
@@ -223,15 +233,25 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Creates a topic with a replica on each broker, and waits until all replicas are in sync. */
+    /** Creates a topic with three replicas, or as many as there are brokers, and waits until all are in sync. */
     public void createTopic(String name, int partitions, Map<String, String> configs) throws Exception {
-        clients().createTopic(name, partitions, nodes.size(), configs);
+        clients().createTopic(name, partitions, Math.min(nodes.size(), 3), configs);
         awaitInSync(name, START_MAX);
     }
 
     /** Changes settings of a group, which need not exist. */
     public void configureGroup(String group, Map<String, String> settings) throws Exception {
         configure(new ConfigResource(ConfigResource.Type.GROUP, group), settings);
+    }
+
+    void configureAllBrokers(Map<String, String> settings) throws Exception {
+        configure(new ConfigResource(ConfigResource.Type.BROKER, ""), settings);
+    }
+
+    /** From now on, the brokers keep about this much of a topic, and the rest is only in their store. */
+    public void tier(String topic, Duration local) throws Exception {
+        String ms = Long.toString(local.toMillis());
+        configureTopic(topic, Map.of("remote.storage.enable", "true", "segment.ms", ms, "local.retention.ms", ms));
     }
 
     public void configureTopic(String topic, Map<String, String> settings) throws Exception {

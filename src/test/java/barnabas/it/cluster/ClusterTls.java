@@ -1,6 +1,7 @@
 package barnabas.it.cluster;
 
 import barnabas.cli.certs.Authority;
+import barnabas.testkit.network.Network;
 import barnabas.testkit.process.Folders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +31,10 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public record ClusterTls(Path folder) {
     private static final String USER = "admin";
+
+    /** The clients' name in ACLs. */
+    static final String PRINCIPAL = "User:CN=" + USER;
+
     private static final String CIPHER = "TLS_AES_128_GCM_SHA256";
 
     /** Options for the java of every broker. */
@@ -42,7 +47,7 @@ public record ClusterTls(Path folder) {
         Authority authority = new Authority(folder);
         authority.create();
         for (int id = 1; id <= brokers; id++) {
-            Path made = authority.issueForBroker(id, List.of("127.0.0.1"), "barnabas-broker");
+            Path made = authority.issueForBroker(id, List.of("127.0.0.1", Network.HOST), "barnabas-broker");
             Files.writeString(
                     made.resolve("both.pem"),
                     Files.readString(made.resolve("key.pem")) + Files.readString(made.resolve("certificate.pem")));
@@ -57,7 +62,7 @@ public record ClusterTls(Path folder) {
         return List.of(
                 "tls { " + files(id) + " }",
                 "kafka { protocol = SSL, client-certificates = required }",
-                "security { exposed = refuse, super-users = [\"User:CN=" + USER + "\"] }");
+                "security { exposed = refuse, super-users = [\"" + PRINCIPAL + "\"] }");
     }
 
     /** The files of one broker, as a section {@code tls} names them. */

@@ -1,5 +1,7 @@
 package barnabas.it.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import barnabas.testkit.network.Channel;
 import barnabas.testkit.network.Network;
 import barnabas.testkit.network.Way;
@@ -125,7 +127,13 @@ final class Faults {
         Node leader = cluster.leader(topic, step.partition());
         List<Node> others = new ArrayList<>(cluster.nodes());
         others.remove(leader);
-        Node follower = others.isEmpty() ? leader : others.get(step.choice() % others.size());
+        // With more than three brokers, some have no replica.
+        List<Node> followers = new ArrayList<>(others);
+        if (others.size() > 2) {
+            followers.retainAll(await().ignoreExceptions()
+                    .until(() -> cluster.replicas(topic, step.partition()), replicas -> !replicas.isEmpty()));
+        }
+        Node follower = followers.isEmpty() ? leader : followers.get(step.choice() % followers.size());
         return switch (fault) {
             case KILL_LEADER -> kill(List.of(leader));
             case KILL_FOLLOWER -> kill(List.of(follower));

@@ -92,17 +92,8 @@ class FaultsIT {
         FaultPlan plan = plan(FaultPlan.selected(), FaultPlan.LONGEST_IN_SOAK, Duration.ofSeconds(4));
         try (S3Server s3 = S3Server.start();
                 Cluster cluster = Cluster.proxied(s3.settings("faults"), "log.retention-check-interval = 1s")) {
-            cluster.start()
-                    .createTopic(
-                            "faults",
-                            PARTITIONS,
-                            Map.of(
-                                    "remote.storage.enable",
-                                    "true",
-                                    "segment.ms",
-                                    "1000",
-                                    "local.retention.ms",
-                                    "1000"));
+            cluster.start().createTopic("faults", PARTITIONS, Map.of());
+            cluster.tier("faults", Duration.ofSeconds(1));
             try (Workload busy = new Workload(cluster, "faults", PARTITIONS)) {
                 startClients(busy, Load.LIGHT);
                 Availability availability = busy.availability();

@@ -21,7 +21,7 @@ import org.apache.kafka.common.header.Header;
  */
 final class JobWriter implements AutoCloseable {
     private static final String DELIVER_AT = "barnabas.deliver.at";
-    private static final int EVERY_MS = 30;
+
     private static final int BURST = 3;
     private static final int KEYS = 20;
     private static final double DELAYED = 0.2;
@@ -36,11 +36,12 @@ final class JobWriter implements AutoCloseable {
     private int sent;
 
     @SuppressWarnings("FutureReturnValueIgnored") // the test notices if no more records are confirmed
-    JobWriter(Cluster cluster, String topic, int busyPartitions, long seed) {
+    JobWriter(Cluster cluster, String topic, int busyPartitions, Duration pause, long seed) {
         this.topic = topic;
         this.random = new Random(seed);
         this.producer = cluster.clients().producer(Map.of("request.timeout.ms", 2000));
-        timer.scheduleWithFixedDelay(() -> send(random.nextInt(busyPartitions)), 0, EVERY_MS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                () -> send(random.nextInt(busyPartitions)), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Sends a few records, which usually share a batch. */

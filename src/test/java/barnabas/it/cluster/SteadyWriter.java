@@ -10,19 +10,20 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Has default settings, writes to all its partitions, and commits each transaction. So only a fault delays it. */
 final class SteadyWriter extends TransactionalClient {
-    private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final List<TopicPartition> partitions;
+    private final Duration pause;
 
-    SteadyWriter(Clients clients, TransactionHistory history, List<TopicPartition> partitions) {
+    SteadyWriter(Clients clients, TransactionHistory history, List<TopicPartition> partitions, Duration pause) {
         super("steady", clients, Map.of(), history);
         this.partitions = partitions;
+        this.pause = pause;
     }
 
     @Override
     void next() {
         transact(End.COMMIT, (producer, transaction) -> partitions.forEach(each -> send(transaction, each, null, -1)));
-        LockSupport.parkNanos(PAUSE.toNanos());
+        LockSupport.parkNanos(pause.toNanos());
     }
 
     @Override

@@ -3,10 +3,8 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -44,10 +42,7 @@ class TransactionFaultsIT {
 
     private static final int LOG_SHOWN = 12_000;
 
-    /** The longest time until every client continues after a fault. */
-    private static final Duration CONTINUES_MAX = Duration.ofSeconds(10);
-
-    private static final Duration IN_SYNC_MAX = Duration.ofSeconds(90);
+    private static final Duration START_MAX = Duration.ofSeconds(90);
 
     @Test
     void transactionsSurviveHalfAMinuteOfFaults() throws Exception {
@@ -102,8 +97,9 @@ class TransactionFaultsIT {
         FaultPlan plan = new FaultPlan(
                         seed, TransactionWorkload.PARTITIONS, FaultPlan.selected(), longestFault, Duration.ofSeconds(1))
                 .beginningWith(OPENING);
-        try (TransactionWorkload workload = new TransactionWorkload(cluster, groupProtocol, seed)) {
-            workload.awaitContinues("the start", IN_SYNC_MAX);
+        try (TransactionWorkload workload =
+                new TransactionWorkload(cluster, groupProtocol, Duration.ofMillis(20), seed)) {
+            workload.awaitContinues("the start", START_MAX);
             Availability availability = workload.availability();
             long end = System.nanoTime() + length.toNanos();
             int faults = 0;
@@ -111,17 +107,9 @@ class TransactionFaultsIT {
                 String target = TARGETS.get(faults % TARGETS.size());
                 pass(new Faults(cluster, target, availability), workload, target, plan.next());
             }
-            Verdict verdict = workload.verdict(CONTINUES_MAX);
-            List<String> divergent = new ArrayList<>();
-            for (String topic : List.of(TransactionWorkload.IN, TransactionWorkload.OUT)) {
-                cluster.awaitInSync(topic, IN_SYNC_MAX);
-                divergent.addAll(Run.divergent(cluster, topic, TransactionWorkload.PARTITIONS));
-            }
-            System.out.println("faults=" + faults + " " + workload.outcomes() + " " + verdict);
-            System.out.println(availability);
+            System.out.println("faults=" + faults + " " + availability);
+            workload.finishAndCheck();
             assertThat(availability.anomalies()).isEmpty();
-            assertThat(verdict.clean()).as(verdict.toString()).isTrue();
-            assertThat(divergent).as("replicas that differ from their leader").isEmpty();
         }
     }
 
@@ -135,7 +123,7 @@ class TransactionFaultsIT {
         faults.pass(step, ALL_TOPICS, () -> {
             workload.slowWriter().release();
             System.out.println(Instant.now() + " healed");
-            long millis = workload.awaitContinues(what, CONTINUES_MAX);
+            long millis = workload.awaitContinues(what, TransactionWorkload.CONTINUES_MAX);
             System.out.println(Instant.now() + " continues after ms=" + millis + ", gaps: " + workload.gaps());
         });
     }

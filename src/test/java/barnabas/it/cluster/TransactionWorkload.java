@@ -1,5 +1,7 @@
 package barnabas.it.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import barnabas.it.cluster.history.TransactionHistory;
 import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
@@ -41,10 +43,15 @@ final class TransactionWorkload implements AutoCloseable {
     static final List<String> TOPICS = List.of(IN, OUT, TRIMMED, EXPIRING);
     static final int PARTITIONS = 3;
 
+    /** The longest time until every client continues after a fault. */
+    static final Duration CONTINUES_MAX = Duration.ofSeconds(10);
+
+    private static final Duration IN_SYNC_MAX = Duration.ofSeconds(90);
+
     private static final Duration STALL_MIN = Duration.ofSeconds(5);
     private static final Map<String, Object> COMMITTED = Map.of("isolation.level", "read_committed");
     private static final Duration READ_MAX = Duration.ofMinutes(2);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+
     private static final int COPIERS = 2;
 
     private final Cluster cluster;
@@ -57,8 +64,12 @@ final class TransactionWorkload implements AutoCloseable {
     private final RepeatedRequest trimmer;
     private final RepeatedRequest stableOffsets;
 
-    /** Creates the topics and starts the clients. */
-    TransactionWorkload(Cluster cluster, String groupProtocol, long seed) throws Exception {
+    /**
+     * Creates the topics and starts the clients.
+     *
+     * @param pause the mean time between two random transactions of a writer
+     */
+    TransactionWorkload(Cluster cluster, String groupProtocol, Duration pause, long seed) throws Exception {
         this.cluster = cluster;
         partitions(EXPIRING).forEach(each -> history.of(EXPIRING).deleting(each.partition(), Long.MAX_VALUE));
         for (String topic : TOPICS) {
@@ -78,11 +89,11 @@ final class TransactionWorkload implements AutoCloseable {
             }
         }
         List<TopicPartition> all = allPartitions();
-        writers.add(new TransactionalWriter("patient", cluster.clients(), true, history, all, PAUSE, seed));
-        writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, PAUSE, seed + 1));
+        writers.add(new TransactionalWriter("patient", cluster.clients(), true, history, all, pause, seed));
+        writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, pause, seed + 1));
         slow = new SlowWriter(cluster.clients(), history, partitions(TRIMMED));
         writers.add(slow);
-        steady = new SteadyWriter(cluster.clients(), history, partitions(OUT));
+        steady = new SteadyWriter(cluster.clients(), history, partitions(OUT), pause.plusMillis(30));
         writers.add(steady);
         for (int i = 1; i <= COPIERS; i++) {
             copiers.add(new Copier("copier-" + i, cluster.clients(), Map.of(), groupProtocol, history, IN, OUT));
@@ -219,8 +230,8 @@ final class TransactionWorkload implements AutoCloseable {
         return open.toString();
     }
 
-    /** Call this after the last fault. It ends all transactions, and reads the topics once more from the beginning. */
-    Verdict verdict(Duration endsWithin) throws Exception {
+    /** Ends all transactions, and reads the topics once more from the beginning. */
+    private Verdict verdict(Duration endsWithin) throws Exception {
         end(writers);
         Map<TopicPartition, Long> inputs = history.known();
         await("the last input", endsWithin, () -> {
@@ -294,8 +305,17 @@ final class TransactionWorkload implements AutoCloseable {
                 .offset();
     }
 
-    String outcomes() {
-        return history.outcomes();
+    /** Call this after the last fault. The history must have no anomaly, and the replicas must be equal. */
+    void finishAndCheck() throws Exception {
+        Verdict verdict = verdict(CONTINUES_MAX);
+        System.out.println(history.outcomes() + " " + verdict);
+        assertThat(verdict.clean()).as(verdict.toString()).isTrue();
+        for (String topic : List.of(IN, OUT)) {
+            cluster.awaitInSync(topic, IN_SYNC_MAX);
+            assertThat(Run.divergent(cluster, topic, PARTITIONS))
+                    .as("replicas that differ from their leader")
+                    .isEmpty();
+        }
     }
 
     @Override

@@ -23,12 +23,10 @@ import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** A share group whose members accept, release and reject records, stall until their locks expire, and crash. */
 final class WorkingGroup extends ChangingGroup {
@@ -123,28 +121,22 @@ final class WorkingGroup extends ChangingGroup {
      * The member of a calm group is alone and is never replaced, so it must not have one.
      */
     private ShareConsumer<byte[], byte[]> consumer() {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers",
-                cluster.bootstrap(),
-                "group.id",
-                name,
-                "share.acknowledgement.mode",
-                "explicit",
-                "share.acquire.mode",
-                !isCalm && random.nextBoolean() ? "record_limit" : "batch_optimized",
-                "max.poll.records",
-                isCalm ? 500 : 1 + random.nextInt(30),
-                "fetch.max.wait.ms",
-                100,
-                "request.timeout.ms",
-                2000,
-                "default.api.timeout.ms",
-                4000,
-                "reconnect.backoff.max.ms",
-                200,
-                "enable.metrics.push",
-                false);
-        return new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return cluster.clients()
+                .shareConsumer(Map.of(
+                        "group.id",
+                        name,
+                        "share.acknowledgement.mode",
+                        "explicit",
+                        "share.acquire.mode",
+                        !isCalm && random.nextBoolean() ? "record_limit" : "batch_optimized",
+                        "max.poll.records",
+                        isCalm ? 500 : 1 + random.nextInt(30),
+                        "fetch.max.wait.ms",
+                        100,
+                        "request.timeout.ms",
+                        2000,
+                        "default.api.timeout.ms",
+                        4000));
     }
 
     private void close(ShareConsumer<byte[], byte[]> consumer, Duration atMost) {
@@ -243,6 +235,10 @@ final class WorkingGroup extends ChangingGroup {
     /** From now on, members neither stall nor crash. */
     void calmDown() {
         isCalm = true;
+    }
+
+    boolean hasDeadLetters() {
+        return rules.hasDeadLetters();
     }
 
     boolean isCalm() {

@@ -17,6 +17,7 @@ import barnabas.it.upgrade.MixedCluster.Forwarded;
 import barnabas.metadata.AccessUpdates;
 import barnabas.model.FeatureLevel;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
@@ -94,16 +95,7 @@ class RollingUpgradeIT {
                 raisesTheLevel(brokers, old, oldLevel);
             }
             // In the end, the clients read from the store what the old version has written.
-            brokers.cluster()
-                    .configureTopic(
-                            ClientsAtWork.TOPIC,
-                            Map.of(
-                                    "remote.storage.enable",
-                                    "true",
-                                    "segment.ms",
-                                    "1000",
-                                    "local.retention.ms",
-                                    "1000"));
+            brokers.cluster().tier(ClientsAtWork.TOPIC, Duration.ofSeconds(1));
             brokers.cluster().awaitOnlyInStore(ClientsAtWork.TOPIC);
             if (oldLevel < FeatureLevel.BALANCING) {
                 aFourthBrokerGetsNothingUnasked(brokers);
