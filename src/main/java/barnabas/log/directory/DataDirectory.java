@@ -43,6 +43,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Path root;
     private final FolderLock lock;
+    private final GradualDeletion deletion = new GradualDeletion();
     private volatile DirectoryMeta meta;
 
     private DataDirectory(FolderLock lock, DirectoryMeta meta) {
@@ -247,22 +248,35 @@ public final class DataDirectory implements AutoCloseable {
      * @return completes when the files are gone. Fails with {@link StorageException} if the disk fails
      */
     public CompletionStage<Void> delete(PartitionFolder partition, Executor blocking) {
-        return CompletableFuture.runAsync(
-                () -> {
-                    Path folder = folder(partition);
-                    try {
-                        if (DurableFiles.exists(folder)) {
-                            Path doomed = folder.resolveSibling(partition.name() + DELETED);
-                            DurableFiles.deleteTree(doomed);
-                            DurableFiles.rename(folder, doomed);
-                            GradualDeletion.shrinkFiles(doomed);
-                            DurableFiles.deleteTree(doomed);
-                        }
-                    } catch (IOException e) {
-                        throw new StorageException("folder=" + folder + " cannot be deleted: " + e, e);
-                    }
-                },
-                blocking);
+        Path folder = folder(partition);
+        Path doomed = folder.resolveSibling(partition.name() + DELETED);
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            renameForDeletion(folder, doomed);
+                            return deletion.shrinkFiles(doomed, blocking);
+                        },
+                        blocking)
+                .thenCompose(shrinking -> shrinking)
+                .thenRunAsync(() -> deleteTree(doomed), blocking);
+    }
+
+    private static void renameForDeletion(Path folder, Path doomed) {
+        try {
+            if (DurableFiles.exists(folder)) {
+                DurableFiles.deleteTree(doomed);
+                DurableFiles.rename(folder, doomed);
+            }
+        } catch (IOException e) {
+            throw new StorageException("folder=" + folder + " cannot be deleted: " + e, e);
+        }
+    }
+
+    private static void deleteTree(Path folder) {
+        try {
+            DurableFiles.deleteTree(folder);
+        } catch (IOException e) {
+            throw new StorageException("folder=" + folder + " cannot be deleted: " + e, e);
+        }
     }
 
     /** Releases the directory. Close its logs BEFORE. */
