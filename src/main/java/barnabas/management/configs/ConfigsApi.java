@@ -15,7 +15,6 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 
 import akka.http.javadsl.model.HttpRequest;
-import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.PathMatcher1;
 import akka.http.javadsl.server.Route;
 import barnabas.access.Permissions;
@@ -93,7 +92,7 @@ public final class ConfigsApi implements Subject {
     private ConfigViews.Configs ofTopic(String name) {
         TopicImage topic = cluster.image().topic(name);
         if (topic == null) {
-            throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            throw Refusal.unknownTopic(name);
         }
         return new ConfigViews.Configs(ofTopic(topic.configs()));
     }

@@ -38,6 +38,10 @@ public final class Refusal extends RuntimeException {
         return new Refusal(StatusCodes.BAD_REQUEST, sentence, field);
     }
 
+    public static Refusal unknownTopic(String name) {
+        return new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+    }
+
     HttpResponse response() {
         return Json.response(status, new Json.Failure(String.valueOf(getMessage()), field));
     }

@@ -118,7 +118,7 @@ public final class MessagesApi implements Subject {
     private TopicImage existing(String name, int partition) {
         TopicImage topic = cluster.image().topic(name);
         if (topic == null) {
-            throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            throw Refusal.unknownTopic(name);
         }
         if (partition >= 0 && topic.partition(partition) == null) {
             throw new Refusal(

@@ -12,7 +12,6 @@ import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 
 import akka.actor.typed.Behavior;
 import akka.http.javadsl.model.HttpRequest;
-import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.BrokerService;
 import barnabas.broker.ClusterView;
@@ -84,7 +83,7 @@ public final class TieringApi implements Subject {
         MetadataImage image = cluster.image();
         TopicImage topic = image.topic(name);
         if (topic == null) {
-            throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            throw Refusal.unknownTopic(name);
         }
         if (!TieringConfigs.isTiered(image, topic)) {
             return respond(new TieringViews.TieredTopic(false, List.of(), null, List.of()));

@@ -19,7 +19,6 @@ import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 
 import akka.http.javadsl.model.HttpRequest;
-import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
 import barnabas.broker.MetadataCache;
@@ -109,7 +108,7 @@ public final class TopicsApi implements Subject {
         MetadataImage image = metadata.image();
         TopicImage topic = image.topic(name);
         if (topic == null) {
-            throw new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            throw Refusal.unknownTopic(name);
         }
         boolean showsConfigs = Visitor.of(request).permissions().mayKnowOf(DESCRIBE_CONFIGS, TOPIC, name);
         return onSuccess(usage.of(TopicsReader.brokers(List.of(topic))), reports -> {
