@@ -3,8 +3,7 @@
      `curl -d '{"logger":"barnabas","level":"DEBUG"}' -H 'Content-Type: application/json' HOST:8558/api/log-levels` while it runs.
      BARNABAS_LOG_FORMAT=json makes each line an object of JSON. -->
 <configuration>
-  <!-- Else what was logged just before the end would be lost in the queue. -->
-  <shutdownHook class="ch.qos.logback.core.hook.DefaultShutdownHook"/>
+  <!-- No shutdownHook: it would end the log while the broker stops. The broker empties the queue itself. -->
 
   <!-- stdout has the one line that says that the broker has started. -->
   <condition class="ch.qos.logback.core.boolex.PropertyEqualityCondition">

@@ -184,6 +184,7 @@ final class Incarnation {
                     .toCompletableFuture()
                     .get(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS);
             storage.close();
+            system.log().info("the broker has stopped cleanly");
         } catch (ExecutionException | TimeoutException unclean) {
             system.log().warn("the broker did not stop cleanly within {} ms", STOP_MAX.toMillis(), unclean);
         } catch (InterruptedException hurried) {

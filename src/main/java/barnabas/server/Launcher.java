@@ -2,6 +2,7 @@ package barnabas.server;
 
 import barnabas.config.ConfigException;
 import barnabas.server.config.NodeConfig;
+import ch.qos.logback.classic.LoggerContext;
 import com.typesafe.config.ConfigFactory;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ public final class Launcher {
     /** The whole process must end within five seconds of SIGTERM. */
     private static final Duration STOP_MAX = Duration.ofMillis(4800);
 
+    private static final Duration LAST_LINES_MAX = Duration.ofMillis(100);
     private static final Duration LOGGING_MAX = Duration.ofSeconds(5);
 
     private static final String ADDRESS_TTL = "networkaddress.cache.ttl";
@@ -120,20 +122,33 @@ public final class Launcher {
 
     /** If a process logs or ends while logging is being set up, the logging library prints long messages. */
     private static void awaitLogging(Thread logging) {
+        join(logging, LOGGING_MAX);
+    }
+
+    /** Writes the lines that are still queued. */
+    private static void stopLogging() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
+            logback.stop();
+        }
+    }
+
+    private static void join(Thread thread, Duration atMost) {
         try {
-            logging.join(LOGGING_MAX.toMillis());
+            thread.join(atMost.toMillis());
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
     }
 
     /**
-     * Removes the shutdown hook, which would end the process with code 0. Returns false if a signal is already ending
-     * the process.
+     * Removes the shutdown hook, which would end the process with code 0, and leaves one for the log. Returns false if a
+     * signal is already ending the process.
      */
     private static boolean tryRemoveHook(Thread onSignal) {
         try {
-            return Runtime.getRuntime().removeShutdownHook(onSignal);
+            boolean isRemoved = Runtime.getRuntime().removeShutdownHook(onSignal);
+            Runtime.getRuntime().addShutdownHook(new Thread(Launcher::stopLogging, "barnabas-logging"));
+            return isRemoved;
         } catch (IllegalStateException signalled) {
             return false;
         }
@@ -161,17 +176,10 @@ public final class Launcher {
      * @param node null if nothing was opened yet
      */
     private static void stop(@Nullable Node node) {
-        if (node == null) {
-            Runtime.getRuntime().halt(STOPPED);
-            return;
-        }
-        Thread stopping = new Thread(node::stop, "barnabas-stopping");
-        stopping.setDaemon(true);
-        stopping.start();
-        try {
-            stopping.join(STOP_MAX.toMillis());
-        } catch (InterruptedException hurried) {
-            Thread.currentThread().interrupt();
+        if (node != null) {
+            LoggerFactory.getLogger(Launcher.class).info("the broker stops");
+            join(inBackground("barnabas-stopping", node::stop), STOP_MAX);
+            join(inBackground("barnabas-logging", Launcher::stopLogging), LAST_LINES_MAX);
         }
         Runtime.getRuntime().halt(STOPPED);
     }
