@@ -220,7 +220,7 @@
       <artifactId>akka-management-cluster-bootstrap_${scala.binary}</artifactId>
       <version>${akka-management.version}</version>
     </dependency>
-    <!-- Not used by the code, but by the configuration of brokers in Kubernetes (deploy/kubernetes). -->
+    <!-- Not used by the code, but by the configuration for Kubernetes that came with 0.1.0. -->
     <dependency>
       <groupId>com.lightbend.akka.discovery</groupId>
       <artifactId>akka-discovery-kubernetes-api_${scala.binary}</artifactId>

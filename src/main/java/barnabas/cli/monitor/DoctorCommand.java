@@ -40,7 +40,7 @@ import picocli.CommandLine.Mixin;
             "Check from this machine: the bootstrap address, the metadata, each broker's advertised address, the"
                     + " clocks, free disk space, open ports, expiring certificates, doubtful times in the"
                     + " configuration, partitions without a leader or with missing replicas, stuck queues and"
-                    + " moves, and brokers that are gone or draining.",
+                    + " moves, the store of tiered topics, and brokers that are gone or draining.",
             "The exit code is 1 if there is a problem."
         },
         footer = {"", "Examples:", "  barnabas doctor", "  barnabas doctor --bootstrap log-1.example.org:9092"})
