@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -45,10 +46,13 @@ final class LoadCache<V> {
 
     private final class Entry {
         final Key key;
-        final Callable<V> load;
         long bytes;
-        Runnable wake;
         long askedNanos;
+
+        /** Both are dropped when the load ends. They would keep a former leader's list of objects in memory. */
+        @Nullable Callable<V> load;
+
+        Runnable wake;
 
         /** No reader has asked for it yet. */
         boolean isAhead;
@@ -192,7 +196,7 @@ final class LoadCache<V> {
     private void beginLoads() {
         for (Entry next = nextLoad(); next != null; next = nextLoad()) {
             Entry entry = next;
-            loads.call(entry.load).whenComplete((value, failure) -> {
+            loads.call(Objects.requireNonNull(entry.load)).whenComplete((value, failure) -> {
                 if (value != null || failure instanceof RemoteDamageException) {
                     end(entry, value, (RemoteDamageException) failure);
                 } else {
@@ -255,6 +259,8 @@ final class LoadCache<V> {
                 held.put(entry.key, entry);
             }
             wake = entry.wake;
+            entry.wake = () -> {};
+            entry.load = null;
         }
         beginLoads();
         wake.run();

@@ -1,10 +1,13 @@
 package barnabas.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.store.StoreException;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -178,5 +181,24 @@ class LoadCacheTest implements LoadCache.Loads {
         askAndLoad(1, 2);
 
         assertThat(List.of(get(1), get(2))).containsExactly("part 1", "part 2");
+    }
+
+    @Test
+    void aLoadedPartDoesNotKeepItsReaderInMemory() {
+        WeakReference<Object> reader = askAsNewReader();
+        askAndLoad();
+
+        await().until(() -> {
+            System.gc();
+            return reader.refersTo(null);
+        });
+        assertThat(get(1)).isEqualTo("of the first reader");
+    }
+
+    private WeakReference<Object> askAsNewReader() {
+        StringBuilder reader = new StringBuilder("of the first reader");
+        assertThatThrownBy(() -> cache.get(key(1), PART_BYTES, reader::toString, reader::trimToSize))
+                .isInstanceOf(NotLoadedException.class);
+        return new WeakReference<>(reader);
     }
 }
