@@ -21,6 +21,9 @@ public final class ChannelFile implements LogFile {
      */
     static final int PIECE_BYTES = 256 * 1024;
 
+    /** A thread caches as many direct buffers as one call has had heap buffers, and they grow over time. */
+    private static final int PIECE_BUFFERS = 64;
+
     private final FileChannel channel;
     /** The channel's position, tracked by its only writer. This saves a system call for each write. */
     private long position;
@@ -48,7 +51,7 @@ public final class ChannelFile implements LogFile {
     private long writePiece(ByteBuffer[] from, int first, int count) throws IOException {
         int whole = 0;
         long bytes = heapBytes(from[first]);
-        while (whole < count && bytes <= PIECE_BYTES) {
+        while (whole < Math.min(count, PIECE_BUFFERS) && bytes <= PIECE_BYTES) {
             whole++;
             bytes += whole < count ? heapBytes(from[first + whole]) : 0;
         }
