@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -75,8 +76,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The same with the proxies of {@link #proxied}. */
-    static Cluster encryptedAndProxied(int count, String... settings) throws IOException {
-        return encrypted(count, new Network(), SMALL, List.of(settings));
+    static Cluster encryptedAndProxied(int count, String heap, String... settings) throws IOException {
+        return encrypted(count, new Network(), heap, List.of(settings));
     }
 
     private static Cluster encrypted(int count, Network network, String heap, List<String> settings)
@@ -273,14 +274,17 @@ public final class Cluster implements AutoCloseable {
                 .offset();
     }
 
-    /** Waits until all that a tiered topic has now has left the leaders' disks. */
-    public void awaitOnlyInStore(String topic) throws Exception {
-        for (TopicPartitionInfo info : describe(topic).partitions()) {
-            TopicPartition partition = new TopicPartition(topic, info.partition());
-            long end = offset(partition, OffsetSpec.latest());
-            await(partition + " is only in the store below " + end)
-                    .until(() -> offset(partition, OffsetSpec.earliestLocal()) >= end);
+    /** Waits until all that these tiered topics have now has left the leaders' disks. */
+    public void awaitOnlyInStore(String... topics) throws Exception {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (String topic : topics) {
+            for (TopicPartitionInfo info : describe(topic).partitions()) {
+                TopicPartition partition = new TopicPartition(topic, info.partition());
+                ends.put(partition, offset(partition, OffsetSpec.latest()));
+            }
         }
+        ends.forEach((partition, end) -> await(partition + " is only in the store below " + end)
+                .until(() -> offset(partition, OffsetSpec.earliestLocal()) >= end));
     }
 
     public TopicDescription describe(String topic) throws Exception {

@@ -16,7 +16,6 @@ import org.apache.kafka.common.TopicPartition;
 /** What admin clients do beside writers and readers. */
 final class Requests {
     private static final Duration DELETE_EVERY = Duration.ofMillis(500);
-    private static final Duration ASK_EVERY = Duration.ofMillis(50);
 
     private Requests() {}
 
@@ -38,8 +37,8 @@ final class Requests {
 
     /** Asks for the last stable offset of one partition after the other. */
     static RepeatedRequest askForStableOffsets(
-            Clients clients, TransactionHistory history, List<TopicPartition> partitions) {
-        return new RepeatedRequest("asks for stable offsets", clients, ASK_EVERY, (admin, round) -> {
+            Clients clients, TransactionHistory history, List<TopicPartition> partitions, Duration pause) {
+        return new RepeatedRequest("asks for stable offsets", clients, pause, (admin, round) -> {
             TopicPartition asked = partitions.get(round % partitions.size());
             History topic = history.of(asked.topic());
             long read = topic.readEnd(asked.partition());

@@ -44,7 +44,9 @@ final class Run {
     /** The time from the end of a fault until every partition has accepted a write. */
     record Recovery(Step step, long millis) {}
 
-    private static final Duration SERVES_MAX = Duration.ofSeconds(90);
+    /** The longest time from the end of a fault until clients continue. */
+    static final Duration SERVES_MAX = Duration.ofSeconds(90);
+
     private static final Duration SETTLE_MAX = Duration.ofSeconds(90);
 
     private final Cluster cluster;

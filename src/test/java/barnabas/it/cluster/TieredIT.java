@@ -58,7 +58,7 @@ class TieredIT {
                 .start();
         cluster.createTopic(TOPIC, 1, TIERED);
         write(9);
-        awaitOnlyInStore(PARTITION);
+        cluster.awaitOnlyInStore(TOPIC);
     }
 
     @AfterAll
@@ -88,12 +88,6 @@ class TieredIT {
                 }
             }
         }
-    }
-
-    private static void awaitOnlyInStore(TopicPartition partition) {
-        await("the brokers have deleted their segments")
-                .until(() -> cluster.offset(partition, OffsetSpec.earliestLocal())
-                        == cluster.offset(partition, OffsetSpec.latest()));
     }
 
     private static List<ConsumerRecord<byte[], byte[]>> readCommitted() {
@@ -188,7 +182,7 @@ class TieredIT {
         Node wiped = cluster.leader(TOPIC, 0);
         wiped.kill();
         write(3);
-        awaitOnlyInStore(PARTITION);
+        cluster.awaitOnlyInStore(TOPIC);
         assertThat(readCommitted()).extracting(TieredIT::value).isEqualTo(COMMITTED);
 
         Folders.delete(wiped.dataDir());
@@ -259,7 +253,7 @@ class TieredIT {
         cluster.configureTopic(TOPIC, TIERED);
         COMMITTED.clear();
         write(1);
-        awaitOnlyInStore(PARTITION);
+        cluster.awaitOnlyInStore(TOPIC);
 
         assertThat(readCommitted()).extracting(TieredIT::value).isEqualTo(COMMITTED);
     }

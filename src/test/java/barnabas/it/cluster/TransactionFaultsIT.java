@@ -98,7 +98,7 @@ class TransactionFaultsIT {
                         seed, TransactionWorkload.PARTITIONS, FaultPlan.selected(), longestFault, Duration.ofSeconds(1))
                 .beginningWith(OPENING);
         try (TransactionWorkload workload =
-                new TransactionWorkload(cluster, groupProtocol, Duration.ofMillis(20), seed)) {
+                new TransactionWorkload(cluster, groupProtocol, TransactionWorkload.Load.FULL, seed)) {
             workload.awaitContinues("the start", START_MAX);
             Availability availability = workload.availability();
             long end = System.nanoTime() + length.toNanos();

@@ -33,6 +33,24 @@ import org.awaitility.core.ConditionTimeoutException;
  * readers on leaders and on followers, and the history of all of them. The other two topics lose their old records.
  */
 final class TransactionWorkload implements AutoCloseable {
+    enum Load {
+        FULL(Duration.ofMillis(20), Duration.ofMillis(50)),
+
+        /** Leaves processor time for other workloads: the first two topics, with two writers and one copier. */
+        LIGHT(Duration.ofMillis(300), Duration.ofMillis(400));
+
+        /** The mean time between two random transactions of a writer. */
+        final Duration randomPause;
+
+        /** The time between two transactions of the steady writer, and between two requests for a stable offset. */
+        final Duration steadyPause;
+
+        Load(Duration randomPause, Duration steadyPause) {
+            this.randomPause = randomPause;
+            this.steadyPause = steadyPause;
+        }
+    }
+
     static final String IN = "in";
     static final String OUT = "out";
     /** DeleteRecords removes what all readers have got. */
@@ -52,55 +70,61 @@ final class TransactionWorkload implements AutoCloseable {
     private static final Map<String, Object> COMMITTED = Map.of("isolation.level", "read_committed");
     private static final Duration READ_MAX = Duration.ofMinutes(2);
 
-    private static final int COPIERS = 2;
-
     private final Cluster cluster;
-    private final TransactionHistory history = new TransactionHistory(Set.copyOf(TOPICS), PARTITIONS);
+    private final List<String> topics;
+    private final TransactionHistory history;
     private final List<TransactionalClient> writers = new ArrayList<>();
     private final List<Copier> copiers = new ArrayList<>();
     private final Map<Reader, String> readers = new LinkedHashMap<>();
-    private final SlowWriter slow;
+    private final List<RepeatedRequest> requests = new ArrayList<>();
     private final SteadyWriter steady;
-    private final RepeatedRequest trimmer;
-    private final RepeatedRequest stableOffsets;
+    private SlowWriter slow;
 
-    /**
-     * Creates the topics and starts the clients.
-     *
-     * @param pause the mean time between two random transactions of a writer
-     */
-    TransactionWorkload(Cluster cluster, String groupProtocol, Duration pause, long seed) throws Exception {
+    /** Creates the topics and starts the clients. */
+    TransactionWorkload(Cluster cluster, String groupProtocol, Load load, long seed) throws Exception {
         this.cluster = cluster;
-        partitions(EXPIRING).forEach(each -> history.of(EXPIRING).deleting(each.partition(), Long.MAX_VALUE));
-        for (String topic : TOPICS) {
+        topics = load == Load.FULL ? TOPICS : List.of(IN, OUT);
+        history = new TransactionHistory(Set.copyOf(topics), PARTITIONS);
+        for (String topic : topics) {
             cluster.createTopic(topic, PARTITIONS, settings(topic));
             read("leaders-" + topic, topic, COMMITTED);
-            for (int rack = 1; rack <= 2; rack++) {
-                read(
-                        "rack-" + rack + "-" + topic,
-                        topic,
-                        Map.of(
-                                "isolation.level",
-                                "read_committed",
-                                "client.rack",
-                                "rack-" + rack,
-                                "metadata.max.age.ms",
-                                5000));
-            }
         }
         List<TopicPartition> all = allPartitions();
-        writers.add(new TransactionalWriter("patient", cluster.clients(), true, history, all, pause, seed));
-        writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, pause, seed + 1));
-        slow = new SlowWriter(cluster.clients(), history, partitions(TRIMMED));
-        writers.add(slow);
-        steady = new SteadyWriter(cluster.clients(), history, partitions(OUT), pause.plusMillis(30));
+        writers.add(new TransactionalWriter(
+                "impatient", cluster.clients(), false, history, all, load.randomPause, seed + 1));
+        steady = new SteadyWriter(cluster.clients(), history, partitions(OUT), load.steadyPause);
         writers.add(steady);
-        for (int i = 1; i <= COPIERS; i++) {
-            copiers.add(new Copier("copier-" + i, cluster.clients(), Map.of(), groupProtocol, history, IN, OUT));
+        addCopier(groupProtocol);
+        if (load == Load.FULL) {
+            writers.add(
+                    new TransactionalWriter("patient", cluster.clients(), true, history, all, load.randomPause, seed));
+            addCopier(groupProtocol);
+            topics.forEach(this::readFromFollowers);
+            addDeletions();
         }
         clients().forEach(TransactionalClient::start);
-        trimmer = Requests.deleteWhatAllHaveRead(cluster.clients(), history.of(TRIMMED), partitions(TRIMMED));
-        stableOffsets = Requests.askForStableOffsets(cluster.clients(), history, all);
+        requests.add(Requests.askForStableOffsets(cluster.clients(), history, all, load.steadyPause));
+    }
+
+    private void addCopier(String groupProtocol) {
+        String name = "copier-" + (copiers.size() + 1);
+        copiers.add(new Copier(name, cluster.clients(), Map.of(), groupProtocol, history, IN, OUT));
+    }
+
+    private void readFromFollowers(String topic) {
+        for (String rack : List.of("rack-1", "rack-2")) {
+            read(
+                    rack + "-" + topic,
+                    topic,
+                    Map.of("isolation.level", "read_committed", "client.rack", rack, "metadata.max.age.ms", 5000));
+        }
+    }
+
+    private void addDeletions() {
+        partitions(EXPIRING).forEach(each -> history.of(EXPIRING).deleting(each.partition(), Long.MAX_VALUE));
+        slow = new SlowWriter(cluster.clients(), history, partitions(TRIMMED));
+        writers.add(slow);
+        requests.add(Requests.deleteWhatAllHaveRead(cluster.clients(), history.of(TRIMMED), partitions(TRIMMED)));
     }
 
     /** A broker deletes whole segments, so the topics that lose records begin a new one each second. */
@@ -112,8 +136,8 @@ final class TransactionWorkload implements AutoCloseable {
         };
     }
 
-    private static List<TopicPartition> allPartitions() {
-        return TOPICS.stream().flatMap(topic -> partitions(topic).stream()).toList();
+    private List<TopicPartition> allPartitions() {
+        return topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
     }
 
     private void read(String name, String topic, Map<String, Object> settings) {
@@ -132,6 +156,7 @@ final class TransactionWorkload implements AutoCloseable {
         return Stream.concat(writers.stream(), copiers.stream()).toList();
     }
 
+    /** Only the full load has one. */
     SlowWriter slowWriter() {
         return slow;
     }
@@ -241,10 +266,10 @@ final class TransactionWorkload implements AutoCloseable {
         end(copiers);
         Map<TopicPartition, Long> all = history.known();
         await("the last transaction", endsWithin, () -> haveRead(all) && nothingIsOpen());
-        trimmer.close();
+        requests.forEach(RepeatedRequest::close);
         readers.keySet().forEach(Reader::close);
         history.end();
-        for (String topic : TOPICS) {
+        for (String topic : topics) {
             try (Reader end = new Reader(
                     "end",
                     cluster.clients(),
@@ -287,7 +312,7 @@ final class TransactionWorkload implements AutoCloseable {
 
     /** Whether the last stable offset of each partition is its end. */
     private boolean nothingIsOpen() throws Exception {
-        for (String topic : TOPICS) {
+        for (String topic : topics) {
             for (TopicPartition partition : partitions(topic)) {
                 if (end(partition, IsolationLevel.READ_COMMITTED) < end(partition, IsolationLevel.READ_UNCOMMITTED)) {
                     return false;
@@ -320,8 +345,7 @@ final class TransactionWorkload implements AutoCloseable {
 
     @Override
     public void close() {
-        trimmer.close();
-        stableOffsets.close();
+        requests.forEach(RepeatedRequest::close);
         clients().forEach(TransactionalClient::close);
         readers.keySet().forEach(Reader::close);
         history.verdict().printAnomalies();
