@@ -12,14 +12,18 @@ import barnabas.records.CorruptBatchException;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Batches from a leader or from this replica's log, with what consensus needs to know of them. */
 final class ReceivedBatches implements BatchBytes {
-    private final List<BatchAppended> batches;
+    /** By base offset. One message to a replica that catches up can have ten thousand. */
+    private final Map<Long, BatchAppended> batches;
+
     private final List<Batch> descriptors;
 
-    private ReceivedBatches(List<BatchAppended> batches, List<Batch> descriptors) {
+    private ReceivedBatches(Map<Long, BatchAppended> batches, List<Batch> descriptors) {
         this.batches = batches;
         this.descriptors = descriptors;
     }
@@ -30,14 +34,14 @@ final class ReceivedBatches implements BatchBytes {
      * @throws CorruptBatchException if a batch does not match its CRC (rule L8), or if bytes are left over
      */
     static ReceivedBatches of(ByteBuffer records) {
-        List<BatchAppended> batches = new ArrayList<>();
+        Map<Long, BatchAppended> batches = new HashMap<>();
         List<Batch> seen = new ArrayList<>();
         int end = RecordBatches.forEachHeader(records, (header, position) -> {
             if (!BatchHeader.hasValidCrc(records, position)) {
                 throw new CorruptBatchException("batch at offset=" + header.baseOffset() + " does not match its CRC");
             }
             ByteBuffer batch = records.duplicate().position(position).limit(position + header.sizeInBytes());
-            batches.add(new BatchAppended(batch, header));
+            batches.putIfAbsent(header.baseOffset(), new BatchAppended(batch, header));
             seen.add(descriptors(batch, header));
         });
         if (end != records.limit()) {
@@ -74,11 +78,10 @@ final class ReceivedBatches implements BatchBytes {
 
     @Override
     public BatchAppended of(Batch batch) {
-        for (BatchAppended received : batches) {
-            if (received.header().baseOffset() == batch.baseOffset()) {
-                return received;
-            }
+        BatchAppended received = batches.get(batch.baseOffset());
+        if (received == null) {
+            throw new IllegalStateException("no batch at offset=" + batch.baseOffset() + " has arrived");
         }
-        throw new IllegalStateException("no batch at offset=" + batch.baseOffset() + " has arrived");
+        return received;
     }
 }
