@@ -26,6 +26,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One run of a broker, from its start until it ends or must start again: an actor system, and the files that it has
@@ -34,6 +36,8 @@ import java.util.concurrent.TimeoutException;
 final class Incarnation {
     /** How often the broker checks whether its certificates and the keys of the OAuth provider are up to date. */
     private static final Duration KEY_REFRESH_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Incarnation.class);
 
     /** The whole process must end within five seconds of SIGTERM. */
     private static final Duration STOP_MAX = Duration.ofMillis(4500);
@@ -184,9 +188,9 @@ final class Incarnation {
                     .toCompletableFuture()
                     .get(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS);
             storage.close();
-            system.log().info("the broker has stopped cleanly");
+            LOG.info("the broker has stopped cleanly");
         } catch (ExecutionException | TimeoutException unclean) {
-            system.log().warn("the broker did not stop cleanly within {} ms", STOP_MAX.toMillis(), unclean);
+            LOG.warn("the broker did not stop cleanly within {} ms", STOP_MAX.toMillis(), unclean);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
