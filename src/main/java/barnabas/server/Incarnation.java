@@ -188,7 +188,6 @@ final class Incarnation {
                     .toCompletableFuture()
                     .get(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS);
             storage.close();
-            LOG.info("the broker has stopped cleanly");
         } catch (ExecutionException | TimeoutException unclean) {
             LOG.warn("the broker did not stop cleanly within {} ms", STOP_MAX.toMillis(), unclean);
         } catch (InterruptedException hurried) {

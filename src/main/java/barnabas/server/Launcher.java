@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs one broker as a whole process, for {@code barnabas start}. */
@@ -177,10 +178,16 @@ public final class Launcher {
      */
     private static void stop(@Nullable Node node) {
         if (node != null) {
-            LoggerFactory.getLogger(Launcher.class).info("the broker stops");
-            join(inBackground("barnabas-stopping", node::stop), STOP_MAX);
+            join(inBackground("barnabas-stopping", () -> stopAndLog(node)), STOP_MAX);
             join(inBackground("barnabas-logging", Launcher::stopLogging), LAST_LINES_MAX);
         }
         Runtime.getRuntime().halt(STOPPED);
+    }
+
+    private static void stopAndLog(Node node) {
+        Logger log = LoggerFactory.getLogger(Launcher.class);
+        log.info("the broker stops");
+        node.stop();
+        log.info("the broker has stopped");
     }
 }

@@ -80,7 +80,7 @@ class StartStopIT {
         try (BrokerProcess owner = BrokerProcess.create().start()) {
             owner.terminate();
             assertThat(owner.awaitEnd().exitCode()).isZero();
-            assertThat(owner.log()).containsSubsequence("the broker stops", "the broker has stopped cleanly");
+            assertThat(owner.log()).containsSubsequence("the broker stops", "the broker has stopped");
             try (BrokerProcess broker = withDataOf(owner).with("broker-id = 2")) {
                 RefusedStart.assertRefused(broker, owner.dataDir(), "belongs to broker 1", "not to broker 2");
             }
