@@ -65,16 +65,7 @@ class SoakIT {
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
-        // The optimizing compilers of this process and of restarted brokers would take a quarter of two processors.
-        Path directive = Files.writeString(folder.resolve("compiler"), "[{match: \"*.*\", c2: {Exclude: true}}]");
-        Child.run(
-                Duration.ofMinutes(1),
-                List.of(
-                        "jcmd",
-                        "-J-Xmx64m",
-                        Long.toString(ProcessHandle.current().pid()),
-                        "Compiler.directives_add",
-                        directive.toString()));
+        disableOptimizingCompiler(folder);
         s3 = S3Server.start();
         cluster = Cluster.encryptedAndProxied(
                 BROKERS,
@@ -93,6 +84,19 @@ class SoakIT {
         workload = new MixedWorkload(cluster, SEED);
         workload.start();
         availability = workload.availability();
+    }
+
+    /** The brokers lack it too. Together, these compilers would take a quarter of two processors. */
+    private static void disableOptimizingCompiler(Path folder) throws Exception {
+        Path directive = Files.writeString(folder.resolve("compiler"), "[{match: \"*.*\", c2: {Exclude: true}}]");
+        Child.run(
+                Duration.ofMinutes(1),
+                List.of(
+                        "jcmd",
+                        "-J-Xmx64m",
+                        Long.toString(ProcessHandle.current().pid()),
+                        "Compiler.directives_add",
+                        directive.toString()));
     }
 
     private void replaceSuperUserWithAcls() throws Exception {
@@ -177,7 +181,7 @@ class SoakIT {
     private void drainDuring(FaultPlan.Step step, int broker) throws Exception {
         System.out.println(Instant.now() + " drains broker " + broker);
         drainedReplicas += countReplicasOn(broker);
-        workload.expectNewReplicas(2);
+        workload.expectNewReplicas(2); // the drain, and the evening out after it
         cluster.configureAllBrokers(Map.of("barnabas.balance.draining", Integer.toString(broker)));
         availability.limitStalls(false);
         pass(step);

@@ -92,7 +92,9 @@ final class TransactionWorkload implements AutoCloseable {
         List<TopicPartition> all = allPartitions();
         writers.add(new TransactionalWriter(
                 "impatient", cluster.clients(), false, history, all, load.randomPause, seed + 1));
-        steady = new SteadyWriter(cluster.clients(), history, partitions(OUT), load.steadyPause);
+        // One random writer alone would leave the copier without input, which looks like a stall.
+        steady = new SteadyWriter(
+                cluster.clients(), history, partitions(load == Load.FULL ? OUT : IN), load.steadyPause);
         writers.add(steady);
         addCopier(groupProtocol);
         if (load == Load.FULL) {
