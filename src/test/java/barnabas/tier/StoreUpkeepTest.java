@@ -8,6 +8,9 @@ import barnabas.model.BrokerId;
 import barnabas.store.DirectoryStore;
 import barnabas.store.ObjectStore;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +39,7 @@ class StoreUpkeepTest implements WallClock {
     private Duration ahead = Duration.ZERO;
     private boolean clockIsTrusted = true;
     private boolean isController = true;
+    private boolean hasEnded;
 
     @Override
     public Instant instant() {
@@ -48,9 +53,31 @@ class StoreUpkeepTest implements WallClock {
 
     @BeforeEach
     void uploadTwoTopicsOfOneName() throws IOException {
-        store = new DirectoryStore(root);
+        ObjectStore directory = new DirectoryStore(root);
+        store = (ObjectStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ObjectStore.class},
+                (proxy, method, arguments) -> callUnlessEnded(directory, method, arguments));
         upload(OLD);
         upload(NEW);
+    }
+
+    /** A tick works in the background, and would write into the folder while JUnit deletes it. */
+    @AfterEach
+    synchronized void refuseFurtherCalls() {
+        hasEnded = true;
+    }
+
+    private synchronized Object callUnlessEnded(ObjectStore target, Method method, Object[] arguments)
+            throws Throwable {
+        if (hasEnded) {
+            throw new IllegalStateException("the test has ended");
+        }
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException failed) {
+            throw failed.getCause();
+        }
     }
 
     private void upload(StoreKeys.TopicFolder topic) throws IOException {
