@@ -5,7 +5,6 @@ import barnabas.bench.load.Child;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,8 +15,6 @@ import javax.net.ssl.SSLContext;
 record IdleConnections(int count) implements Exercise {
     /** A broker accepts only a few thousand connections from one address. */
     private static final int PER_ADDRESS = 2_500;
-
-    private static final Duration HISTOGRAM_MAX = Duration.ofMinutes(1);
 
     @Override
     public Outcome turn(Bout bout) throws Exception {
@@ -43,9 +40,7 @@ record IdleConnections(int count) implements Exercise {
 
     /** The size of all objects on the heap, after a full collection. */
     private static double liveBytes(Bout bout) throws IOException, InterruptedException {
-        List<String> lines = Child.run(
-                HISTOGRAM_MAX,
-                List.of("jcmd", "-J-Xmx64m", Long.toString(bout.pids().get(0)), "GC.class_histogram"));
+        List<String> lines = Child.jcmd(bout.pids().get(0), "GC.class_histogram");
         String total = lines.stream()
                 .filter(line -> line.startsWith("Total"))
                 .findFirst()

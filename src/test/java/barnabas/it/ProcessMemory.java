@@ -3,7 +3,6 @@ package barnabas.it;
 import barnabas.bench.load.Child;
 import barnabas.bench.machine.ProcessUse;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -13,12 +12,10 @@ import java.util.List;
  * @param resident bytes of physical memory, with the free parts of the heap
  */
 public record ProcessMemory(long heap, long resident) {
-    private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
 
     /** Collects the garbage of the process first. */
     public static ProcessMemory of(long pid) throws IOException, InterruptedException {
-        List<String> objects =
-                Child.run(ANSWER_MAX, List.of("jcmd", "-J-Xmx64m", Long.toString(pid), "GC.class_histogram"));
+        List<String> objects = Child.jcmd(pid, "GC.class_histogram");
         String total = objects.get(objects.size() - 1); // Total, the number of objects, their bytes
         return new ProcessMemory(
                 Long.parseLong(total.trim().split("\\s+")[2]),

@@ -267,7 +267,7 @@ public final class DataDirectory implements AutoCloseable {
                 DurableFiles.rename(folder, doomed);
             }
         } catch (IOException e) {
-            throw new StorageException("folder=" + folder + " cannot be deleted: " + e, e);
+            throw cannotDelete(folder, e);
         }
     }
 
@@ -275,8 +275,12 @@ public final class DataDirectory implements AutoCloseable {
         try {
             DurableFiles.deleteTree(folder);
         } catch (IOException e) {
-            throw new StorageException("folder=" + folder + " cannot be deleted: " + e, e);
+            throw cannotDelete(folder, e);
         }
+    }
+
+    private static StorageException cannotDelete(Path folder, IOException cause) {
+        return new StorageException("folder=" + folder + " cannot be deleted: " + cause, cause);
     }
 
     /** Releases the directory. Close its logs BEFORE. */

@@ -157,8 +157,7 @@ public final class BalanceApi implements Subject {
         String topic = body.path("topic").asText();
         return requireBalancing().releasePlacements(topic, TIMEOUT).thenApply(outcome -> switch (outcome.error()) {
             case NONE -> Json.ok(new BalanceViews.Released(topic));
-            case UNKNOWN_TOPIC_OR_PARTITION -> Json.failure(
-                    StatusCodes.NOT_FOUND, "There is no topic '" + topic + "'.");
+            case UNKNOWN_TOPIC_OR_PARTITION -> Refusal.unknownTopic(topic).response();
             default -> Json.failure(
                     StatusCodes.SERVICE_UNAVAILABLE,
                     Objects.requireNonNullElse(

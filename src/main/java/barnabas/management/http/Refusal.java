@@ -42,7 +42,7 @@ public final class Refusal extends RuntimeException {
         return new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
     }
 
-    HttpResponse response() {
+    public HttpResponse response() {
         return Json.response(status, new Json.Failure(String.valueOf(getMessage()), field));
     }
 }

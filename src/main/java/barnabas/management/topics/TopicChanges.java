@@ -26,6 +26,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
@@ -127,7 +128,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
     CompletionStage<HttpResponse> delete(String name) {
         TopicImage topic = metadata.image().topic(name);
         if (topic == null) {
-            return Json.refuse(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+            return CompletableFuture.completedFuture(Refusal.unknownTopic(name).response());
         }
         return controller
                 .ask(api -> api.deleteTopics(List.of(topic.id()), TIMEOUT))

@@ -66,6 +66,13 @@ public final class Child implements AutoCloseable {
         }
     }
 
+    /** Gives a diagnostic command to a running JVM, and returns its output. */
+    public static List<String> jcmd(long pid, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("jcmd", "-J-Xmx64m", Long.toString(pid)));
+        command.addAll(List.of(arguments));
+        return run(Duration.ofMinutes(1), command);
+    }
+
     public long pid() {
         return process.pid();
     }

@@ -2,7 +2,6 @@ package barnabas.bench.machine;
 
 import barnabas.bench.load.Child;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +18,9 @@ public record Allocation(Map<String, Double> bytesByThread) {
 
     private static final Map<String, Double> UNITS =
             Map.of("B", 1.0, "K", 1024.0, "M", 1024.0 * 1024, "G", 1024.0 * 1024 * 1024);
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
     public static Allocation of(long pid) throws IOException, InterruptedException {
-        return parse(Child.run(ANSWER_MAX, List.of("jcmd", "-J-Xmx64m", Long.toString(pid), "Thread.print", "-e")));
+        return parse(Child.jcmd(pid, "Thread.print", "-e"));
     }
 
     static Allocation parse(List<String> lines) {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -89,14 +88,7 @@ class SoakIT {
     /** The brokers lack it too. Together, these compilers would take a quarter of two processors. */
     private static void disableOptimizingCompiler(Path folder) throws Exception {
         Path directive = Files.writeString(folder.resolve("compiler"), "[{match: \"*.*\", c2: {Exclude: true}}]");
-        Child.run(
-                Duration.ofMinutes(1),
-                List.of(
-                        "jcmd",
-                        "-J-Xmx64m",
-                        Long.toString(ProcessHandle.current().pid()),
-                        "Compiler.directives_add",
-                        directive.toString()));
+        Child.jcmd(ProcessHandle.current().pid(), "Compiler.directives_add", directive.toString());
     }
 
     private void replaceSuperUserWithAcls() throws Exception {

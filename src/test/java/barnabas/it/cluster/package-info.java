@@ -33,5 +33,7 @@
  * without a trace (QI10). {@code -Dfaults.minutes}, {@code -Dfaults.seed} and {@code -Dfaults.shortest-ms} change the
  * soak of each history. A leader also confirms a late acknowledgement of a finished record (rule Q16), so
  * {@code QueueHistory} takes a confirmation as the proof of a lock only if no other delivery can have followed.
+ *
+ * <p>{@code SoakIT} runs records, transactions and queues at once, with TLS, tiered topics and the balancer.
  */
 package barnabas.it.cluster;
