@@ -3,6 +3,7 @@ package barnabas.replication;
 import barnabas.events.Events;
 import barnabas.model.BrokerId;
 import barnabas.sockets.Channels;
+import barnabas.sockets.LoginTasks;
 import barnabas.sockets.WireChannel;
 import barnabas.tls.BrokerCertificates;
 import java.util.Optional;
@@ -115,7 +116,9 @@ public record LinkSettings(
         return Channels.tls(
                 accepted
                         ? certificates::serverEngine
-                        : () -> certificates.files().clientEngine("", -1, false));
+                        : () -> certificates.files().clientEngine("", -1, false),
+                LoginTasks.LINK_POOL,
+                Channels.Failures.IGNORED);
     }
 
     /** Whether the other side of a connection is the broker that it says it is. */

@@ -38,6 +38,7 @@ import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
 import barnabas.server.config.NodeConfig.Endpoint;
 import barnabas.sockets.Channels;
+import barnabas.sockets.LoginTasks;
 import barnabas.tls.PortCertificates;
 import barnabas.tls.RefusedCertificate;
 import java.net.InetAddress;
@@ -121,7 +122,7 @@ final class KafkaListeners {
         return new ListenerSecurity(
                 certificates == null
                         ? Channels.PLAIN
-                        : Channels.tls(certificates::serverEngine, this::reportRefusedCertificate),
+                        : Channels.tls(certificates::serverEngine, LoginTasks.POOL, this::reportRefusedCertificate),
                 protection.mechanisms().isEmpty()
                         ? null
                         : new Authentication(

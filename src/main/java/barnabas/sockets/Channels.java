@@ -3,6 +3,7 @@ package barnabas.sockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -17,6 +18,8 @@ public interface Channels {
 
     /** Gets the failures of connections. Called on any thread, and must not block. */
     interface Failures {
+        Failures IGNORED = (from, reason) -> {};
+
         /** A connection from this address has failed. */
         void failed(InetAddress from, SSLException reason);
     }
@@ -27,16 +30,21 @@ public interface Channels {
      * @param engines creates a new engine for each connection
      */
     static Channels tls(Supplier<SSLEngine> engines) {
-        return tls(engines, (from, reason) -> {});
+        return tls(engines, LoginTasks.POOL, Failures.IGNORED);
     }
 
-    /** The same. Reports why a connection failed, in addition to the exception. */
-    static Channels tls(Supplier<SSLEngine> engines, Failures failures) {
+    /**
+     * The same. Reports why a connection failed, in addition to the exception.
+     *
+     * @param handshakes one of the pools of {@link LoginTasks}
+     */
+    static Channels tls(Supplier<SSLEngine> engines, Executor handshakes, Failures failures) {
         return (socket, whenReady) -> {
             InetAddress from = socket.socket().getInetAddress();
             return new TlsChannel(
                     new PlainChannel(socket, whenReady),
                     engines.get(),
+                    handshakes,
                     whenReady,
                     reason -> failures.failed(from, reason));
         };

@@ -8,6 +8,7 @@ import java.nio.channels.WritableByteChannel;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -35,6 +36,7 @@ public final class TlsChannel implements WireChannel {
 
     private final WireChannel transport;
     private final SSLEngine engine;
+    private final Executor handshakes;
     private final Runnable whenReady;
     private final Consumer<SSLException> failures;
     private final TlsInput input;
@@ -56,14 +58,21 @@ public final class TlsChannel implements WireChannel {
      * Begins a handshake.
      *
      * @param engine a new engine, for a client or a server
+     * @param handshakes computes the signatures
      * @param whenReady runs after each {@link #awaitReadable} or {@link #awaitWritable}, on any thread, and sometimes
      *     within these calls
      * @param failures gets the reason if the connection fails
      */
-    TlsChannel(WireChannel transport, SSLEngine engine, Runnable whenReady, Consumer<SSLException> failures)
+    TlsChannel(
+            WireChannel transport,
+            SSLEngine engine,
+            Executor handshakes,
+            Runnable whenReady,
+            Consumer<SSLException> failures)
             throws SSLException {
         this.transport = transport;
         this.engine = engine;
+        this.handshakes = handshakes;
         this.whenReady = whenReady;
         this.failures = failures;
         this.input = new TlsInput(engine, transport);
@@ -159,7 +168,7 @@ public final class TlsChannel implements WireChannel {
     private void runDelegatedTasks() throws SSLException {
         computing = true;
         try {
-            LoginTasks.POOL.execute(() -> {
+            handshakes.execute(() -> {
                 try {
                     for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
                         task.run();

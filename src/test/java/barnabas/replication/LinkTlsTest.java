@@ -10,6 +10,7 @@ import barnabas.cli.certs.Authority;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.model.BrokerId;
+import barnabas.sockets.LoginTasks;
 import barnabas.tls.BrokerCertificates;
 import barnabas.tls.CertificateFiles;
 import barnabas.tls.LiveCertificates;
@@ -101,6 +102,24 @@ class LinkTlsTest {
                         .toCompletableFuture()
                         .get())
                 .isEqualTo(body);
+    }
+
+    @Test
+    void aLinkDoesNotWaitForTheLoginsOfClients() {
+        CompletableFuture<Void> logins = new CompletableFuture<>();
+        try {
+            for (int i = 0; i < LoginTasks.POOL.getMaximumPoolSize(); i++) {
+                LoginTasks.POOL.execute(logins::join);
+            }
+            LinkedBroker one = broker(ONE, first);
+            LinkedBroker two = broker(TWO, second);
+
+            one.knows(two);
+
+            await().until(() -> one.connectedTo(two));
+        } finally {
+            logins.complete(null);
+        }
     }
 
     private void requireRefusal(LinkedBroker one, LinkedBroker two, String reason) {

@@ -53,8 +53,8 @@ class TlsChannelTest {
         clientEngine = ofClient.createSSLEngine();
         clientEngine.setUseClientMode(true);
         clientEngine.setEnabledProtocols(new String[] {protocol});
-        server = new TlsChannel(channels[0], serverEngine, reports::incrementAndGet, failure -> {});
-        client = new TlsChannel(channels[1], clientEngine, () -> {}, failure -> {});
+        server = new TlsChannel(channels[0], serverEngine, LoginTasks.POOL, reports::incrementAndGet, failure -> {});
+        client = new TlsChannel(channels[1], clientEngine, LoginTasks.POOL, () -> {}, failure -> {});
     }
 
     /** Sends bytes in pieces of random size. Fails if the other end does not read exactly these bytes. */
