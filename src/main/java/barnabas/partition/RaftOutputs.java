@@ -6,6 +6,7 @@ import barnabas.consensus.Input;
 import barnabas.consensus.Message;
 import barnabas.consensus.Output;
 import barnabas.consensus.RaftNode;
+import barnabas.consensus.ReplicaId;
 import barnabas.consensus.ReplicaLoop;
 import barnabas.consensus.StepContext;
 import barnabas.journal.PartitionEvent.BatchAppended;
@@ -280,8 +281,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
                 inSync.elected(nowMs(), appender.end().endOffset());
             } else {
                 recent.clear();
-                requests.leadershipLost();
-                mailbox.startTimer(RaftCommand.Tick.SUCCESSOR, SUCCESSOR_WAIT_MAX);
+                awaitSuccessor();
                 inSync.stop();
             }
         }
@@ -323,6 +323,19 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     void checkInSyncIfDue() {
         if (inSync.isDue(nowMs())) {
             checkInSync();
+        }
+    }
+
+    /** Rule C6. A replica that is cut off would wait in vain, while the others have a new leader already. */
+    private void awaitSuccessor() {
+        requests.leadershipLost();
+        boolean hearsAnotherVoter = status().membership().voters().stream()
+                .map(ReplicaId::broker)
+                .anyMatch(broker -> !broker.equals(shared.brokerId()) && link.isAlive(broker));
+        if (hearsAnotherVoter) {
+            mailbox.startTimer(RaftCommand.Tick.SUCCESSOR, SUCCESSOR_WAIT_MAX);
+        } else {
+            successorKnown();
         }
     }
 

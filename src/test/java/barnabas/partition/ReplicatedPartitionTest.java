@@ -58,6 +58,22 @@ class ReplicatedPartitionTest extends ThreeReplicas {
         assertThat(replicas.get(first).snapshot().leading()).isFalse();
     }
 
+    /** Rule C6. */
+    @Test
+    void aLeaderThatIsCutOffRefusesItsRequestsWhenItStepsDown() {
+        ReplicaHost leader = leader();
+        commit(leader, "first");
+        links.cutOff(leader.self().broker());
+        CompletableFuture<ProduceResult> waiting = send(replicas.get(leader), -1, Batches.of("second"));
+
+        await("it steps down").pollInterval(Duration.ofMillis(10)).until(() -> !links.leaders()
+                .contains(leader.self().broker()));
+        // by then, that step has ended
+        result(replicas.get(leader).producers().toCompletableFuture());
+
+        assertThat(waiting).isCompletedWithValueMatching(refusal -> refusal.error() == Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
     @Test
     void anIdleLeaderAcceptsRequestsAlthoughItWasNotNotifiedOfNewSessions() {
         ReplicaHost leader = leader();
