@@ -34,14 +34,15 @@ final class JobWriter implements AutoCloseable {
     private final Producer<byte[], byte[]> producer;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private int sent;
+    private int bursts;
 
     @SuppressWarnings("FutureReturnValueIgnored") // the test notices if no more records are confirmed
     JobWriter(Cluster cluster, String topic, int busyPartitions, Duration pause, long seed) {
         this.topic = topic;
         this.random = new Random(seed);
         this.producer = cluster.clients().producer(Map.of("request.timeout.ms", 2000));
-        timer.scheduleWithFixedDelay(
-                () -> send(random.nextInt(busyPartitions)), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+        // In turn, because a partition that gets nothing by chance looks like a stall.
+        timer.scheduleWithFixedDelay(() -> send(bursts++ % busyPartitions), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Sends a few records, which usually share a batch. */

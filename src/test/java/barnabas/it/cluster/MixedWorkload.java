@@ -46,7 +46,7 @@ final class MixedWorkload implements AutoCloseable {
         // Both have dead letters, because a wiped broker loses its events about dropped records.
         queues.addGroup("ordered queue", new Rules(4, true, true, true), 2);
         queues.addSteadyGroup("steady queue", new Rules(10, false, false, true));
-        queues.startWriting(Duration.ofMillis(200));
+        queues.startWriting(Duration.ofMillis(400));
         records.write("records", Workload.DEFAULTS, 24).read("live");
 
         awaitContinues("the start");

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import barnabas.bench.load.Child;
 import barnabas.cli.CommandRun;
 import barnabas.store.S3Server;
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +48,7 @@ class SoakIT {
     private static final int ROUNDS_PER_DRAIN = 3;
     private static final Duration CALM = Duration.ofSeconds(4);
     private static final Duration DRAIN_MAX = Duration.ofSeconds(90);
+    private static final double BUSY_MAX = 0.85;
     private static final Set<Fault> ENDING_PROCESSES = EnumSet.of(
             Fault.KILL_LEADER,
             Fault.KILL_FOLLOWER,
@@ -162,11 +165,22 @@ class SoakIT {
         }
         try (Reader ignored = workload.readOnce("again-" + rounds++)) {
             repeatFor(ROUND, () -> {
+                awaitSpareProcessorTime();
                 availability.awaitCalm("reader live");
                 pinLeaders();
                 pass(plan.next());
             });
         }
+    }
+
+    /** A broker that has just started needs all that is left. A fault at that time would measure the machine. */
+    private static void awaitSpareProcessorTime() {
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        system.getCpuLoad(); // each call reports the time since the one before
+        await("the share of time in which the processors are busy")
+                .pollDelay(Duration.ofSeconds(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(system::getCpuLoad, busy -> busy < BUSY_MAX);
     }
 
     /** A drain moves all replicas of a broker at once, and its vote. That takes both processors, so stalls have no limit. */

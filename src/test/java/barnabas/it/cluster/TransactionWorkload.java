@@ -34,10 +34,10 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 final class TransactionWorkload implements AutoCloseable {
     enum Load {
-        FULL(Duration.ofMillis(20), Duration.ofMillis(50)),
+        FULL(Duration.ofMillis(20), Duration.ofMillis(50), 8, PARTITIONS),
 
         /** Leaves processor time for other workloads: the first two topics, with two writers and one copier. */
-        LIGHT(Duration.ofMillis(300), Duration.ofMillis(400));
+        LIGHT(Duration.ofMillis(350), Duration.ofMillis(500), 2, 1);
 
         /** The mean time between two random transactions of a writer. */
         final Duration randomPause;
@@ -45,9 +45,17 @@ final class TransactionWorkload implements AutoCloseable {
         /** The time between two transactions of the steady writer, and between two requests for a stable offset. */
         final Duration steadyPause;
 
-        Load(Duration randomPause, Duration steadyPause) {
+        /** The most records in a random transaction. */
+        final int randomWritesMax;
+
+        /** The records in a transaction of the steady writer. */
+        final int steadyWrites;
+
+        Load(Duration randomPause, Duration steadyPause, int randomWritesMax, int steadyWrites) {
             this.randomPause = randomPause;
             this.steadyPause = steadyPause;
+            this.randomWritesMax = randomWritesMax;
+            this.steadyWrites = steadyWrites;
         }
     }
 
@@ -90,16 +98,13 @@ final class TransactionWorkload implements AutoCloseable {
             read("leaders-" + topic, topic, COMMITTED);
         }
         List<TopicPartition> all = allPartitions();
-        writers.add(new TransactionalWriter(
-                "impatient", cluster.clients(), false, history, all, load.randomPause, seed + 1));
+        writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, load, seed + 1));
         // One random writer alone would leave the copier without input, which looks like a stall.
-        steady = new SteadyWriter(
-                cluster.clients(), history, partitions(load == Load.FULL ? OUT : IN), load.steadyPause);
+        steady = new SteadyWriter(cluster.clients(), history, partitions(load == Load.FULL ? OUT : IN), load);
         writers.add(steady);
         addCopier(groupProtocol);
         if (load == Load.FULL) {
-            writers.add(
-                    new TransactionalWriter("patient", cluster.clients(), true, history, all, load.randomPause, seed));
+            writers.add(new TransactionalWriter("patient", cluster.clients(), true, history, all, load, seed));
             addCopier(groupProtocol);
             topics.forEach(this::readFromFollowers);
             addDeletions();

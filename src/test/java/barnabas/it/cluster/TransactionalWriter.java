@@ -33,13 +33,13 @@ final class TransactionalWriter extends TransactionalClient {
             "max.block.ms", 3000,
             "linger.ms", 0);
 
-    private static final int WRITES_MAX = 8;
     private static final double ABORTS = 0.1;
     private static final double ABANDONS = 0.01;
     private static final double READS = 0.3;
 
     private final List<TopicPartition> partitions;
     private final long pauseNanos;
+    private final int writesMax;
     private final Random random;
     private final Consumer<byte[], byte[]> consumer;
 
@@ -49,11 +49,12 @@ final class TransactionalWriter extends TransactionalClient {
             boolean patient,
             TransactionHistory history,
             List<TopicPartition> partitions,
-            Duration pause,
+            TransactionWorkload.Load load,
             long seed) {
         super(name, clients, patient ? PATIENT : IMPATIENT, history);
         this.partitions = partitions;
-        this.pauseNanos = pause.toNanos();
+        this.pauseNanos = load.randomPause.toNanos();
+        this.writesMax = load.randomWritesMax;
         this.random = new Random(seed);
         this.consumer = clients.consumer(Map.of("isolation.level", "read_committed", "client.id", name));
         consumer.assign(partitions);
@@ -68,7 +69,7 @@ final class TransactionalWriter extends TransactionalClient {
                         ? End.ABANDON_WITH_ID
                         : end < ABANDONS ? End.ABANDON : end < ABANDONS + ABORTS ? End.ABORT : End.COMMIT,
                 (producer, transaction) -> {
-                    for (int i = random.nextInt(WRITES_MAX); i >= 0; i--) {
+                    for (int i = random.nextInt(writesMax); i >= 0; i--) {
                         send(transaction, partitions.get(random.nextInt(partitions.size())), null, -1);
                     }
                     if (random.nextDouble() < READS) {
