@@ -1,7 +1,7 @@
 package barnabas.bench;
 
 import barnabas.bench.figures.Figure;
-import barnabas.bench.load.Child;
+import barnabas.it.ProcessMemory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -40,11 +40,6 @@ record IdleConnections(int count) implements Exercise {
 
     /** The size of all objects on the heap, after a full collection. */
     private static double liveBytes(Bout bout) throws IOException, InterruptedException {
-        List<String> lines = Child.jcmd(bout.pids().get(0), "GC.class_histogram");
-        String total = lines.stream()
-                .filter(line -> line.startsWith("Total"))
-                .findFirst()
-                .orElseThrow();
-        return Double.parseDouble(total.trim().split("\\s+")[2]);
+        return ProcessMemory.of(bout.pids().get(0)).heap();
     }
 }
