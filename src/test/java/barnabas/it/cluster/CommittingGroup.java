@@ -87,7 +87,7 @@ final class CommittingGroup extends ChangingGroup {
             try (Consumer<byte[], byte[]> consumer = cluster.clients().consumer(settings)) {
                 consumer.subscribe(List.of(topic));
                 while (!isLeaving()) {
-                    consumer.poll(POLL);
+                    poll(consumer);
                     commit(consumer);
                 }
                 if (losesMembers) {
@@ -96,6 +96,19 @@ final class CommittingGroup extends ChangingGroup {
                 }
             } catch (KafkaException unexpected) {
                 anomalies.add("a member failed: " + unexpected);
+            }
+        }
+
+        /**
+         * A member that gets a partition asks for its committed offset. With the consumer protocol, a poll throws if
+         * that request fails after {@code default.api.timeout.ms}, as it can when two faults take the majority. The
+         * next poll asks again, and the test limits the time until commits continue.
+         */
+        private void poll(Consumer<byte[], byte[]> consumer) {
+            try {
+                consumer.poll(POLL);
+            } catch (TimeoutException noCoordinator) {
+                refusals.merge("TimeoutException in poll", 1, Integer::sum);
             }
         }
 
