@@ -27,6 +27,10 @@ public final class AlpakkaBuild {
     static final Path TESTS = Path.of("src/test/java");
 
     private static final Path PORTABLE = TESTS.resolve("barnabas/it/streams");
+    /** The tests start and break their brokers with these packages, which need nothing else of Barnabas. */
+    private static final List<Path> TEST_KIT = List.of(
+            Path.of("src/main/java/barnabas/testkit/process"), Path.of("src/main/java/barnabas/testkit/network"));
+
     private static final Pattern IMPORT =
             Pattern.compile("^(import (?:static )?)barnabas\\.client\\.(\\w+)", Pattern.MULTILINE);
 
@@ -57,6 +61,9 @@ public final class AlpakkaBuild {
                 Files.writeString(copy, withImportsOf(alpakka, Files.readString(source)));
                 arguments.add(copy.toString());
             }
+        }
+        for (Path testKitPackage : TEST_KIT) {
+            files(testKitPackage).forEach(source -> arguments.add(source.toString()));
         }
         var messages = new ByteArrayOutputStream();
         int exitCode =
