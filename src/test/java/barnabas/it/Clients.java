@@ -13,7 +13,6 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -53,7 +52,8 @@ public record Clients(String bootstrap, Map<String, Object> access) {
         return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    public ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> settings) {
+    // With the interface as its type, Java could not load this class beside Alpakka's Kafka 3, which lacks it.
+    public KafkaShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> settings) {
         Map<String, Object> all = common();
         all.putAll(settings);
         return new KafkaShareConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
