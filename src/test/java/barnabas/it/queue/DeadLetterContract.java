@@ -13,8 +13,10 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.it.Clients;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -107,13 +109,26 @@ abstract class DeadLetterContract extends ShareContract {
     void aCopyThatIsTooLargeForTheTopicIsLeftOut() throws Exception {
         enableDeadLetters(1, Map.of("max.message.bytes", "2000"));
         queue.set(COPY, "true");
-        queue.send("x".repeat(5000));
+        byte[] incompressible = new byte[5000];
+        new Random(1).nextBytes(incompressible);
+        queue.send(HexFormat.of().formatHex(incompressible));
 
         reject();
 
         var letter = awaitLetter();
         assertThat(letter.value()).isNull();
         assertThat(headers(letter).containsKey("barnabas.copy.omitted")).isEqualTo(!isKafka());
+    }
+
+    @Test
+    void aCopyThatFitsOnlyCompressedIsKeptOnlyInBarnabas() throws Exception {
+        enableDeadLetters(1, Map.of("max.message.bytes", "2000"));
+        queue.set(COPY, "true");
+        String value = "x".repeat(5000);
+        queue.send(value);
+        reject();
+
+        assertThat(awaitLetter().value()).isEqualTo(isKafka() ? null : value.getBytes(UTF_8));
     }
 
     @Test
