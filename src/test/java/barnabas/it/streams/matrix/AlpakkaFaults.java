@@ -41,6 +41,11 @@ final class AlpakkaFaults {
                             && of.setting() != Setting.ALONE
                             && endsWith(of, End.STOP, End.DRAIN)),
             new Fault(
+                    "if a partition comes back while the stream blocks, its old source takes records and drops them",
+                    of -> of.reader().layout == Layout.MERGED
+                            && of.setting() == Setting.SECOND_MEMBER
+                            && of.work() == Work.BLOCKING),
+            new Fault(
                     "the future of committableSink never completes after an abrupt end",
                     of -> (of.way() == Way.COMMITTABLE_SINK || of.way() == Way.COMMITTABLE_SINK_WITH_CONTEXT)
                             && endsWith(of, End.MATERIALIZER, End.SYSTEM)),

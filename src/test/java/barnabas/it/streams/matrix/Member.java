@@ -2,6 +2,7 @@ package barnabas.it.streams.matrix;
 
 import akka.Done;
 import akka.actor.ActorSystem;
+import akka.actor.Cancellable;
 import akka.stream.Materializer;
 import akka.stream.SystemMaterializer;
 import barnabas.client.CommitterSettings;
@@ -42,6 +43,7 @@ final class Member {
             Supplier<Map<Integer, Long>> stored) {}
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_STOPS = Duration.ofSeconds(1);
     private static final Duration SOON = Duration.ofMillis(30);
     private static final List<Integer> BATCHES = List.of(1, 3, 1000);
 
@@ -109,7 +111,21 @@ final class Member {
             calls.put(
                     "drainAndShutdown",
                     control.drainAndShutdown(result, group.system().dispatcher()));
+            if (Library.isAlpakka() && of.reader().layout != Reader.Layout.ONE_SOURCE && end != End.DRAIN) {
+                repeatStop(control);
+            }
         }
+    }
+
+    /**
+     * Alpakka Kafka's stop misses the source of a partition that is just starting. Every case drains its last member,
+     * so this fault would also fail cases that test another end.
+     */
+    private void repeatStop(Control control) {
+        ActorSystem shared = group.system();
+        Cancellable repetition = shared.scheduler()
+                .scheduleWithFixedDelay(BETWEEN_STOPS, BETWEEN_STOPS, control::stop, shared.dispatcher());
+        result.whenComplete((done, failure) -> repetition.cancel());
     }
 
     private void endFromOutside(End how) {
