@@ -74,7 +74,8 @@
     <jvm>${project.basedir}/src/test/bin/java</jvm>
     <!-- Heap of the processes that run the integration tests. They remember everything that was sent. -->
     <it.heap>512m</it.heap>
-    <!-- As for unit tests. The profiles full and bench use all compilers, because their tests take longer. -->
+    <!-- For all tests and their brokers. Most run only for seconds, so the optimizing compiler would cost more time
+         than it saves. The profiles full and bench use it, because their tests take longer. -->
     <it.jit>-XX:TieredStopAtLevel=1</it.jit>
     <!-- Test classes that run at the same time. They mostly wait for brokers. -->
     <it.forks>3</it.forks>
@@ -586,8 +587,7 @@
           <forkCount>${unit-tests.forks}</forkCount>
           <!-- This order happens to put the slow classes first. Otherwise the simulation would run last, and alone. -->
           <runOrder>reversealphabetical</runOrder>
-          <!-- Tests run only for seconds, so the optimizing compiler would cost more time than it saves. -->
-          <argLine>-Xmx768m ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Xmx768m ${test.jvm} ${it.jit}</argLine>
           <groups>${groups}</groups>
           <trimStackTrace>false</trimStackTrace>
           <!-- The output of a test class and its brokers goes to CLASS-output.txt, next to the report. The console
