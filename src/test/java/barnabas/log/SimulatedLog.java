@@ -3,6 +3,7 @@ package barnabas.log;
 import barnabas.log.ExpectedLog.Batch;
 import barnabas.log.file.DiskFullException;
 import barnabas.log.file.DurableFiles;
+import barnabas.log.file.LogFolder;
 import barnabas.model.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * A log of the {@link FlushLogSimulation}. Each method does what a replica would, and tells the {@link ExpectedLog}.
@@ -31,6 +34,12 @@ final class SimulatedLog {
     private long recorded;
     /** No truncation goes below this offset. */
     private long committed;
+
+    /**
+     * Deleted before the log was opened, without a flush of the folder. Rule B6 allows that for a token file whose
+     * entries are gone, and invariant 2 watches over those.
+     */
+    private Set<String> deletedEarlier = Set.of();
 
     private boolean deleting;
     private int cuts;
@@ -83,6 +92,8 @@ final class SimulatedLog {
         PartitionLog opened = process.open(folder, recorded);
         expected.opened(opened.view());
         log = opened;
+        deletedEarlier = new HashSet<>(disk.possibleNames(folder));
+        LogFolder.names(folder).forEach(deletedEarlier::remove);
         committed = Math.max(committed, log.startOffset());
     }
 
@@ -256,7 +267,8 @@ final class SimulatedLog {
 
     void requireNoTokenFile(String although) {
         expected.require(
-                disk.possibleNames(folder).stream().noneMatch(name -> name.startsWith("shared-")),
+                disk.possibleNames(folder).stream()
+                        .noneMatch(name -> name.startsWith("shared-") && !deletedEarlier.contains(name)),
                 "has a token file although it " + although);
     }
 
