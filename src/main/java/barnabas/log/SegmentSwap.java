@@ -58,15 +58,22 @@ final class SegmentSwap {
     /** Completes an interrupted replacement when a log is opened. */
     static void recover(Path directory, SegmentFiles files) throws IOException {
         List<String> names = LogFolder.names(directory);
-        for (String name : names) {
-            if (name.endsWith(CLEANED) || name.endsWith(DELETED)) {
-                Files.deleteIfExists(directory.resolve(name));
-            }
+        List<String> swapped =
+                names.stream().filter(name -> name.endsWith(Segment.LOG + SWAP)).toList();
+        List<String> leftovers = names.stream()
+                .filter(name -> name.endsWith(CLEANED) || name.endsWith(DELETED))
+                .toList();
+        if (swapped.isEmpty() && leftovers.isEmpty()) {
+            return;
         }
-        for (String name : names) {
-            if (name.endsWith(Segment.LOG + SWAP)) {
-                finish(directory, files, Long.parseLong(name.substring(0, DIGITS)));
-            }
+        // A killed process may not have flushed its last rename, and the old segments must not be gone before that.
+        DurableFiles.syncFolder(directory);
+        for (String name : swapped) {
+            finish(directory, files, Long.parseLong(name.substring(0, DIGITS)));
+        }
+        // These go last: if this process is killed too, they make the next one flush the folder.
+        for (String name : leftovers) {
+            Files.deleteIfExists(directory.resolve(name));
         }
     }
 
