@@ -27,6 +27,7 @@ final class ResetFile {
         if (!DurableFiles.exists(directory.resolve(NAME))) {
             return;
         }
+        DurableFiles.syncFolder(directory); // a killed process may have left the file's name only in the page cache
         LogOrigin start = StartFile.read(directory, NAME);
         LogFolder.deleteFiles(directory, NAME);
         StartFile.write(directory, start);

@@ -52,12 +52,14 @@ public final class DamageFile {
         if (!DurableFiles.exists(file)) {
             return false;
         }
+        DurableFiles.syncFolder(directory); // a killed process may have left the file's name only in the page cache
         String folder = Files.readString(file, StandardCharsets.US_ASCII);
         if (FOLDER.matcher(folder).matches()) {
             moveAside(directory, directory.resolve(folder));
         } else {
             LogFolder.deleteFiles(directory, NAME);
         }
+        DurableFiles.syncFolder(directory); // no damaged file may outlast the mark
         Files.delete(file);
         DurableFiles.syncFolder(directory);
         return true;
@@ -71,6 +73,5 @@ public final class DamageFile {
             }
         }
         DurableFiles.syncFolder(aside);
-        DurableFiles.syncFolder(directory);
     }
 }

@@ -9,44 +9,50 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A process is killed during a {@link SegmentSwap}, so the next one sees names that are not on disk yet. */
-class InterruptedSwapTest {
+/** A process is killed while it replaces segments, so the next one sees names that are not on disk yet. */
+class InterruptedRecoveryTest {
+    enum Change {
+        COMPACTION,
+        RESET
+    }
+
     private PageCacheDisk disk;
     private Random random;
     private SimulatedLog log;
 
     @ParameterizedTest
-    @EnumSource(names = {"KILL", "POWER_CUT"})
-    void aSecondCrashAtAnyCallOfTheRecoveryLosesNothing(Fault second) throws IOException {
-        crashTwice(second, 2);
+    @EnumSource
+    void aSecondCrashAtAnyCallOfTheRecoveryLosesNothing(Change change) throws IOException {
+        crashTwice(change, Fault.KILL, 2);
+        crashTwice(change, Fault.POWER_CUT, 2);
     }
 
     /** Only a few seeds lose a rename and keep the deletions that follow it. */
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @Tag("soak")
-    void aPowerCutDuringTheRecoveryLosesNothingWhicheverChangesItTakes() throws IOException {
-        crashTwice(Fault.POWER_CUT, 100);
+    void aPowerCutDuringTheRecoveryLosesNothingWhicheverChangesItTakes(Change change) throws IOException {
+        crashTwice(change, Fault.POWER_CUT, 100);
     }
 
-    private void crashTwice(Fault second, int seeds) throws IOException {
+    private void crashTwice(Change change, Fault second, int seeds) throws IOException {
         int interruptedRecoveries = 0;
         for (int seed = 1; seed <= seeds; seed++) {
-            for (int kill = 1; killsCompaction(seed, kill); kill++) {
+            for (int kill = 1; killsDuring(change, seed, kill); kill++) {
                 for (int call = 1; interruptsRecovery(second, call); call++) {
                     interruptedRecoveries++;
-                    killsCompaction(seed, kill);
+                    killsDuring(change, seed, kill);
                 }
             }
         }
         assertThat(interruptedRecoveries).isPositive();
     }
 
-    /** Begins with a new disk. Returns false if the compaction has ended before that call. */
-    private boolean killsCompaction(int seed, int call) throws IOException {
+    /** Begins with a new disk. Returns false if the change has ended before that call. */
+    private boolean killsDuring(Change change, int seed, int call) throws IOException {
         disk = new PageCacheDisk();
         random = new Random(seed);
         log = new SimulatedLog(disk, 0, random);
@@ -60,7 +66,7 @@ class InterruptedSwapTest {
         }
         log.flush();
         log.observe();
-        return crashes(call, log::compact);
+        return crashes(call, change == Change.COMPACTION ? log::compact : log::reset);
     }
 
     /** Checks the log afterwards. Returns false if the recovery has ended before that call. */
