@@ -236,6 +236,8 @@ final class SimulatedLog {
             }
         }
         committed = Math.max(committed, end);
+        // Otherwise a failed compaction could leave batches that count as unsafe, and seem torn at their old place.
+        expected.safeUpTo(end);
         CleaningPass pass = log.cleaner().begin().orElseThrow();
         try {
             CleanedWriter writer = new CleanedWriter(pass, log, base);
