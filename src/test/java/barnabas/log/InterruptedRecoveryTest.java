@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A process is killed while it replaces segments, so the next one sees names that are not on disk yet. */
+@Tag("side-by-side")
 class InterruptedRecoveryTest {
     enum Change {
         COMPACTION,
@@ -33,7 +34,7 @@ class InterruptedRecoveryTest {
     /** Only a few seeds lose a rename and keep the deletions that follow it. */
     @ParameterizedTest
     @EnumSource
-    @Tag("soak")
+    @Tag("mutation")
     void aPowerCutDuringTheRecoveryLosesNothingWhicheverChangesItTakes(Change change) throws IOException {
         crashTwice(change, Fault.POWER_CUT, 100);
     }
