@@ -223,6 +223,17 @@ public abstract class ClientContract {
                 .hasValueSatisfying(partition -> assertThat(partition.topic()).isEqualTo("parts"));
     }
 
+    /** The records fill one batch that the broker refuses, and begin another that it would accept. */
+    @Test
+    void aRefusedFirstBatchIsNotOvertakenByTheSecond() throws Exception {
+        clients().createTopic("overtaken", 1, Map.of("max.message.bytes", "300"));
+        ProducerSettings<String, String> settings =
+                producer().withProperty("batch.size", "400").withProperty("linger.ms", "10000");
+        got(numbers("overtaken", 20).runWith(Producer.plainSink(settings), system));
+        assertThat(values("overtaken"))
+                .isEqualTo(IntStream.range(0, 20).mapToObj(i -> "value " + i).toList());
+    }
+
     @Test
     void theSupervisionStrategyDecidesWhetherAnInvalidRecordEndsTheStream() throws Exception {
         clients().createTopic("supervised", 1, Map.of());

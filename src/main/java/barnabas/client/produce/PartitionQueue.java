@@ -16,10 +16,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The sequence numbers of an idempotent producer continue meanwhile. They begin anew only if a broker rejects the
  * sequence number of the oldest batch, because then no later batch can have been written either. The producer uses its
- * next epoch from there on (KIP-360). No clock, no I/O.
+ * next epoch from there on (KIP-360).
+ *
+ * <p>A leader accepts any sequence number from a producer that it does not know. If it refused the first batch, the
+ * second would overtake it. So only one batch is in flight until the leader has acknowledged one. No clock, no I/O.
  */
 final class PartitionQueue {
     private static final int BUFFER_BYTES_MIN = 2 << 10;
+    /** Leaders forget silent producers, at a time that clients cannot know. To assume it early costs one round trip. */
+    private static final long MAYBE_FORGOTTEN_AFTER_MS = 60_000;
 
     private final TopicPartition partition;
     private final ProduceOptions options;
@@ -31,6 +36,8 @@ final class PartitionQueue {
 
     private int nextSequence;
     private long nextIndex;
+    private long lastAppendMs;
+    private boolean knownToLeader;
     private boolean awaitingInFlight;
     private boolean renumber;
     private int usualBytes = BUFFER_BYTES_MIN;
@@ -46,6 +53,10 @@ final class PartitionQueue {
 
     /** Adds a record. Returns true if a batch is full now. */
     boolean append(OutgoingRecord record, long nowMs) {
+        if (nowMs - lastAppendMs >= MAYBE_FORGOTTEN_AFTER_MS) {
+            knownToLeader = false;
+        }
+        lastAppendMs = nowMs;
         nextIndex++;
         ProducerBatch last = waiting.peekLast();
         if (last != null && last.append(record)) {
@@ -77,6 +88,9 @@ final class PartitionQueue {
     }
 
     void setIdentity(ProducerIdentity known) {
+        if (lastIdentity == null || known.id() != lastIdentity.id()) {
+            knownToLeader = false;
+        }
         if (!known.equals(lastIdentity)) {
             lastIdentity = known;
             nextSequence = 0;
@@ -95,11 +109,16 @@ final class PartitionQueue {
      */
     long sendableAtMs(boolean flushing) {
         ProducerBatch next = waiting.peekFirst();
-        if (next == null || lacksIdentity() || (awaitingInFlight && !inFlight.isEmpty())) {
+        if (next == null || lacksIdentity() || (hasInFlight() && !maySendAhead())) {
             return Long.MAX_VALUE;
         }
         boolean now = flushing || next.isFull() || next.attempts() > 0 || waiting.size() > 1;
         return now ? Long.MIN_VALUE : next.createdMs() + options.lingerMs();
+    }
+
+    /** Whether a batch may be sent before the earlier ones have a result. */
+    private boolean maySendAhead() {
+        return !awaitingInFlight && (knownToLeader || !options.idempotent());
     }
 
     /** Size in bytes of the batch that {@link #take} would return. */
@@ -144,8 +163,13 @@ final class PartitionQueue {
         return batch.attempts() == attempt && inFlight.contains(batch);
     }
 
-    /** The batch is written, or refused for good. */
-    void complete(ProducerBatch batch) {
+    void onAcknowledged(ProducerBatch batch) {
+        inFlight.remove(batch);
+        knownToLeader = true;
+    }
+
+    /** The batch will not be sent again. */
+    void onRefused(ProducerBatch batch) {
         inFlight.remove(batch);
     }
 

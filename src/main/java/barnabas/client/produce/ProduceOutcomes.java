@@ -95,7 +95,7 @@ final class ProduceOutcomes {
 
     private void onAcked(ProduceCall.Part part, long baseOffset, long logAppendTime) {
         partitionStates.apply(part.queue().partition()).backoff.reset();
-        part.queue().complete(part.batch());
+        part.queue().onAcknowledged(part.batch());
         settled.accept(part.batch().weight());
         part.batch().delivered(baseOffset, logAppendTime);
     }
@@ -166,7 +166,7 @@ final class ProduceOutcomes {
     }
 
     private void refuse(ProduceCall.Part part, Errors error, String detail) {
-        part.queue().complete(part.batch());
+        part.queue().onRefused(part.batch());
         settled.accept(part.batch().weight());
         String message = "batch of records=" + part.batch().recordCount() + " partition="
                 + part.queue().partition() + " was refused error=" + error + (detail.isEmpty() ? "" : ": " + detail);

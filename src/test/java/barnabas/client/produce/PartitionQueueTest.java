@@ -42,10 +42,23 @@ class PartitionQueueTest {
     }
 
     /** Four batches of two records each. A record has 80 bytes, and a batch is full at 200. */
-    private List<ProducerBatch> fourInFlight() {
+    private void appendFourBatches(long nowMs) {
         for (int i = 0; i < 8; i++) {
-            queue.append(record("x".repeat(60)), 0);
+            queue.append(record("x".repeat(60)), nowMs);
         }
+    }
+
+    /** Afterwards the leader knows the producer, and the sequence numbers begin at 0. */
+    private void writeInAnEarlierEpoch() {
+        queue.setIdentity(new ProducerIdentity(IDENTITY.id(), (short) 2));
+        queue.append(record("earlier"), 0);
+        queue.onAcknowledged(queue.take());
+        queue.setIdentity(IDENTITY);
+    }
+
+    private List<ProducerBatch> fourInFlight() {
+        writeInAnEarlierEpoch();
+        appendFourBatches(0);
         List<ProducerBatch> taken = new ArrayList<>();
         while (queue.sendableAtMs(true) == Long.MIN_VALUE) {
             taken.add(queue.take());
@@ -74,12 +87,39 @@ class PartitionQueueTest {
     }
 
     @Test
+    void batchesAreSentOneByOneUntilOneIsAcknowledged() {
+        appendFourBatches(0);
+        ProducerBatch first = queue.take();
+        assertThat(sendAll()).isEmpty();
+        queue.onRefused(first);
+        ProducerBatch second = queue.take();
+        assertThat(sendAll()).isEmpty();
+        queue.onAcknowledged(second);
+        assertThat(sendAll()).containsExactly(List.of(3, 4), List.of(3, 6));
+    }
+
+    @Test
+    void theFirstBatchWithAnotherProducerIdIsSentAlone() {
+        writeInAnEarlierEpoch();
+        queue.setIdentity(new ProducerIdentity(78, (short) 0));
+        appendFourBatches(0);
+        assertThat(sendAll()).containsExactly(List.of(0, 0));
+    }
+
+    @Test
+    void theFirstBatchAfterAMinuteOfSilenceIsSentAlone() {
+        writeInAnEarlierEpoch();
+        appendFourBatches(60_000);
+        assertThat(sendAll()).containsExactly(List.of(3, 0));
+    }
+
+    @Test
     void aBatchIsSentAgainOnlyWhenAllLaterOnesHaveReturned() {
         List<ProducerBatch> batches = fourInFlight();
         queue.append(record("later"), 0);
         queue.requeue(batches.get(1));
         assertThat(queue.sendableAtMs(true)).isEqualTo(Long.MAX_VALUE);
-        queue.complete(batches.get(0));
+        queue.onAcknowledged(batches.get(0));
         queue.requeue(batches.get(3));
         assertThat(queue.sendableAtMs(true)).isEqualTo(Long.MAX_VALUE);
         queue.requeue(batches.get(2));
@@ -99,7 +139,7 @@ class PartitionQueueTest {
     @Test
     void aSequenceGapBeforeTheOldestBatchStartsANewEpoch() {
         List<ProducerBatch> batches = fourInFlight();
-        queue.complete(batches.get(0)); // refused for good, so its sequence numbers are never used
+        queue.onRefused(batches.get(0)); // its sequence numbers are never used
         assertThat(queue.onOutOfSequence(batches.get(1))).isTrue();
         assertThat(queue.onOutOfSequence(batches.get(2))).isFalse();
         assertThat(queue.onOutOfSequence(batches.get(3))).isFalse();

@@ -101,6 +101,14 @@ class RecordSenderTest {
         loop.settle();
     }
 
+    /** Takes sequence number 0. Only afterwards does the partition have several batches in flight. */
+    private void writeFirstBatch() {
+        send("first");
+        fake.next().answer(answer(Errors.NONE, 0));
+        loop.settle();
+        heard.clear();
+    }
+
     private static ProduceResponseData answer(Errors error, long offset) {
         ProduceResponseData response = new ProduceResponseData();
         TopicProduceResponse topic = new TopicProduceResponse().setName("orders");
@@ -139,12 +147,13 @@ class RecordSenderTest {
 
     @Test
     void atMostFiveRequestsAreInFlight() {
+        writeFirstBatch();
         send("a", "b", "c", "d", "e", "f", "g");
         assertThat(fake.unanswered()).isEqualTo(5);
-        fake.next().answer(answer(Errors.NONE, 0));
+        fake.next().answer(answer(Errors.NONE, 1));
         loop.settle();
-        assertThat(heard).containsExactly("a@0");
-        assertThat(asked()).containsExactly("9001#1", "9001#2", "9001#3", "9001#4", "9001#5");
+        assertThat(heard).containsExactly("a@1");
+        assertThat(asked()).containsExactly("9001#2", "9001#3", "9001#4", "9001#5", "9001#6");
     }
 
     @Test
@@ -181,12 +190,13 @@ class RecordSenderTest {
 
     @Test
     void aRecordForANewPartitionWaitsForMetadataWithoutDelayingOthers() {
+        writeFirstBatch();
         send("a");
         asked();
         partitions = 3;
         sendTo(2, "b");
         send("c");
-        assertThat(asked()).as("only to the known partition").containsExactly("9001#1");
+        assertThat(asked()).as("only to the known partition").containsExactly("9001#2");
         loop.pass(Duration.ofMillis(300));
         assertThat(asked()).containsExactly("9001#0");
         assertThat(heard).isEmpty();
@@ -214,6 +224,7 @@ class RecordSenderTest {
 
     @Test
     void aResponseWithTheNewLeaderRedirectsAllBatchesInOrder() {
+        writeFirstBatch();
         send("a", "b", "c");
         ProduceResponseData moved = answer(Errors.NOT_LEADER_OR_FOLLOWER, -1);
         moved.responses()
@@ -227,11 +238,12 @@ class RecordSenderTest {
             fake.next().answer(moved.duplicate());
         }
         loop.settle();
-        assertThat(asked()).containsExactly("9002#0", "9002#1", "9002#2");
+        assertThat(asked()).containsExactly("9002#1", "9002#2", "9002#3");
     }
 
     @Test
     void batchesGoToTheNewLeaderAndLateResponsesOfTheOldOneAreIgnored() {
+        writeFirstBatch();
         send("a", "b");
         Asked late = fake.next();
         fake.next();
@@ -241,7 +253,7 @@ class RecordSenderTest {
         assertThat(heard).isEmpty();
         Asked again = fake.next();
         assertThat(again.port()).isEqualTo(9002);
-        assertThat(sequence(again)).isZero();
+        assertThat(sequence(again)).isOne();
         late.answer(answer(Errors.NONE, 500));
         loop.settle();
         assertThat(heard).isEmpty();
@@ -271,11 +283,12 @@ class RecordSenderTest {
 
     @Test
     void afterALostConnectionAllBatchesAreSentAgainInOrder() {
+        writeFirstBatch();
         send("a", "b", "c");
         fake.next().cut();
         asked();
         loop.pass(Duration.ofMillis(200));
-        assertThat(asked()).containsExactly("9001#0", "9001#1", "9001#2");
+        assertThat(asked()).containsExactly("9001#1", "9001#2", "9001#3");
     }
 
     @Test
@@ -302,6 +315,7 @@ class RecordSenderTest {
 
     @Test
     void expiredRecordsFailAndReportWhetherTheyMayBeWritten() {
+        writeFirstBatch();
         send("a", "b", "c", "d", "e", "f");
         loop.pass(Duration.ofSeconds(11));
         assertThat(heard)
@@ -317,6 +331,7 @@ class RecordSenderTest {
 
     @Test
     void aRefusedBatchFailsAloneAndLaterOnesGetNewSequenceNumbers() {
+        writeFirstBatch();
         send("a", "b");
         fake.next().answer(answer(Errors.INVALID_RECORD, -1));
         fake.next().answer(answer(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, -1));
@@ -341,6 +356,7 @@ class RecordSenderTest {
 
     @Test
     void theEndOfTheProducerFailsAllRecordsAndReportsWhetherTheyMayBeWritten() {
+        writeFirstBatch();
         send("a", "b", "c", "d", "e", "f");
         sendTo(5, "without partition");
         end();
