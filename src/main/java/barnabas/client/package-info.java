@@ -53,8 +53,9 @@
  * than five requests in progress ({@code max.in.flight.requests.per.connection}), the client takes batches from the
  * queues and sends them. Under load, batches therefore fill by themselves, and lingering only reduces the number of
  * requests. If a batch must be sent again, the client first waits for everything else that is in flight for this
- * partition. Then it sends all such batches again, in order. The stage pulls only while the records in progress take
- * up less than {@code buffer-bytes}. This slows down a stream that produces faster than the brokers write.
+ * partition. Then it sends all such batches again, in order. An idempotent producer sends its first batch for a
+ * partition alone. The stage pulls only while the records in progress take up less than {@code buffer-bytes}. This
+ * slows down a stream that produces faster than the brokers write.
  *
  * <p><b>Consuming.</b> The client requests as many bytes of a partition as its buffer has room for, and nothing while
  * less than half of the buffer is free. A fetch may wait on the broker for new records. Partitions that get room

@@ -11,19 +11,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The waiting batches of one partition, and those in flight, in order. If a batch must be sent again, the queue first
- * waits until all others in flight have a result. Then it sends all such batches again, in order. So the records stay
- * in order, whatever fails.
+ * waits until all others in flight have a result. Then it sends all such batches again, in order.
  *
  * <p>The sequence numbers of an idempotent producer continue meanwhile. They begin anew only if a broker rejects the
  * sequence number of the oldest batch, because then no later batch can have been written either. The producer uses its
  * next epoch from there on (KIP-360).
  *
- * <p>A leader accepts any sequence number from a producer that it does not know. If it refused the first batch, the
- * second would overtake it. So only one batch is in flight until the leader has acknowledged one. No clock, no I/O.
+ * <p>A leader accepts any sequence number from a producer that it does not know. If the first batch had to be sent
+ * again, the second would overtake it. So only one batch is in flight until one is acknowledged. No clock, no I/O.
  */
 final class PartitionQueue {
     private static final int BUFFER_BYTES_MIN = 2 << 10;
-    /** Leaders forget silent producers, at a time that clients cannot know. To assume it early costs one round trip. */
+    /** Leaders forget silent producers, and clients cannot know when. Guessing too early costs one round trip. */
     private static final long MAYBE_FORGOTTEN_AFTER_MS = 60_000;
 
     private final TopicPartition partition;
@@ -85,6 +84,11 @@ final class PartitionQueue {
     /** Whether the producer is idempotent and has no id yet. */
     boolean lacksIdentity() {
         return options.idempotent() && identity == null;
+    }
+
+    /** Whether the queue needs another producer id than this one, because it has used the last epoch. */
+    boolean hasExhausted(long producerId) {
+        return lacksIdentity() && lastIdentity != null && lastIdentity.id() == producerId;
     }
 
     void setIdentity(ProducerIdentity known) {
@@ -166,6 +170,11 @@ final class PartitionQueue {
     void onAcknowledged(ProducerBatch batch) {
         inFlight.remove(batch);
         knownToLeader = true;
+    }
+
+    /** The topic may have been deleted. A new one with its name knows no producers. */
+    void onUnknownPartition() {
+        knownToLeader = false;
     }
 
     /** The batch will not be sent again. */

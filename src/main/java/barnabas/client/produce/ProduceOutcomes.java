@@ -141,6 +141,8 @@ final class ProduceOutcomes {
             @Nullable PartitionProduceResponse result) {
         if (error == Errors.REQUEST_TIMED_OUT || error == Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND) {
             part.batch().markMaybeWritten(); // the leader has appended it
+        } else if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+            part.queue().onUnknownPartition();
         }
         part.queue().requeue(part.batch());
         TopicPartition partition = part.queue().partition();

@@ -237,7 +237,7 @@ public final class RecordSender {
         if (!state.queue.lacksIdentity()) {
             return true;
         }
-        if (identity == null || !identity.hasNext()) {
+        if (identity == null || state.queue.hasExhausted(identity.id())) {
             identities.request();
             return false;
         }

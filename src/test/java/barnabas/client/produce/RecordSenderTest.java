@@ -157,7 +157,41 @@ class RecordSenderTest {
     }
 
     @Test
+    void nothingOvertakesAFirstBatchThatIsSentAgain() {
+        send("a", "b");
+        fake.next().answer(answer(Errors.NOT_ENOUGH_REPLICAS, -1));
+        loop.pass(Duration.ofMillis(200));
+        assertThat(asked()).containsExactly("9001#0");
+    }
+
+    @Test
+    void theFirstBatchForATopicThatMayBeNewIsSentAlone() {
+        writeFirstBatch();
+        send("a", "b");
+        fake.next().answer(answer(Errors.UNKNOWN_TOPIC_OR_PARTITION, -1));
+        fake.next().answer(answer(Errors.UNKNOWN_TOPIC_OR_PARTITION, -1));
+        loop.pass(Duration.ofMillis(400));
+        assertThat(asked()).containsExactly("9001#1");
+    }
+
+    @Test
+    void afterItsLastEpochAProducerRequestsAnotherId() {
+        fake.script(ApiKeys.INIT_PRODUCER_ID, (port, asked) -> new InitProducerIdResponseData()
+                .setProducerId(producerId++)
+                .setProducerEpoch((short) (Short.MAX_VALUE - 1)));
+        send("a");
+        for (int i = 0; i < 2; i++) {
+            fake.next().answer(answer(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, -1));
+            loop.settle();
+        }
+        BatchHeader again = header(fake.next());
+        assertThat(again.producerId()).isEqualTo(78);
+        assertThat(again.baseSequence()).isZero();
+    }
+
+    @Test
     void aPauseForAQuotaCountsForTheDeliveryTimeout() {
+        writeFirstBatch();
         send("a", "b");
         fake.next().answer(answer(Errors.NONE, 0).setThrottleTimeMs(100_000));
         loop.settle();
@@ -168,12 +202,13 @@ class RecordSenderTest {
     @Test
     void aSenderThatWaitsForQuotasNeitherRepeatsNorFailsRecordsDuringAPause() {
         sender = sender(null, true);
+        writeFirstBatch();
         send("a", "b");
         fake.next().answer(answer(Errors.NONE, 0).setThrottleTimeMs(100_000));
         loop.settle();
         loop.pass(Duration.ofSeconds(109));
         assertThat(heard).containsExactly("a@0");
-        assertThat(asked()).containsExactly("9001#1");
+        assertThat(asked()).containsExactly("9001#2");
         loop.pass(Duration.ofSeconds(2));
         assertThat(heard).containsExactly("a@0", "b UNKNOWN_OUTCOME");
     }
