@@ -77,6 +77,7 @@
     <!-- For all tests and their brokers. Most run only for seconds, so the optimizing compiler would cost more time
          than it saves. The profiles full and bench use it, because their tests take longer. -->
     <it.jit>-XX:TieredStopAtLevel=1</it.jit>
+    <unit-tests.jit>${it.jit}</unit-tests.jit>
     <!-- Test classes that run at the same time. They mostly wait for brokers. -->
     <it.forks>3</it.forks>
   </properties>
@@ -587,7 +588,7 @@
           <forkCount>${unit-tests.forks}</forkCount>
           <!-- This order happens to put the slow classes first. Otherwise the simulation would run last, and alone. -->
           <runOrder>reversealphabetical</runOrder>
-          <argLine>-Xmx768m ${test.jvm} ${it.jit}</argLine>
+          <argLine>-Xmx768m ${test.jvm} ${unit-tests.jit}</argLine>
           <groups>${groups}</groups>
           <trimStackTrace>false</trimStackTrace>
           <!-- The output of a test class and its brokers goes to CLASS-output.txt, next to the report. The console
