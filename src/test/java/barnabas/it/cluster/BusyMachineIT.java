@@ -8,7 +8,6 @@ import barnabas.bench.load.KeyedProducers;
 import barnabas.bench.load.SendersOutput;
 import barnabas.bench.load.SendersPlan;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,11 +56,11 @@ class BusyMachineIT {
         try (Cluster cluster = Cluster.barnabas().start()) {
             cluster.createTopic("crowded", 100, Map.of());
             for (Node node : cluster.nodes()) {
-                useOneProcessor(node.pid());
+                OneProcessor.confineProcess(node.pid());
             }
             SendersPlan plan = new SendersPlan(cluster.bootstrap(), "crowded", 100, 100, 100, 2, 12);
             try (Child producers = Child.program(KeyedProducers.class, plan.arguments())) {
-                useOneProcessor(producers.pid());
+                OneProcessor.confineProcess(producers.pid());
                 long began = System.nanoTime();
                 SendersOutput output = SendersOutput.parse(producers.awaitEnd(Duration.ofSeconds(60)));
                 System.out.println("the producers took " + Duration.ofNanos(System.nanoTime() - began)
@@ -80,10 +79,6 @@ class BusyMachineIT {
                 .lines()
                 .filter(line -> line.contains(" counts as dead"))
                 .count();
-    }
-
-    private static void useOneProcessor(long pid) throws Exception {
-        Child.run(Duration.ofSeconds(10), List.of("taskset", "-acp", "0", Long.toString(pid)));
     }
 
     /** Runs one busy thread for each processor, beside the brokers and their clients. */

@@ -5,6 +5,7 @@ import barnabas.it.cluster.history.QueueHistory.Delivery;
 import barnabas.it.cluster.history.QueueHistory.Job;
 import barnabas.it.cluster.history.QueueHistory.Rules;
 import barnabas.it.cluster.history.QueueHistory.Times;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,10 +88,13 @@ final class WorkingGroup extends ChangingGroup {
         @Override
         public void run() {
             try {
+                // While a heartbeat is overdue, both threads of Kafka's consumer are in a busy loop (KAFKA-20253). A
+                // dozen members would take all processors from the brokers, just when the next coordinator loads.
+                OneProcessor.confineCurrentThread();
                 while (!isLeaving()) {
                     workUntilCrash();
                 }
-            } catch (RuntimeException | InterruptedException unexpected) {
+            } catch (RuntimeException | IOException | InterruptedException unexpected) {
                 failures.add("a member failed: " + unexpected);
                 unexpected.printStackTrace();
             }
