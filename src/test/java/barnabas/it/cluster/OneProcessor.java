@@ -14,6 +14,11 @@ final class OneProcessor {
 
     private OneProcessor() {}
 
+    /** The words to put before a command, so that it is confined from its start. */
+    static List<String> commandPrefix() throws IOException {
+        return List.of("taskset", "--cpu-list", first());
+    }
+
     static void confineProcess(long pid) throws IOException, InterruptedException {
         Child.run(TIMEOUT, List.of("taskset", "--all-tasks", "--cpu-list", "--pid", first(), Long.toString(pid)));
     }

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class RejoiningIT {
     private static final int PARTITIONS = 1000;
     private static final int BUSY_PROCESSES = 3;
-    private static final List<String> ONE_PROCESSOR = List.of("taskset", "-c", "0");
 
     /** Rule F1. */
     @Test
@@ -47,12 +46,13 @@ class RejoiningIT {
             new Members(cluster).awaitUnreachable(cluster.node(1), address);
             List<Integer> logged =
                     cluster.nodes().stream().map(each -> each.log().length()).toList();
-            cluster.broker(node.id()).through(ONE_PROCESSOR);
+            cluster.broker(node.id()).through(OneProcessor.commandPrefix());
+            List<String> busyLoop = new ArrayList<>(OneProcessor.commandPrefix());
+            busyLoop.addAll(List.of("timeout", "280", "sha256sum", "/dev/zero"));
             List<Process> busy = new ArrayList<>();
             try {
                 for (int i = 0; i < BUSY_PROCESSES; i++) {
-                    busy.add(new ProcessBuilder("taskset", "-c", "0", "timeout", "280", "sha256sum", "/dev/zero")
-                            .start());
+                    busy.add(new ProcessBuilder(busyLoop).start());
                 }
                 long began = System.nanoTime();
                 node.start();
