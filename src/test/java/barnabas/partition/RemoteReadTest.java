@@ -382,7 +382,10 @@ class RemoteReadTest {
                 .contains("offsets " + harmed + "-", "%020d_".formatted(harmed));
         assertThat(fetch(tiered, 0, READ_UNCOMMITTED).error()).isEqualTo(Errors.NONE);
         assertThat(offset(tiered, -2)).isZero();
-        assertThat(tiered.fetch(harmed, -1, 1, true).error()).isEqualTo(Errors.CORRUPT_MESSAGE);
+        // If retention has listed the store meanwhile, an object with another size or time is loaded again.
+        Errors loaded = await("the object is loaded")
+                .until(() -> tiered.fetch(harmed, -1, 1, true).error(), error -> error != Errors.OFFSET_NOT_AVAILABLE);
+        assertThat(loaded).isEqualTo(Errors.CORRUPT_MESSAGE);
         assertThat(tiered.damaged()).isFalse();
         assertThat(tiered.remoteStatus().damage()).contains("offsets " + harmed + "-");
 
