@@ -6,10 +6,13 @@ import barnabas.store.ObjectStore;
 public final class SmallBlocks {
     public static final int BLOCK_BYTES = 300;
 
+    /** The footers' part has room for one footer beside two that are remembered as damaged. */
+    private static final int CACHE_BYTES = 20_000;
+
     private SmallBlocks() {}
 
     public static TieredStorage storage(ObjectStore store, TieredStorage.Broker broker) {
-        return new TieredStorage(store, broker, 16_000, new Upload.Sizes(800, BLOCK_BYTES));
+        return new TieredStorage(store, broker, CACHE_BYTES, new Upload.Sizes(800, BLOCK_BYTES));
     }
 
     public static long fetchedBytes(TieredStorage storage) {
