@@ -33,6 +33,7 @@ public final class Network implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final Set<Way> held = ConcurrentHashMap.newKeySet();
+    private final Set<Way> heldNewConnections = ConcurrentHashMap.newKeySet();
     private final Map<Way, Duration> delays = new ConcurrentHashMap<>();
     private final List<Proxy> proxies = new CopyOnWriteArrayList<>();
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
@@ -120,6 +121,17 @@ public final class Network implements AutoCloseable {
         hold(other, one, channels);
     }
 
+    /** Holds the connections that one broker opens to the other from now on. Those that are open keep working. */
+    public void holdNewConnections(int from, int to, Channel channel) {
+        heldNewConnections.add(new Way(from, to, channel));
+    }
+
+    /** Ends {@link #holdNewConnections} for all brokers. */
+    public void releaseNewConnections() {
+        heldNewConnections.clear();
+        wakeProxies();
+    }
+
     /** Delays all data from one broker to the other. */
     public void delay(int from, int to, Duration by, Channel... channels) {
         for (Channel channel : channels) {
@@ -130,15 +142,18 @@ public final class Network implements AutoCloseable {
     /** Releases the held data between two brokers. */
     public void release(int one, int other) {
         held.removeIf(way -> (way.from() == one && way.to() == other) || (way.from() == other && way.to() == one));
-        synchronized (changed) {
-            changed.notifyAll();
-        }
+        wakeProxies();
     }
 
-    /** Releases the held data, and ends all delays. */
+    /** Releases the held data and connections, and ends all delays. */
     public void heal() {
         delays.clear();
         held.clear();
+        heldNewConnections.clear();
+        wakeProxies();
+    }
+
+    private void wakeProxies() {
         synchronized (changed) {
             changed.notifyAll();
         }
@@ -152,17 +167,28 @@ public final class Network implements AutoCloseable {
         }
     }
 
+    /** Waits while a new connection in this direction is held or delayed. Its handshake needs both directions. */
+    void passNewConnection(Way way) throws InterruptedException {
+        awaitRelease(heldNewConnections, way);
+        pass(way);
+        pass(way.back());
+    }
+
     /** Waits while data in this direction is held or delayed. */
     void pass(Way way) throws InterruptedException {
         Duration delay = delays.get(way);
         if (delay != null) {
             Thread.sleep(delay.toMillis());
         }
-        if (!held.contains(way)) {
+        awaitRelease(held, way);
+    }
+
+    private void awaitRelease(Set<Way> holds, Way way) throws InterruptedException {
+        if (!holds.contains(way)) {
             return;
         }
         synchronized (changed) {
-            while (held.contains(way) && !closed) {
+            while (holds.contains(way) && !closed) {
                 changed.wait(1000);
             }
         }

@@ -144,8 +144,7 @@ final class Proxy implements AutoCloseable {
 
         void open() {
             try {
-                network.pass(way);
-                network.pass(way.back());
+                network.passNewConnection(way);
                 dialed.setTcpNoDelay(true);
                 dialed.connect(target);
             } catch (IOException | InterruptedException refused) {

@@ -111,18 +111,25 @@ class MembershipIT {
         awaitLeadsAgain();
     }
 
-    /** The leader has its links, but Akka's gossip does not reach it. */
+    /**
+     * The leader has its links, but Akka's gossip does not reach it. Its new links are held too. Otherwise the first
+     * broker that fences it would notify it, and it could hand over to the second one.
+     */
     @Test
     void aDownedLeaderThatDoesNotHandOverIsReplacedAndRejoins() throws Exception {
-        cluster.nodes().forEach(node -> cluster.network().holdBoth(leader.id(), node.id(), Channel.CLUSTER));
+        for (Node node : cluster.nodes()) {
+            cluster.network().holdBoth(leader.id(), node.id(), Channel.CLUSTER);
+            cluster.network().holdNewConnections(leader.id(), node.id(), Channel.LINK);
+        }
         try {
             members.down(other, leader);
-
             awaitElection(SILENT, "was downed");
+
+            cluster.network().releaseNewConnections();
+            await("a broker refuses its link").until(() -> leader.log().contains("says that it is no member any more"));
         } finally {
             cluster.network().heal();
         }
-        assertThat(leader.log()).contains("says that it is no member any more");
         awaitRejoined();
         awaitLeadsAgain();
     }

@@ -119,6 +119,23 @@ class NetworkTest {
     }
 
     @Test
+    void newConnectionsCanBeHeldWhileOpenOnesWork() throws IOException {
+        connect();
+        network.holdNewConnections(1, 2, Channel.LINK);
+        assertArrives(near, far);
+        near.close();
+        far.close();
+
+        dial();
+        server.setSoTimeout(100);
+        assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
+        network.releaseNewConnections();
+        server.setSoTimeout(10_000);
+        far = server.accept();
+        assertArrives(near, far);
+    }
+
+    @Test
     void aNewConnectionWaitsUntilTheFaultIsOver() throws IOException {
         network.hold(1, 2, Channel.LINK);
         dial();
