@@ -28,7 +28,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Compares the manual's table of metrics with what a broker reports that has work of every kind. */
+/** Gives a broker work of every kind, and compares its metrics with the manual's table and with the released ones. */
 class MetricsDocsIT {
     private static final Page PAGE = Page.at("docs/reference/metrics.md");
     private static final String TOPIC = "orders";
@@ -43,7 +43,7 @@ class MetricsDocsIT {
     }
 
     @Test
-    void everyMetricIsListedWithItsTypeLabelsAndMeaning() throws Exception {
+    void everyMetricIsInTheManualAndNoReleasedOneIsGone() throws Exception {
         Clients clients = Clients.of(BROKER);
         clients.createTopic(TOPIC, 1, 1, Map.of("remote.storage.enable", "true"));
         try (Admin admin = clients.admin();
@@ -72,6 +72,7 @@ class MetricsDocsIT {
                         .isNotEmpty()
                         .allMatch(scraped::contains);
                 PAGE.assertTable("| metric | type | labels | meaning |", rows(scraped));
+                Metrics.requireReleased(scraped);
             });
         }
     }

@@ -19,6 +19,11 @@ public final class Metrics {
 
     private Metrics() {}
 
+    /** Fails for every released metric that the text lacks, or has with another type or other labels. */
+    public static void requireReleased(String text) {
+        Released.requireAll("metrics.txt", of(text));
+    }
+
     public static Set<String> of(String text) {
         Set<String> metrics = new TreeSet<>();
         Map<String, String> types = new HashMap<>();

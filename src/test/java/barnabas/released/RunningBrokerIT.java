@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the released names that only a running broker can confirm. */
+/** Checks the released names that only a running broker can confirm. {@code MetricsDocsIT} checks the metrics. */
 class RunningBrokerIT {
     private static final String TOPIC = "orders";
     private static final String GROUP = "kitchen";
@@ -46,11 +46,6 @@ class RunningBrokerIT {
     @Test
     void everyReleasedRouteIsServed() {
         Released.requireEach("routes.txt", Released.newest("routes.txt"), new Routes(BROKER.management())::fault);
-    }
-
-    @Test
-    void everyReleasedMetricIsReportedWithItsLabels() throws Exception {
-        Released.requireAll("metrics.txt", Metrics.of(BROKER.get("/metrics")));
     }
 
     @Test

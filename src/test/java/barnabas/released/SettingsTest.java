@@ -49,6 +49,8 @@ class SettingsTest {
                     """
                     barnabas.kafka { protocol = SASL_PLAINTEXT, insecure = true, mechanisms = [OAUTHBEARER] }
                     barnabas.security.oauth { jwks-url = "https://keys/", issuer = login, audience = barnabas }""",
+            "barnabas.tiering.s3.",
+                    "barnabas.tiering { store = \"s3://bucket\", s3 { access-key = id, secret-key = secret } }",
             "barnabas.tls.",
                     "barnabas.tls { certificate = \"FOLDER/broker.p12\", key-password = changeit, ca = \"FOLDER/broker.pem\" }");
 
