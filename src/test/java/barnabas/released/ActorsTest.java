@@ -33,6 +33,7 @@ class ActorsTest {
             "/user/messages",
             "/user/transactions",
             "/user/balance",
+            "/user/tiering",
             "/system/sharding/broker/7/7",
             "/system/sharding/brokerCoordinator/singleton/coordinator",
             "/system/sharding/partition",

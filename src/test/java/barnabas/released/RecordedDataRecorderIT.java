@@ -84,6 +84,7 @@ class RecordedDataRecorderIT {
     void recordsADataDirectory() throws Exception {
         Files.createDirectories(target);
         RecordedDataTiering tiering = new RecordedDataTiering(broker);
+        Files.createDirectories(tiering.store());
         broker.with("cluster.metadata-snapshot-bytes = 4 KiB")
                 .with(tiering.setting())
                 .start();

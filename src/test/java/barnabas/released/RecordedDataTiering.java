@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,7 +26,6 @@ record RecordedDataTiering(BrokerProcess broker) {
     }
 
     void create(Admin admin) throws Exception {
-        Files.createDirectories(store());
         Clients.of(broker)
                 .createTopic(
                         PARTITION.topic(),
