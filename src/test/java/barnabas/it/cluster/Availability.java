@@ -48,7 +48,6 @@ final class Availability {
     private final Map<Node, Long> restarts = new HashMap<>();
     private final Map<String, Map<Fault.Stall, Long>> longestMs = new TreeMap<>();
     private final Anomalies anomalies = new Anomalies();
-    private boolean limitsStalls = true;
 
     /** A broker may learn only in the next step that it was downed. */
     private Set<Node> touchedBefore = Set.of();
@@ -57,11 +56,6 @@ final class Availability {
         this.cluster = cluster;
         this.clients = List.copyOf(clients);
         cluster.nodes().forEach(node -> restarts.put(node, countRestarts(node)));
-    }
-
-    /** Without limits, stalls are only printed. */
-    void limitStalls(boolean limits) {
-        limitsStalls = limits;
     }
 
     /** Watches the clients of both. */
@@ -153,9 +147,7 @@ final class Availability {
         @Override
         public void close() {
             stop();
-            if (limitsStalls) {
-                longestStalls.forEach((client, stall) -> judge(client, fault, stall));
-            }
+            longestStalls.forEach((client, stall) -> judge(client, fault, stall));
             if (!clients.isEmpty()) {
                 Map<String, Long> stallsMs = new TreeMap<>();
                 longestStalls.forEach((client, stall) -> stallsMs.put(client.name(), stall.toMillis()));

@@ -3,13 +3,10 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.bench.load.Child;
 import barnabas.cli.CommandRun;
 import barnabas.store.S3Server;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -29,14 +26,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Everything at once, under the faults and the limits of {@link FaultsIT}: four brokers with TLS and ACLs, transactions,
  * queues, tiered topics, and a balancer that drains brokers and moves leaders. A restart would hide a leak, so no
  * process ends in the second half, and then heap, threads and open files must not grow.
  *
- * <p>{@code mvn verify -Pfull -Dit.test=SoakIT -Dfaults.minutes=120 -Dfaults.seed=7}
+ * <p>{@code mvn verify -Pfull -Dit.test=SoakIT -Dfaults.minutes=120 -Dfaults.seed=7 -Dit.jit=-XX:TieredStopAtLevel=1}
  */
 @Tag("soak")
 class SoakIT {
@@ -66,8 +62,7 @@ class SoakIT {
     private int drainedReplicas;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        disableOptimizingCompiler(folder);
+    void start() throws Exception {
         s3 = S3Server.start();
         cluster = Cluster.encryptedAndProxied(
                 BROKERS,
@@ -86,12 +81,6 @@ class SoakIT {
         workload = new MixedWorkload(cluster, SEED);
         workload.start();
         availability = workload.availability();
-    }
-
-    /** The brokers lack it too. Together, these compilers would take a quarter of two processors. */
-    private static void disableOptimizingCompiler(Path folder) throws Exception {
-        Path directive = Files.writeString(folder.resolve("compiler"), "[{match: \"*.*\", c2: {Exclude: true}}]");
-        Child.jcmd(ProcessHandle.current().pid(), "Compiler.directives_add", directive.toString());
     }
 
     private void replaceSuperUserWithAcls() throws Exception {
@@ -161,12 +150,12 @@ class SoakIT {
 
     private void runRound(FaultPlan plan) throws Exception {
         if (rounds % ROUNDS_PER_DRAIN == 0) {
+            awaitCalm();
             drainDuring(plan.next(), 1 + rounds / ROUNDS_PER_DRAIN % BROKERS);
         }
         try (Reader ignored = workload.readOnce("again-" + rounds++)) {
             repeatFor(ROUND, () -> {
-                awaitSpareProcessorTime();
-                availability.awaitCalm("reader live");
+                awaitCalm();
                 pinLeaders();
                 pass(plan.next());
             });
@@ -174,24 +163,23 @@ class SoakIT {
     }
 
     /** A broker that has just started needs all that is left. A fault at that time would measure the machine. */
-    private static void awaitSpareProcessorTime() {
+    private void awaitCalm() {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         system.getCpuLoad(); // each call reports the time since the one before
         await("the share of time in which the processors are busy")
                 .pollDelay(Duration.ofSeconds(1))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(system::getCpuLoad, busy -> busy < BUSY_MAX);
+        availability.awaitCalm("reader live");
     }
 
-    /** A drain moves all replicas of a broker at once, and its vote. That takes both processors, so stalls have no limit. */
+    /** A drain moves all replicas of a broker at once, and its vote. */
     private void drainDuring(FaultPlan.Step step, int broker) throws Exception {
         System.out.println(Instant.now() + " drains broker " + broker);
         drainedReplicas += countReplicasOn(broker);
         workload.expectNewReplicas(2); // the drain, and the evening out after it
         cluster.configureAllBrokers(Map.of("barnabas.balance.draining", Integer.toString(broker)));
-        availability.limitStalls(false);
         pass(step);
-        availability.limitStalls(true);
         await("broker " + broker + " is drained")
                 .atMost(DRAIN_MAX)
                 .ignoreExceptions()
