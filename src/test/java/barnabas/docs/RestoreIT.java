@@ -50,6 +50,7 @@ class RestoreIT {
         try (Cluster lost = Cluster.barnabas(settings).start()) {
             shell(lost.bootstrap()).run(steps.get(0));
             fill(lost);
+            lost.clients().awaitMarkers(TOPIC);
             committed = read(lost.clients(), TOPIC);
             awaitUploads(lost);
         }

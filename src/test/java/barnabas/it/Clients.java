@@ -1,5 +1,7 @@
 package barnabas.it;
 
+import static org.awaitility.Awaitility.await;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +18,6 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -111,9 +112,7 @@ public record Clients(String bootstrap, Map<String, Object> access) {
     /** The same with further settings of the consumer. */
     public Map<Integer, List<ConsumerRecord<byte[], byte[]>>> readAll(String topic, Map<String, Object> settings) {
         try (Consumer<byte[], byte[]> consumer = consumer(settings)) {
-            List<TopicPartition> partitions = consumer.partitionsFor(topic, READ_MAX).stream()
-                    .map(Clients::partition)
-                    .toList();
+            List<TopicPartition> partitions = partitions(consumer, topic);
             Map<Integer, List<ConsumerRecord<byte[], byte[]>>> records = new HashMap<>();
             partitions.forEach(partition -> records.put(partition.partition(), new ArrayList<>()));
             consumer.assign(partitions);
@@ -131,7 +130,32 @@ public record Clients(String bootstrap, Map<String, Object> access) {
         }
     }
 
-    private static TopicPartition partition(PartitionInfo info) {
-        return new TopicPartition(info.topic(), info.partition());
+    /** The values of {@link #readAll} as text. */
+    public List<String> readValues(String topic, String isolationLevel) {
+        return readAll(topic, Map.of("isolation.level", isolationLevel)).values().stream()
+                .flatMap(List::stream)
+                .map(record -> new String(record.value(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    /**
+     * Waits until a topic has no open transaction. A commit returns before its markers are written (rule X6), and until
+     * then the topic ends before that transaction for {@code read_committed}.
+     */
+    public void awaitMarkers(String topic) {
+        try (Consumer<byte[], byte[]> committed = consumer(Map.of("isolation.level", "read_committed"));
+                Consumer<byte[], byte[]> uncommitted = consumer(Map.of("isolation.level", "read_uncommitted"))) {
+            List<TopicPartition> partitions = partitions(committed, topic);
+            await("all transactions in " + topic + " have ended")
+                    .dontCatchUncaughtExceptions()
+                    .pollInSameThread()
+                    .until(() -> committed.endOffsets(partitions).equals(uncommitted.endOffsets(partitions)));
+        }
+    }
+
+    private static List<TopicPartition> partitions(Consumer<?, ?> consumer, String topic) {
+        return consumer.partitionsFor(topic, READ_MAX).stream()
+                .map(info -> new TopicPartition(topic, info.partition()))
+                .toList();
     }
 }

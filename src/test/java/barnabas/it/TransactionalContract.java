@@ -183,6 +183,7 @@ public abstract class TransactionalContract {
                 .asSource()
                 .take(100)
                 .runWith(Sink.seq(), system));
+        clients().awaitMarkers("context-out");
         assertEachIsThereOnce("context-out", 100);
         assertThat(results)
                 .extracting(result -> result.second().partitionOffset().offset())

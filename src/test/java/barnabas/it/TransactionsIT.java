@@ -4,13 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -54,24 +51,9 @@ class TransactionsIT {
         }
     }
 
-    private List<String> read(String topic, String isolation) {
-        Map<String, Object> settings = Map.of("isolation.level", isolation);
-        try (Consumer<byte[], byte[]> consumer = clients.consumer(settings)) {
-            List<TopicPartition> partitions = new ArrayList<>();
-            for (int i = 0; i < PARTITIONS; i++) {
-                partitions.add(new TopicPartition(topic, i));
-            }
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            List<String> values = new ArrayList<>();
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
-                    values.add(new String(record.value(), UTF_8));
-                }
-            }
-            return values;
-        }
+    private List<String> readAfterMarkers(String topic) {
+        clients.awaitMarkers(topic);
+        return clients.readValues(topic, "read_committed");
     }
 
     @ParameterizedTest
@@ -90,12 +72,13 @@ class TransactionsIT {
             producer.beginTransaction();
             send(producer, "orders", "moat");
             producer.flush();
-            assertThat(read("orders", "read_committed")).containsExactlyInAnyOrder("plum", "jam", "soup", "bell");
-            assertThat(read("orders", "read_uncommitted"))
+            assertThat(clients.readValues("orders", "read_committed"))
+                    .containsExactlyInAnyOrder("plum", "jam", "soup", "bell");
+            assertThat(clients.readValues("orders", "read_uncommitted"))
                     .containsExactlyInAnyOrder("plum", "jam", "soup", "bell", "wrong", "bad", "moat");
             producer.commitTransaction();
         }
-        assertThat(read("orders", "read_committed")).containsExactlyInAnyOrder("plum", "jam", "soup", "bell", "moat");
+        assertThat(readAfterMarkers("orders")).containsExactlyInAnyOrder("plum", "jam", "soup", "bell", "moat");
     }
 
     @ParameterizedTest
@@ -119,7 +102,7 @@ class TransactionsIT {
             assertThat(consumer.committed(java.util.Set.of(first)).get(first).offset())
                     .isEqualTo(7);
         }
-        assertThat(read("copied", "read_committed")).containsExactly("two");
+        assertThat(readAfterMarkers("copied")).containsExactly("two");
     }
 
     @ParameterizedTest
@@ -138,7 +121,7 @@ class TransactionsIT {
             }
             assertThatThrownBy(old::commitTransaction).isInstanceOf(ProducerFencedException.class);
         }
-        assertThat(read("fenced", "read_committed")).containsExactly("kept");
+        assertThat(readAfterMarkers("fenced")).containsExactly("kept");
     }
 
     @ParameterizedTest
@@ -164,6 +147,6 @@ class TransactionsIT {
         }
         broker.kill();
         broker.start();
-        assertThat(read("killed", "read_committed")).containsExactlyInAnyOrder("before", "kill", "after");
+        assertThat(readAfterMarkers("killed")).containsExactlyInAnyOrder("before", "kill", "after");
     }
 }

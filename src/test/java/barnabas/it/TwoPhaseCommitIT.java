@@ -1,14 +1,10 @@
 package barnabas.it;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.gateway.RawClient;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -33,17 +29,7 @@ class TwoPhaseCommitIT {
     private final Clients clients = Clients.of(broker);
 
     private List<String> committed() {
-        try (Consumer<byte[], byte[]> consumer = clients.consumer(Map.of("isolation.level", "read_committed"))) {
-            List<TopicPartition> partitions = List.of(P0, P1);
-            consumer.assign(partitions);
-            consumer.seekToBeginning(partitions);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            List<String> values = new ArrayList<>();
-            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(new String(record.value(), UTF_8)));
-            }
-            return values;
-        }
+        return clients.readValues("orders", "read_committed");
     }
 
     @Test
@@ -75,6 +61,7 @@ class TwoPhaseCommitIT {
             assertThat(third.commit()).isEqualTo(Errors.NONE);
             assertThat(third.commit()).as("repeated").isEqualTo(Errors.NONE);
         }
+        clients.awaitMarkers("orders");
         assertThat(committed()).containsExactlyInAnyOrder("plum", "jam");
 
         try (TwoPhaseClient fourth = new TwoPhaseClient(broker, "shop")) {
@@ -84,6 +71,7 @@ class TwoPhaseCommitIT {
             assertThat(fourth.send(P0, "soup")).isEqualTo(Errors.NONE);
             assertThat(fourth.commit()).isEqualTo(Errors.NONE);
         }
+        clients.awaitMarkers("orders");
         assertThat(committed()).containsExactlyInAnyOrder("plum", "jam", "soup");
     }
 
