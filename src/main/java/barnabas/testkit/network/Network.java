@@ -174,6 +174,10 @@ public final class Network implements AutoCloseable {
         pass(way.back());
     }
 
+    boolean isDelayed(Way way) {
+        return delays.containsKey(way);
+    }
+
     /** Waits while data in this direction is held or delayed. */
     void pass(Way way) throws InterruptedException {
         Duration delay = delays.get(way);

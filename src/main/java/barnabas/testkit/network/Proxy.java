@@ -1,7 +1,9 @@
 package barnabas.testkit.network;
 
 import barnabas.testkit.process.LocalBroker;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Proxy implements AutoCloseable {
     private static final int PIECE = 64 * 1024;
+    private static final int DELAYED_BYTES_MAX = 4 << 20;
+    private static final byte[] NOTHING = {};
     private static final int BACKLOG = 1000;
 
     private final Network network;
@@ -161,8 +165,11 @@ final class Proxy implements AutoCloseable {
             try {
                 int bytes;
                 while ((bytes = from.getInputStream().read(piece)) >= 0) {
+                    // What has arrived together waits together. A delay for each piece would limit the bandwidth.
+                    byte[] following = network.isDelayed(theWay) ? readAvailable(from.getInputStream()) : NOTHING;
                     network.pass(theWay);
                     to.getOutputStream().write(piece, 0, bytes);
+                    to.getOutputStream().write(following);
                 }
                 ended(from);
                 network.pass(theWay);
@@ -175,6 +182,15 @@ final class Proxy implements AutoCloseable {
                 passed(theWay);
                 reset();
             }
+        }
+
+        private static byte[] readAvailable(InputStream from) throws IOException {
+            ByteArrayOutputStream read = new ByteArrayOutputStream();
+            int bytes;
+            while ((bytes = Math.min(from.available(), DELAYED_BYTES_MAX - read.size())) > 0) {
+                read.write(from.readNBytes(bytes));
+            }
+            return read.toByteArray();
         }
 
         /** A reset is held and delayed like data. */

@@ -14,9 +14,12 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Broker 2 is a server in this test. Broker 1 or a client is the process of this test. */
 class NetworkTest {
@@ -154,6 +157,24 @@ class NetworkTest {
         assertHeld(near, far);
         far.setSoTimeout(10_000);
         assertThat(far.getInputStream().read()).isEqualTo(8);
+    }
+
+    /** With one delay for each 64 KiB, this would take 38 s. */
+    @Test
+    @Timeout(15)
+    void aDelayDoesNotAddUpOverALargeTransfer() throws Exception {
+        connect();
+        network.delay(1, 2, Duration.ofMillis(300), Channel.LINK);
+        byte[] sent = new byte[8 << 20];
+        new Random(1).nextBytes(sent);
+        far.setSoTimeout(10_000);
+        FutureTask<byte[]> received =
+                new FutureTask<>(() -> far.getInputStream().readNBytes(sent.length));
+        new Thread(received, "receiver").start();
+
+        near.getOutputStream().write(sent);
+
+        assertThat(received.get()).isEqualTo(sent);
     }
 
     @Test
