@@ -339,8 +339,22 @@ class CompactionPropertiesTest {
             for (ByteBuffer batch : batches) {
                 BatchHeader header = BatchHeader.read(batch, 0);
                 if (header.hasProducerId() && !header.isControl()) {
-                    assertThat(withoutTime(after.check(header))).isEqualTo(withoutTime(before.check(header)));
+                    checkResent(header, before, after);
                 }
+            }
+        }
+
+        private static void checkResent(BatchHeader header, ProducerStates before, ProducerStates after) {
+            Object expected = withoutTime(before.check(header));
+            Object actual = withoutTime(after.check(header));
+            boolean isOlder = !before.snapshot().lastOffsets().contains(header.lastOffset());
+            if (isOlder && !actual.equals(expected)) {
+                // Compaction need not keep the last batches of former leaders (rule A5), so one side may refuse them.
+                assertThat(List.of(expected, actual))
+                        .contains(List.of(header.baseOffset(), header.lastOffset()))
+                        .hasAtLeastOneElementOfType(ProducerStates.Rejected.class);
+            } else {
+                assertThat(actual).isEqualTo(expected);
             }
         }
 

@@ -13,8 +13,13 @@ import org.jspecify.annotations.Nullable;
  * Immutable. The batches are packed into one array, because there may be many thousands of producers.
  */
 final class ProducerEntry {
-    /** A producer has at most five requests in flight, so it cannot repeat an older batch (KIP-98). */
+    /** A producer has at most five requests in flight to one leader (KIP-98). */
     static final int BATCHES_MAX = 5;
+
+    private static final int FORMER_LEADERS_MAX = 3;
+
+    /** Sequences wrap. Within this many offsets, none can have been used twice. */
+    private static final long UNIQUE_SEQUENCES_OFFSETS = 1 << 30;
 
     static final int NO_SEQUENCE = -1;
     static final long NO_OFFSET = -1;
@@ -22,7 +27,7 @@ final class ProducerEntry {
     static final int NO_COORDINATOR = -1;
 
     private static final int WORDS = 3;
-    private static final int HEAP_BYTES = 144;
+    private static final int HEAP_BYTES = 152;
     private static final long[] NONE = {};
 
     private final short epoch;
@@ -37,13 +42,31 @@ final class ProducerEntry {
     /** The coordinator epoch of the producer's last marker, or {@link #NO_COORDINATOR}. */
     private final int coordinatorEpoch;
 
+    /** The leader epoch of the last batch, if it is known. Neither stored nor compared, like the next field. */
+    private final int leaderEpoch;
+    /** What {@link #batches} contained at the last changes of the leader (rule A5). */
+    private final long[] formerLeadersBatches;
+
     private ProducerEntry(
             short epoch, long lastTimestamp, long[] batches, long transactionStart, int coordinatorEpoch) {
+        this(epoch, lastTimestamp, batches, transactionStart, coordinatorEpoch, BatchHeader.NO_EPOCH, NONE);
+    }
+
+    private ProducerEntry(
+            short epoch,
+            long lastTimestamp,
+            long[] batches,
+            long transactionStart,
+            int coordinatorEpoch,
+            int leaderEpoch,
+            long[] formerLeadersBatches) {
         this.epoch = epoch;
         this.lastTimestamp = lastTimestamp;
         this.batches = batches;
         this.transactionStart = transactionStart;
         this.coordinatorEpoch = coordinatorEpoch;
+        this.leaderEpoch = leaderEpoch;
+        this.formerLeadersBatches = formerLeadersBatches;
     }
 
     /** A producer of which nothing is known but the epoch of its first batch. */
@@ -58,7 +81,9 @@ final class ProducerEntry {
                 header.maxTimestamp(),
                 header.producerEpoch() == epoch ? batches : NONE,
                 NO_TRANSACTION,
-                marker.coordinatorEpoch());
+                marker.coordinatorEpoch(),
+                leaderEpoch,
+                NONE);
     }
 
     /** Adds a batch to the known ones. A batch of another epoch replaces them. */
@@ -76,7 +101,23 @@ final class ProducerEntry {
                 header.maxTimestamp(),
                 next,
                 begins ? header.baseOffset() : transactionStart,
-                coordinatorEpoch);
+                coordinatorEpoch,
+                header.leaderEpoch(),
+                formerLeadersBatchesAt(header));
+    }
+
+    private long[] formerLeadersBatchesAt(BatchHeader header) {
+        if (header.producerEpoch() != epoch || batches.length == 0) {
+            return NONE;
+        }
+        if (header.leaderEpoch() == leaderEpoch) {
+            return formerLeadersBatches;
+        }
+        int kept = Math.min(formerLeadersBatches.length, (FORMER_LEADERS_MAX - 1) * BATCHES_MAX * WORDS);
+        long[] next = new long[kept + batches.length];
+        System.arraycopy(formerLeadersBatches, formerLeadersBatches.length - kept, next, 0, kept);
+        System.arraycopy(batches, 0, next, kept, batches.length);
+        return next;
     }
 
     ProducerEntry withoutTransaction() {
@@ -85,6 +126,16 @@ final class ProducerEntry {
 
     /** The known batch with exactly this range of sequences. */
     Optional<ProducerStates.Duplicate> duplicate(int baseSequence, int lastSequence) {
+        return find(batches, baseSequence, lastSequence);
+    }
+
+    /** The same among the last batches that former leaders have written. */
+    Optional<ProducerStates.Duplicate> duplicateOfFormerLeader(int baseSequence, int lastSequence) {
+        return find(formerLeadersBatches, baseSequence, lastSequence)
+                .filter(original -> lastOffset() - original.baseOffset() < UNIQUE_SEQUENCES_OFFSETS);
+    }
+
+    private static Optional<ProducerStates.Duplicate> find(long[] batches, int baseSequence, int lastSequence) {
         for (int at = 0; at < batches.length; at += WORDS) {
             long lastOffset = batches[at];
             int delta = (int) batches[at + 2];
@@ -154,7 +205,7 @@ final class ProducerEntry {
 
     /** The approximate size of this entry on the heap, including its place in a {@link java.util.LinkedHashMap}. */
     int heapBytes() {
-        return HEAP_BYTES + batches.length * Long.BYTES;
+        return HEAP_BYTES + (batches.length + formerLeadersBatches.length) * Long.BYTES;
     }
 
     int encodedSize(boolean withTransaction) {

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The idempotent producers of one partition (KIP-98, KIP-360), and their open transactions. As on Kafka's leader, a
- * batch must follow its producer's last one without a gap, or repeat one of its last five. Otherwise it is rejected. Not
- * thread-safe: the replica owns it.
+ * batch must follow its producer's last one without a gap, or repeat one of its last five. Here it may also repeat
+ * one of the last five that a former leader has written (rule A5). Otherwise it is rejected. Not thread-safe: the
+ * replica owns it.
  *
  * <p>The leader calls {@link #check} for a batch, assigns its offsets, calls {@link #replay}, and writes the batch. If
  * a batch cannot be written after that, {@link #restore} undoes its replay. Followers and recovery replay batches
@@ -175,6 +176,10 @@ public final class ProducerStates {
         int expected = sameEpoch ? BatchHeader.incrementSequence(known.lastSequence(), 1) : 0;
         if (header.baseSequence() == expected) {
             return Accepted.ACCEPTED;
+        }
+        Optional<Duplicate> overtaken = known.duplicateOfFormerLeader(header.baseSequence(), header.lastSequence());
+        if (sameEpoch && overtaken.isPresent()) {
+            return overtaken.get();
         }
         return new Rejected(
                 Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,

@@ -11,10 +11,15 @@ final class Headers {
 
     /** The header of a batch from an idempotent producer. */
     static BatchHeader of(long producerId, int epoch, int baseSequence, int count, long baseOffset, long timestamp) {
+        return inLeaderEpoch(0, producerId, epoch, baseSequence, count, baseOffset, timestamp);
+    }
+
+    static BatchHeader inLeaderEpoch(
+            int leaderEpoch, long producerId, int epoch, int baseSequence, int count, long baseOffset, long timestamp) {
         return new BatchHeader(
                 baseOffset,
                 BatchHeader.SIZE + count,
-                0,
+                leaderEpoch,
                 BatchHeader.MAGIC,
                 0,
                 (short) 0,

@@ -10,6 +10,7 @@ import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches.EndMarker;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -23,6 +24,7 @@ class ProducerStatesTest {
 
     private final ProducerStates states = Producers.remembered(100, Duration.ofSeconds(1));
     private long endOffset;
+    private int leaderEpoch;
 
     @Test
     void batchesWithoutAGapAreAccepted() {
@@ -60,6 +62,42 @@ class ProducerStatesTest {
         }
         assertRejected(check(0, 0, 1), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(check(0, 1, 1)).isEqualTo(new Duplicate(1, 1, 1001));
+    }
+
+    /** Rule A5. */
+    @Test
+    void theLastFiveBatchesOfThreeFormerLeadersAreRemembered() {
+        appendTenBatchesWithEachLeader(5);
+
+        assertThat(IntStream.range(0, 40).filter(sequence -> check(0, sequence, 1) instanceof Duplicate))
+                .containsExactly(15, 16, 17, 18, 19, 25, 26, 27, 28, 29, 35, 36, 37, 38, 39);
+        assertThat(check(0, 15, 1)).isEqualTo(new Duplicate(15, 15, 1015));
+    }
+
+    @Test
+    void aBatchOfANewProducerEpochDoesNotRepeatThatOfAFormerLeader() {
+        appendTenBatchesWithEachLeader(2);
+        assertRejected(check(1, 9, 1), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+
+        append(1, 0, 1);
+        assertRejected(check(1, 9, 1), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    }
+
+    @Test
+    void aBatchAfterTheMaximumSequenceDoesNotRepeatThatOfAFormerLeader() {
+        appendTenBatchesWithEachLeader(2);
+        append(0, 20, 1 << 30);
+        append(0, 20 + (1 << 30), (1 << 30) - 12);
+
+        assertThat(check(0, 8, 1)).isEqualTo(Accepted.ACCEPTED);
+        assertRejected(check(0, 9, 1), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    }
+
+    private void appendTenBatchesWithEachLeader(int leaders) {
+        for (int sequence = 0; sequence < 10 * leaders; sequence++) {
+            leaderEpoch = sequence / 10;
+            append(0, sequence, 1);
+        }
     }
 
     @Test
@@ -264,7 +302,8 @@ class ProducerStatesTest {
     }
 
     private void append(int epoch, int baseSequence, int count) {
-        states.replay(Headers.of(PRODUCER, epoch, baseSequence, count, endOffset, 1000 + baseSequence));
+        states.replay(Headers.inLeaderEpoch(
+                leaderEpoch, PRODUCER, epoch, baseSequence, count, endOffset, 1000 + baseSequence));
         endOffset += count;
     }
 

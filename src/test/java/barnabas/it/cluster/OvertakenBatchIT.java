@@ -1,0 +1,84 @@
+package barnabas.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import barnabas.testkit.network.Channel;
+import barnabas.testkit.network.Way;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Rule A5: Java's producer waits for a former leader's response, and meanwhile sends later batches to the next one. */
+@Tag("cluster")
+class OvertakenBatchIT {
+    private static final String TOPIC = "orders";
+    private static final int PARTITIONS = 3;
+    private static final int LATER_BATCHES = 10;
+
+    @Test
+    void theNextLeaderRecognizesABatchThatManyOthersHaveOvertaken() throws Exception {
+        try (Cluster cluster = Cluster.proxied().start()) {
+            cluster.createTopic(TOPIC, PARTITIONS, Map.of());
+            spreadLeaders(cluster);
+            Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of());
+            try {
+                // The other partitions give the producer connections to all brokers.
+                send(producer, 1).get();
+                send(producer, 2).get();
+                long offset = send(producer, 0).get().offset() + 1;
+                Node former = cluster.leader(TOPIC, 0);
+                Node other = cluster.leader(TOPIC, 1);
+
+                cluster.network().hold(former.id(), Way.CLIENTS, Channel.KAFKA);
+                Future<RecordMetadata> overtaken = send(producer, 0);
+                await().untilAsserted(
+                                () -> assertThat(cluster.broker(former.id()).get("/api/topics/" + TOPIC))
+                                        .contains("\"highWatermark\":" + (offset + 1)));
+                former.kill();
+                await("the producer knows the next leader")
+                        .pollInterval(Duration.ofMillis(500))
+                        .until(() -> {
+                            // A lost connection makes the producer ask for metadata.
+                            send(producer, 1).get();
+                            cluster.network().reset(Way.CLIENTS, other.id(), Channel.KAFKA);
+                            return producer.partitionsFor(TOPIC).stream()
+                                    .allMatch(partition -> partition.leader() != null
+                                            && partition.leader().id() != former.id());
+                        });
+                for (int i = 0; i < LATER_BATCHES; i++) {
+                    send(producer, 0).get();
+                }
+                assertThat(overtaken).isNotDone();
+
+                cluster.network().reset(Way.CLIENTS, former.id(), Channel.KAFKA);
+                cluster.network().heal();
+
+                assertThat(overtaken.get(20, TimeUnit.SECONDS).offset()).isEqualTo(offset);
+                assertThat(cluster.clients().readAll(TOPIC).get(0)).hasSize(2 + LATER_BATCHES);
+            } finally {
+                producer.close(Duration.ZERO);
+            }
+        }
+    }
+
+    private static void spreadLeaders(Cluster cluster) {
+        await("each broker leads one partition").untilAsserted(() -> {
+            cluster.electPreferredLeaders();
+            assertThat(IntStream.range(0, PARTITIONS)
+                            .map(partition -> cluster.leader(TOPIC, partition).id()))
+                    .doesNotHaveDuplicates();
+        });
+    }
+
+    private static Future<RecordMetadata> send(Producer<byte[], byte[]> producer, int partition) {
+        return producer.send(new ProducerRecord<>(TOPIC, partition, null, new byte[1]));
+    }
+}
