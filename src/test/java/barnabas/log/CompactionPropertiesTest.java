@@ -347,8 +347,8 @@ class CompactionPropertiesTest {
         private static void checkResent(BatchHeader header, ProducerStates before, ProducerStates after) {
             Object expected = withoutTime(before.check(header));
             Object actual = withoutTime(after.check(header));
-            boolean isOlder = !before.snapshot().lastOffsets().contains(header.lastOffset());
-            if (isOlder && !actual.equals(expected)) {
+            boolean isBeforeLastFive = !before.snapshot().lastOffsets().contains(header.lastOffset());
+            if (isBeforeLastFive && !actual.equals(expected)) {
                 // Compaction need not keep the last batches of former leaders (rule A5), so one side may refuse them.
                 assertThat(List.of(expected, actual))
                         .contains(List.of(header.baseOffset(), header.lastOffset()))

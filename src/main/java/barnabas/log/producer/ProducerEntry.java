@@ -16,10 +16,10 @@ final class ProducerEntry {
     /** A producer has at most five requests in flight to one leader (KIP-98). */
     static final int BATCHES_MAX = 5;
 
-    private static final int FORMER_LEADERS_MAX = 3;
+    private static final int LEADER_EPOCHS_MAX = 3;
 
     /** Sequences wrap. Within this many offsets, none can have been used twice. */
-    private static final long UNIQUE_SEQUENCES_OFFSETS = 1 << 30;
+    private static final long DUPLICATE_DISTANCE_MAX = 1 << 30;
 
     static final int NO_SEQUENCE = -1;
     static final long NO_OFFSET = -1;
@@ -42,9 +42,9 @@ final class ProducerEntry {
     /** The coordinator epoch of the producer's last marker, or {@link #NO_COORDINATOR}. */
     private final int coordinatorEpoch;
 
-    /** The leader epoch of the last batch, if it is known. Neither stored nor compared, like the next field. */
+    /** The leader epoch of the last batch, if it is known. Not in checkpoints or {@link #equals}. */
     private final int leaderEpoch;
-    /** What {@link #batches} contained at the last changes of the leader (rule A5). */
+    /** What {@link #batches} contained at the last changes of that epoch (rule A5). Not in them either. */
     private final long[] formerLeadersBatches;
 
     private ProducerEntry(
@@ -113,7 +113,7 @@ final class ProducerEntry {
         if (header.leaderEpoch() == leaderEpoch) {
             return formerLeadersBatches;
         }
-        int kept = Math.min(formerLeadersBatches.length, (FORMER_LEADERS_MAX - 1) * BATCHES_MAX * WORDS);
+        int kept = Math.min(formerLeadersBatches.length, (LEADER_EPOCHS_MAX - 1) * BATCHES_MAX * WORDS);
         long[] next = new long[kept + batches.length];
         System.arraycopy(formerLeadersBatches, formerLeadersBatches.length - kept, next, 0, kept);
         System.arraycopy(batches, 0, next, kept, batches.length);
@@ -132,7 +132,7 @@ final class ProducerEntry {
     /** The same among the last batches that former leaders have written. */
     Optional<ProducerStates.Duplicate> duplicateOfFormerLeader(int baseSequence, int lastSequence) {
         return find(formerLeadersBatches, baseSequence, lastSequence)
-                .filter(original -> lastOffset() - original.baseOffset() < UNIQUE_SEQUENCES_OFFSETS);
+                .filter(original -> lastOffset() - original.baseOffset() < DUPLICATE_DISTANCE_MAX);
     }
 
     private static Optional<ProducerStates.Duplicate> find(long[] batches, int baseSequence, int lastSequence) {

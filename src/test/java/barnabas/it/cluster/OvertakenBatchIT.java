@@ -28,7 +28,8 @@ class OvertakenBatchIT {
         try (Cluster cluster = Cluster.proxied().start()) {
             cluster.createTopic(TOPIC, PARTITIONS, Map.of());
             spreadLeaders(cluster);
-            Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of());
+            // The test decides when the producer gives up on the former leader.
+            Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("request.timeout.ms", 100_000));
             try {
                 // The other partitions give the producer connections to all brokers.
                 send(producer, 1).get();
