@@ -60,8 +60,8 @@ public final class LimitRows {
 
     public static final Setting<Long> PRODUCER_BYTES = ROWS.bytes("limits.producer-bytes", 0)
             .limits(Limits.bytes(0))
-            .doc("Memory for the idempotent producers of all partitions, about 250 bytes for each producer in each"
-                    + " partition.");
+            .doc("Memory for the idempotent producers of all partitions, about 270 bytes for each producer in each"
+                    + " partition, and up to 630 after changes of its leader.");
 
     public static final Setting<Integer> PRODUCERS_PER_PARTITION = ROWS.integer("limits.producers-per-partition", 0)
             .limits(atLeast(0))
