@@ -338,14 +338,14 @@ public final class BrokerEntity {
         BrokerAssignment before = assignment;
         assignment = new BrokerAssignment(newer, self, before.incarnation());
         MetadataImage older = before.image();
-        if (!newer.brokers().equals(older.brokers())) {
+        boolean newClusterConfigs = !newer.clusterConfigs().equals(older.clusterConfigs());
+        if (newClusterConfigs || !newer.brokers().equals(older.brokers())) {
             retargetAll(before);
         }
         if (!newer.metadataVoters().equals(older.metadataVoters()) && running.containsKey(metadataLog)) {
             retarget(metadataLog, running.get(metadataLog));
         }
-        boolean newDefaults = !newer.clusterConfigs().equals(older.clusterConfigs())
-                || !newer.brokerConfigs(self).equals(older.brokerConfigs(self));
+        boolean newDefaults = newClusterConfigs || !newer.brokerConfigs(self).equals(older.brokerConfigs(self));
         if (newDefaults) {
             checkCompactionLater();
         }

@@ -15,6 +15,7 @@ import barnabas.metadata.MetadataRecord.TopicConfigChanged;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicIdPartition;
 import barnabas.partition.ReplicaCommand;
@@ -214,6 +215,25 @@ class BrokerEntityTest {
                 .containsExactly(TWO);
         replica.expectMessageClass(ReplicaCommand.Leave.class);
         moved.expectMessage(FIRST.topicIdPartition());
+    }
+
+    /** Rule W4: the leader then no longer keeps the old replica while a staying one is dead. */
+    @Test
+    void aMovingReplicaLearnsOfADrainThatBeginsLater() {
+        commit(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING));
+        register(ONE, INCARNATION);
+        register(TWO, 1);
+        commit(CREATED);
+        commit(new MetadataRecord.PartitionReassigned(TOPIC, 0, List.of(TWO, ONE), List.of(TWO), List.of(ONE)));
+        TestProbe<ReplicaCommand> replica = starts(FIRST);
+        assertThat(replica.expectMessageClass(ReplicaCommand.Retarget.class).draining())
+                .isEmpty();
+        receivedSettings(replica);
+
+        commit(new BrokerConfigChanged(null, Map.of("barnabas.balance.draining", "1")));
+
+        assertThat(replica.expectMessageClass(ReplicaCommand.Retarget.class).draining())
+                .containsExactly(ONE);
     }
 
     /** Rule M4: a replay from the beginning of the metadata log passes assignments that are outdated. */
