@@ -104,7 +104,8 @@ final class Replication {
                 follower.skipTombstonesBelow(state.tombstonesRemovedBelow());
             }
         }
-        if (follower.mode() == Progress.Mode.PROBING && follower.next() < state.log.start()) {
+        if (follower.mode() != Progress.Mode.RESETTING && follower.next() < state.log.start()) {
+            // M6: not even an empty append is possible, because the epochs below the log start are forgotten.
             sendReset(follower);
         } else if (follower.mode() == Progress.Mode.PROBING && !follower.hasPendingAppend()) {
             sendEmptyAppend(follower);

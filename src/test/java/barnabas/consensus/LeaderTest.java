@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.model.Position;
 import barnabas.model.Starts;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -300,6 +301,25 @@ class LeaderTest {
         bench.receive(bench.ack(THREE, 2, end.endOffset()));
         assertThat(bench.last.batchSends()).isNotEmpty();
         return bench;
+    }
+
+    /** Rule M6. An append would name epoch 2 before offset 5, where the follower has committed records of epoch 1. */
+    @Test
+    void resetsAMatchingFollowerWhenTheLogStartPassesIt() {
+        Bench bench = Bench.leader(20, 1, 2);
+        bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
+        bench.receive(bench.ack(TWO, 3, 20));
+        bench.receive(new Message.AppendReply(THREE, ONE, 3, 20, false, 0, new Position(1, 5), true, 0, Starts.ZERO));
+        assertThat(bench.receive(bench.ack(THREE, 3, 5)).batchSends()).hasSize(1);
+
+        bench.nowMs += Settings.DEFAULT.commitMs();
+        List<Message> sent =
+                new ArrayList<>(bench.on(new Input.DeleteRecords(15, false)).messages());
+        sent.addAll(bench.stored().messages());
+
+        assertThat(sent)
+                .filteredOn(message -> message.to().equals(THREE))
+                .containsExactly(new Message.Reset(ONE, THREE, 3, new Position(2, 15), Bench.ALL, 0, Starts.SAME));
     }
 
     @Test

@@ -231,6 +231,10 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
             throw new AssertionError(
                     "node=" + node.id + " C6: " + message.to() + " may lead now, and readers here still see a lease");
         }
+        if (message instanceof Message.Append append
+                && append.previous().endOffset() < append.starts().localStart()) {
+            throw new AssertionError("node=" + node.id + " M6: names a position that it has deleted: " + append);
+        }
         replicaSet.network().send(node.id, message.to().broker().value(), message);
     }
 
