@@ -69,9 +69,11 @@ final class Disk {
         return !writing.isEmpty();
     }
 
+    /** A truncation is flushed, also with {@code log.flush = os}. */
     void cut(long endOffset) {
         int keep = indexOf(endOffset);
         cached.subList(keep, cached.size()).clear();
+        durable.removeIf(entry -> entry.batch().nextOffset() > endOffset);
         sameUpTo = Math.min(sameUpTo, keep);
     }
 
@@ -143,7 +145,7 @@ final class Disk {
         integrity = LogIntegrity.DAMAGED;
     }
 
-    /** The machine loses its power. Some unflushed batches may be lost, and truncated ones may return. */
+    /** The machine loses its power. Some unflushed batches may be lost. */
     void powerCut(World world, boolean acksWhenFlushed) {
         killed(world);
         if (world.chance(0.5)) {

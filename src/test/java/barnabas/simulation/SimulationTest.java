@@ -77,6 +77,9 @@ class SimulationTest {
 
     private static Simulation.Result play(long seed, boolean tellAll) {
         Simulation simulation = new Simulation(seed, RuleBook.real(), Flaw.NONE);
+        if (seed % 2 == 0) {
+            simulation.replicaSet().faults().makeReadsCold();
+        }
         try {
             Simulation.Result result = simulation.run();
             if (tellAll) {
