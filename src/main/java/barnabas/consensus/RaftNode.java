@@ -218,6 +218,9 @@ public final class RaftNode {
         }
         if (message.term() > state.term()) {
             boolean wasLeader = role.kind() == Kind.LEADER;
+            if (!wasLeader && state.hasLiveLeader()) {
+                return role; // T3: in a later epoch it would be free to vote, while its leader's lease relies on it
+            }
             int before = state.term();
             state.adopt(message.term(), null);
             Role follower = role.toFollower();

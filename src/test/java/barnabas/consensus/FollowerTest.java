@@ -156,6 +156,24 @@ class FollowerTest {
         assertThat(bench.sent(Message.VoteReply.class).get(0).granted()).isTrue();
     }
 
+    /** Rule T3. The reply belongs to a pre-vote from before the leader returned. */
+    @Test
+    void staysWithItsLeaderWhenALateReplyNamesALaterEpoch() {
+        Bench bench = Bench.follower(0, 1);
+        bench.on(new Input.Tick());
+        bench.links.leads.put(THREE.broker(), 1);
+        bench.on(new Input.LeaderAnnounced(THREE, 1));
+
+        bench.receive(new Message.VoteReply(TWO, ONE, 2, 2, true, false, true, Starts.ZERO));
+        bench.stored();
+        bench.receive(new Message.VoteRequest(TWO, ONE, 3, true, new Position(1, 10), Message.NOT_HANDED_OVER));
+
+        assertThat(bench.sent(Message.VoteReply.class))
+                .extracting(Message.VoteReply::granted)
+                .containsExactly(false);
+        assertThat(bench.status().term()).isEqualTo(1);
+    }
+
     /** Rule T5: a vote takes long to flush on a busy disk. Meanwhile, the voter must not become a candidate itself. */
     @Test
     void doesNotCompeteWithTheCandidateThatItVotedForWhileThatOneIsAlive() {
