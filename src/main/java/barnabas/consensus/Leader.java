@@ -166,7 +166,7 @@ final class Leader extends Role {
 
     @Override
     Role onDropLocal(Input.DropLocal drop) {
-        if (state.log.starts().covers(inheritedStarts)) {
+        if (leadsWithLease() && state.log.starts().covers(inheritedStarts)) {
             state.advanceStarts(state.rules.afterDrop(state.log.starts(), drop.localStart()));
         }
         return this;

@@ -109,11 +109,11 @@ final class Replication {
             sendReset(follower);
         } else if (follower.mode() == Progress.Mode.PROBING && !follower.hasPendingAppend()) {
             sendEmptyAppend(follower);
-        } else if (follower.canSendBatches(state.log.written(), state.settings.windowBytes())) {
+        } else if (follower.canSendBatches(sendableEnd(), state.settings.windowBytes())) {
             follower.beganReadingBatches(state.nowMs(), state.log.highWatermark(), state.log.starts());
             state.sendBatches(new Output.SendBatches(
                     emptyAppend(follower),
-                    state.log.written(),
+                    sendableEnd(),
                     state.settings.appendBytes(),
                     state.tombstonesRemovedBelow()));
         } else if (follower.mode() == Progress.Mode.STREAMING && needsEmptyAppend(follower, resendAt)) {
@@ -122,6 +122,11 @@ final class Replication {
         if (follower.hasPendingAppend() || !hasConfirmedCommit(follower)) {
             state.wakeAt(Math.max(follower.waitingSinceMs() + state.settings.resendMs(), state.nowMs() + 1));
         }
+    }
+
+    /** M3: a leader that has just become the only voter must flush that change before the former voter gets it. */
+    private long sendableEnd() {
+        return state.isOnlyVoter() && !state.log.membershipCommitted() ? state.log.flushed() : state.log.written();
     }
 
     /**

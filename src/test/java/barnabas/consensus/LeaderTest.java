@@ -9,6 +9,7 @@ import barnabas.model.Position;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LeaderTest {
@@ -371,7 +372,7 @@ class LeaderTest {
     void changesOneVoterAtATimeAfterABatchOfItsOwnEpoch() {
         Bench bench = serving();
         ReplicaId fresh = new ReplicaId(THREE.broker(), new java.util.UUID(8, 8));
-        bench.on(new Input.Target(List.of(ONE, TWO, fresh), java.util.Set.of()));
+        bench.on(new Input.Target(List.of(ONE, TWO, fresh), Set.of()));
         assertThat(bench.last.persists().get(0).batches().get(0).control()).isEqualTo(Control.LEADER_CHANGE);
 
         bench.flushed(0, 11);
@@ -391,6 +392,33 @@ class LeaderTest {
                 .isEmpty();
     }
 
+    /** Rule M3. */
+    @Test
+    void flushesTheRemovalOfTheLastOtherVoterBeforeItSendsIt() {
+        Bench bench = serving();
+        bench.on(new Input.Target(List.of(ONE, TWO), Set.of()));
+        for (long end = 11; end <= 12; end++) { // a batch of its own epoch, and the removal of replica 3
+            bench.flushed(0, end);
+            bench.receive(bench.ack(TWO, 2, end));
+        }
+        bench.on(new Input.Target(List.of(ONE), Set.of(TWO)));
+        assertThat(bench.status().membership().voters()).containsExactly(ONE);
+
+        assertThat(bench.on(new Input.Written(0, 13)).batchSends()).isEmpty();
+        assertThat(bench.on(new Input.Flushed(0, 13)).batchSends()).hasSize(1);
+    }
+
+    /** Rule U6. */
+    @Test
+    void raisesTheLocalStartOnlyWithALease() {
+        Bench bench = serving();
+        bench.on(new Input.DropLocal(3));
+        bench.nowMs += Settings.DEFAULT.leaseMs();
+        bench.on(new Input.DropLocal(5));
+
+        assertThat(bench.status().starts()).isEqualTo(new Starts(3, 0));
+    }
+
     /** Rule W13. The other voters commit the change before the new one has it. */
     @Test
     void handsOverToTheNewVoterThatTakesItsPlace() {
@@ -398,7 +426,7 @@ class LeaderTest {
         ReplicaId four = Bench.replica(4);
         bench.links.alive.add(four.broker());
         bench.links.echoedMs.put(THREE.broker(), bench.nowMs);
-        bench.on(new Input.Target(List.of(four, TWO, THREE), java.util.Set.of()));
+        bench.on(new Input.Target(List.of(four, TWO, THREE), Set.of()));
         bench.flushed(0, 11);
         bench.receive(bench.ack(TWO, 2, 11));
         bench.receive(bench.ack(four, 2, 10));
