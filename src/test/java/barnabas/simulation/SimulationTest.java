@@ -6,7 +6,9 @@ import barnabas.consensus.RuleBook;
 import barnabas.consensus.Settings;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Simulates partitions with random faults and virtual time. {@code -Dsimulation.seeds=N} runs N seeds instead of as
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
     private static final int SEEDS = 1000;
     private static final int SEEDS_MAX = 20_000;
+    private static final int SEEDS_IN_SOAK = 150_000;
     private static final long BUDGET_NANOS = 8_000_000_000L;
 
     @Test
@@ -42,6 +45,18 @@ class SimulationTest {
                 "simulation seeds=%d steps=%d acks=%d lossy=%d slowest-recovery-ms=%d seconds=%.1f%n",
                 played, steps, acked, lossy, slowest, (System.nanoTime() - began) / 1e9);
         assertThat(acked).as("acknowledged batches").isGreaterThan(50L * played);
+    }
+
+    /** A gap in the protocol may show in only one of 100,000 seeds. */
+    @Test
+    @Tag("soak")
+    @Timeout(1800)
+    void rareSequencesOfFaultsBreakNoRule() {
+        long acked = LongStream.rangeClosed(1, SEEDS_IN_SOAK)
+                .parallel()
+                .map(seed -> play(seed, false).acked())
+                .sum();
+        assertThat(acked).as("acknowledged batches").isGreaterThan(50L * SEEDS_IN_SOAK);
     }
 
     @Test
