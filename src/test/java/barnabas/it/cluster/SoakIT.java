@@ -45,6 +45,10 @@ class SoakIT {
     private static final Duration CALM = Duration.ofSeconds(4);
     private static final Duration DRAIN_MAX = Duration.ofSeconds(90);
     private static final double BUSY_MAX = 0.85;
+
+    /** Without the optimizing compiler, a processor encrypts a third of the default rate. Votes would wait (rule A7). */
+    private static final int MOVE_BYTES_PER_SECOND = 2 << 20;
+
     private static final Set<Fault> ENDING_PROCESSES = EnumSet.of(
             Fault.KILL_LEADER,
             Fault.KILL_FOLLOWER,
@@ -78,6 +82,8 @@ class SoakIT {
         cluster.nodes().forEach(node -> cluster.broker(node.id()).with("rack = rack-" + node.id()));
         cluster.start();
         replaceSuperUserWithAcls();
+        cluster.configureAllBrokers(
+                Map.of("barnabas.balance.bytes-per-second", Integer.toString(MOVE_BYTES_PER_SECOND)));
         workload = new MixedWorkload(cluster, SEED);
         workload.start();
         availability = workload.availability();
