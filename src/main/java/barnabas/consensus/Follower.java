@@ -128,7 +128,8 @@ final class Follower extends Role {
         if (log.isRebuilding() || log.isWriting()) {
             return this; // L6: the leader repeats the reset
         }
-        boolean behindStart = reset.start().endOffset() > log.highWatermark();
+        // M6: a log that contains the start stays. The leader may yet count its acknowledgement of what follows.
+        boolean behindStart = reset.start().endOffset() > log.highWatermark() && !log.matches(reset.start());
         boolean behindTombstones = log.end() < reset.tombstonesBelow() && resetBelow < reset.tombstonesBelow();
         if (behindStart || behindTombstones) {
             resetBelow = reset.tombstonesBelow();

@@ -71,11 +71,15 @@ final class Progress {
     void probeAt(long offset) {
         mode = Mode.PROBING;
         next = offset;
+        forgetPendingBatches();
+        awaitsReply = false;
+        sentCommit = UNKNOWN;
+    }
+
+    private void forgetPendingBatches() {
         inflight.clear();
         inflightBytes = 0;
         readingBatches = false;
-        awaitsReply = false;
-        sentCommit = UNKNOWN;
     }
 
     /** No answer has come. The leader asks again, beginning with what the follower is known to have. */
@@ -91,6 +95,7 @@ final class Progress {
     }
 
     void sentReset(long nowMs, long tombstonesBelow) {
+        forgetPendingBatches();
         resetBelow = tombstonesBelow;
         match = UNKNOWN; // the follower will discard what it has acknowledged
         matchedUnflushed = UNKNOWN;

@@ -156,6 +156,25 @@ class FollowerTest {
         assertThat(bench.sent(Message.VoteReply.class).get(0).granted()).isTrue();
     }
 
+    /** Rule M6. The leader commits with this acknowledgement when it arrives. */
+    @Test
+    void keepsWhatItHasAcknowledgedWhileAResetWasUnderWay() {
+        Bench bench = Bench.follower(10, 1);
+        bench.links.leads.put(TWO.broker(), 1);
+        bench.receive(Bench.append(1, new Position(1, 10), 10, Bench.batch(1, 10, 20), Bench.batch(1, 20, 30)));
+        bench.flushed(0, 30);
+        assertThat(bench.sent(Message.AppendReply.class))
+                .extracting(Message.AppendReply::acked)
+                .containsExactly(30L);
+
+        bench.receive(new Message.Reset(TWO, ONE, 1, new Position(1, 20), Bench.ALL, 0, Starts.SAME));
+
+        assertThat(bench.last.reset()).isNull();
+        assertThat(bench.sent(Message.AppendReply.class))
+                .extracting(Message.AppendReply::hint)
+                .containsExactly(new Position(1, 30));
+    }
+
     /** Rule T3. The reply belongs to a pre-vote from before the leader returned. */
     @Test
     void staysWithItsLeaderWhenALateReplyNamesALaterEpoch() {

@@ -324,6 +324,18 @@ class LeaderTest {
     }
 
     @Test
+    void pausesBetweenResetsAlthoughAReadWasUnderWay() {
+        Bench bench = feedingFrom(new Position(1, 5));
+        bench.on(new Input.TombstonesRemoved(8));
+        bench.nowMs += Settings.DEFAULT.resendMs();
+
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.Reset.class)).hasSize(1);
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.Reset.class)).isEmpty();
+    }
+
+    @Test
     void resetsAMatchingFollowerThatLacksRemovedTombstones() {
         Bench bench = feedingFrom(new Position(1, 5));
         bench.on(new Input.TombstonesRemoved(5));
