@@ -60,10 +60,11 @@ public final class PartitionCoordinator {
     /** The result of work that one state machine has begun. Later ones ignore it. */
     private record Done(Work by, Runnable then) implements Command {}
 
+    private record NextChunk() implements Command {}
+
     private enum Wake implements Command {
         REPLICA_CHANGED,
         CHECK_REPLICA,
-        CONTINUE_LOADING,
         TIME
     }
 
@@ -137,12 +138,19 @@ public final class PartitionCoordinator {
                 return begin();
             }
             if (loading.replayChunk()) {
-                context.getSelf().tell(Wake.CONTINUE_LOADING);
-            } else {
-                // Not committed yet, or a temporary error. The replica reports when that changes.
-                timers.startSingleTimer(Wake.CHECK_REPLICA, CHECK_INTERVAL);
+                tellInLaterTurn(new NextChunk());
+                return betweenChunks(Behaviors::same); // the replica is checked before the next chunk anyway
             }
-            return phase(this::loading, () -> {}, command -> {
+            // Not committed yet, or a temporary error. The replica reports when that changes.
+            timers.startSingleTimer(Wake.CHECK_REPLICA, CHECK_INTERVAL);
+            return betweenChunks(this::loading);
+        }
+
+        private Behavior<Command> betweenChunks(Supplier<Behavior<Command>> recheck) {
+            return phase(recheck, () -> {}, command -> {
+                if (command instanceof NextChunk) {
+                    return loading();
+                }
                 if (command instanceof Request<?> request) {
                     request.refuse().accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
                 } else if (command instanceof Notification<?>) {
@@ -228,14 +236,18 @@ public final class PartitionCoordinator {
     private final class Inbox implements Work {
         @Override
         public void later(Runnable step) {
-            // A message alone could be handled at once, because an actor takes several messages in one turn.
-            context.getExecutionContext().execute(() -> context.getSelf().tell(new Done(this, step)));
+            tellInLaterTurn(new Done(this, step));
         }
 
         @Override
         public <T> void whenDone(CompletionStage<T> work, BiConsumer<@Nullable T, @Nullable Throwable> then) {
             context.pipeToSelf(work, (result, failure) -> new Done(this, () -> then.accept(result, failure)));
         }
+    }
+
+    /** A message alone could be handled at once, because an actor takes several messages in one turn. */
+    private void tellInLaterTurn(Command command) {
+        context.getExecutionContext().execute(() -> context.getSelf().tell(command));
     }
 
     /**

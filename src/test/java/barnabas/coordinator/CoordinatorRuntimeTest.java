@@ -12,10 +12,13 @@ import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.MemoryReplica;
+import com.typesafe.config.ConfigFactory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
@@ -45,8 +48,7 @@ class CoordinatorRuntimeTest {
         private volatile boolean hasReplica = true;
 
         Broker(int id) {
-            CoordinatorKinds kinds = new CoordinatorKinds(
-                    Map.of(Counters.TOPIC, Counters::new), running, Instant::now, System::nanoTime);
+            CoordinatorKinds kinds = kinds(running);
             Consumer<PartitionId> start =
                     partition -> kit.spawn(kinds.coordinator(partition, () -> hasReplica ? log : null));
             kit.spawn(CoordinatorStarts.create(new BrokerId(id), kinds, start))
@@ -78,6 +80,10 @@ class CoordinatorRuntimeTest {
         }
     }
 
+    private static CoordinatorKinds kinds(RunningCoordinators running) {
+        return new CoordinatorKinds(Map.of(Counters.TOPIC, Counters::new), running, Instant::now, System::nanoTime);
+    }
+
     private static <T> T result(CompletionStage<T> stage) {
         return stage.toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
     }
@@ -104,6 +110,37 @@ class CoordinatorRuntimeTest {
         assertThat(first.increment("visits").error()).isEqualTo(Errors.NOT_COORDINATOR);
         assertThat(second.increment("visits").value()).isEqualTo(3);
         assertThat(second.increment("orders").value()).isEqualTo(2);
+    }
+
+    @Test
+    void otherTasksGetTheThreadAfterEachChunkThatIsLoaded() {
+        for (String letter : List.of("a", "b", "c", "d", "e")) {
+            assertThat(first.increment(letter.repeat(Loading.CHUNK_BYTES)).value())
+                    .isEqualTo(1);
+        }
+        ActorTestKit oneThread = ActorTestKit.create(
+                ConfigFactory.parseString(
+                        """
+                akka.actor.default-dispatcher {
+                  executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 1, throughput = 32
+                }"""));
+        int fetchesBefore = log.fetches();
+        Set<Integer> loadedChunks = ConcurrentHashMap.newKeySet();
+        Runnable otherTask = () -> {
+            if (loadedChunks.add(log.fetches() - fetchesBefore)) {
+                log.commitHeld(); // wakes the coordinator, which must not load a further chunk for that
+            }
+        };
+        try {
+            oneThread.spawn(kinds(new RunningCoordinators()).coordinator(PARTITION, () -> {
+                oneThread.system().executionContext().execute(otherTask);
+                return log;
+            }));
+            Awaitility.await("all chunks are loaded").until(() -> loadedChunks.contains(5));
+            assertThat(loadedChunks).contains(1, 2, 3, 4);
+        } finally {
+            oneThread.shutdownTestKit();
+        }
     }
 
     @Test
