@@ -2,6 +2,7 @@ package barnabas.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import barnabas.cli.CommandRun;
 import barnabas.store.S3Server;
@@ -38,6 +39,9 @@ import org.junit.jupiter.api.Timeout;
 class SoakIT {
     private static final long SEED = Long.getLong("faults.seed", 1);
     private static final int BROKERS = 4;
+
+    /** Goes on after an anomaly, to count them all. The test still fails, but later faults can wipe the evidence. */
+    private static final boolean FAILS_AT_END = Boolean.getBoolean("faults.fail-at-end");
 
     private static final String STORE_FOLDER = "soak";
     private static final Duration ROUND = Duration.ofMinutes(1);
@@ -141,9 +145,10 @@ class SoakIT {
             System.out.println(CommandRun.of("remote verify " + topic + " --config " + s3.configFile(STORE_FOLDER))
                     .succeeded());
         }
-        assertThat(availability.anomalies()).isEmpty();
-        assertThat(drainedReplicas).isPositive();
-        assertThat(growth.growing()).isEmpty();
+        assertAll(
+                () -> assertThat(availability.anomalies()).isEmpty(),
+                () -> assertThat(drainedReplicas).isPositive(),
+                () -> assertThat(growth.growing()).isEmpty());
     }
 
     private void runHalf(Set<Fault> kinds, Faults.Meanwhile afterRound) throws Exception {
@@ -212,7 +217,7 @@ class SoakIT {
 
     private void repeatFor(Duration length, Faults.Meanwhile action) throws Exception {
         long end = System.nanoTime() + length.toNanos();
-        while (System.nanoTime() - end < 0 && availability.isClean()) {
+        while (System.nanoTime() - end < 0 && (FAILS_AT_END || availability.isClean())) {
             action.run();
         }
     }
