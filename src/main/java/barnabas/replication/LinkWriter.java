@@ -21,6 +21,11 @@ final class LinkWriter {
     /** Limit for the writes of one call. */
     private static final int WRITES_MAX = 8;
     /**
+     * A call takes no more from the outbox once it has written this much. The connection does not read meanwhile, so
+     * the other broker would seem silent while a busy processor encrypts megabytes (rule T4).
+     */
+    private static final int YIELD_AFTER_BYTES = Outbox.WRITE_MAX / 2;
+    /**
      * How much Java gets at a time. It first copies everything that it gets from the heap, even if the socket takes
      * less.
      */
@@ -37,7 +42,8 @@ final class LinkWriter {
     }
 
     Progress write(long nowMs) throws IOException {
-        for (int writes = 0; writes < WRITES_MAX; writes++) {
+        int bytes = 0;
+        for (int writes = 0; writes < WRITES_MAX && bytes < YIELD_AFTER_BYTES; writes++) {
             if (!taken.hasRemaining()) {
                 outbox.onWritten();
                 taken = outbox.take(nowMs);
@@ -45,6 +51,7 @@ final class LinkWriter {
                     return Progress.DONE;
                 }
             }
+            bytes += taken.remaining();
             writeTaken();
             if (taken.hasRemaining()) {
                 channel.awaitWritable();

@@ -5,6 +5,8 @@ import static barnabas.replication.LinkedBroker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.replication.Outbox.Offer;
+import barnabas.sockets.FakeChannel;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,6 +60,30 @@ class OutboxTest {
         assertThat(second.getLong(ping))
                 .as("the time at which it is written to the socket")
                 .isEqualTo(42);
+    }
+
+    @Test
+    void theWriterLetsItsConnectionReadBetweenThePartsOfAnAppend() throws IOException {
+        begin();
+        outbox.offer(message(), ByteBuffer.allocate(MIB));
+        ByteBuffer socket = ByteBuffer.allocate(2 * MIB);
+        LinkWriter writer = new LinkWriter(outbox, new FakeChannel() {
+            @Override
+            public int write(ByteBuffer from) {
+                int bytes = from.remaining();
+                socket.put(from);
+                return bytes;
+            }
+        });
+
+        for (int part = 1; part <= MIB / Outbox.WRITE_MAX; part++) {
+            assertThat(writer.write(1)).isEqualTo(LinkWriter.Progress.YIELDED);
+            assertThat(socket.position()).isLessThanOrEqualTo(part * Outbox.WRITE_MAX);
+        }
+
+        assertThat(writer.write(1)).isEqualTo(LinkWriter.Progress.DONE);
+        assertThat(socket.position()).isGreaterThan(MIB);
+        assertThat(outbox.isIdle()).isTrue();
     }
 
     @Test
