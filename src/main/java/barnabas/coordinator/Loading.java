@@ -11,8 +11,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Replays a partition of an internal topic into a state machine, one chunk at a time. Used by one actor. */
 final class Loading implements LogVisitor {
-    /** Between two chunks, other messages and other actors get their turn. */
-    static final int CHUNK_BYTES = 512 * 1024;
+    /** Between two chunks, other messages and other actors get their turn. Each step of a request can wait for one. */
+    static final int CHUNK_BYTES = 32 * 1024;
 
     private final Replica replica;
     private final StateMachine<?, ?, ?> machine;

@@ -20,6 +20,9 @@ final class Worker implements Runnable {
     /** The worker looks at its sockets after so many tasks, even if more are waiting. */
     static final int TASKS_PER_SELECT = 64;
 
+    /** It also does after this time, because {@link StallWatch} notices only single tasks that take so long. */
+    static final long NANOS_PER_SELECT = 10_000_000;
+
     /** One task in four comes from the common queue if there is any, so that neither queue can starve the other. */
     private static final int COMMON_SHARE = 4;
 
@@ -33,6 +36,8 @@ final class Worker implements Runnable {
     private final AtomicBoolean asleep = new AtomicBoolean();
     /** Held while a thread uses the selector, which would make another one wait. */
     private final ReentrantLock selectorLock = new ReentrantLock();
+    /** Counts on after a select, or else long tasks of the common queue would always be first. */
+    private int turns;
 
     Worker(WorkerPool pool) {
         this.pool = pool;
@@ -98,12 +103,16 @@ final class Worker implements Runnable {
 
     /** Runs some tasks. Returns whether none is left. */
     private boolean runTasks() {
+        long began = System.nanoTime();
         for (int i = 0; i < TASKS_PER_SELECT; i++) {
-            Runnable task = next(i % COMMON_SHARE == 0);
+            Runnable task = next(turns++ % COMMON_SHARE == 0);
             if (task == null) {
                 return true;
             }
             run(task);
+            if (System.nanoTime() - began >= NANOS_PER_SELECT) {
+                break;
+            }
         }
         return false;
     }

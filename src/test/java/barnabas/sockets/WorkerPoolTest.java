@@ -127,10 +127,7 @@ class WorkerPoolTest {
             @Override
             public void run() {
                 tasksOfOthers.incrementAndGet();
-                long end = System.nanoTime() + 1_000_000;
-                while (System.nanoTime() < end) {
-                    Thread.onSpinWait();
-                }
+                spin(1_000_000);
                 if (!over.get()) {
                     pool.execute(this);
                 }
@@ -149,6 +146,35 @@ class WorkerPoolTest {
             }
         } finally {
             over.set(true);
+        }
+    }
+
+    @Test
+    void aClientWaitsForFewerTasksIfTheyAreSlow() throws Exception {
+        WorkerPool pool = pool(1);
+        AtomicInteger finished = new AtomicInteger();
+        BlockingQueue<Integer> waited = new LinkedBlockingQueue<>();
+        Pipe client = pipe();
+        client.sink().write(ByteBuffer.wrap(new byte[1]));
+        SocketWatch watch = pool.watch(client.source(), () -> waited.add(finished.get()));
+
+        pool.execute(() -> {
+            for (int i = 0; i < Worker.TASKS_PER_SELECT; i++) {
+                pool.execute(() -> {
+                    spin(Worker.NANOS_PER_SELECT / 5);
+                    finished.incrementAndGet();
+                });
+            }
+            watch.awaitReadable();
+        });
+
+        assertThat(waited.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isBetween(0, Worker.TASKS_PER_SELECT / 2);
+    }
+
+    private static void spin(long nanos) {
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < nanos) {
+            Thread.onSpinWait();
         }
     }
 
