@@ -6,13 +6,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This broker's leadership of a coordinator's partition. It ends when the replica or its epoch changes.
+ * This broker's leadership of a coordinator's partition. It ends when the replica steps down or is replaced.
  *
  * @param nanos a monotonic clock
  */
 public record Lead(Replica replica, int epoch, Work work, WallClock clock, LongSupplier nanos) {
+    /** A replica that is cut off steps down, but keeps its epoch until it hears of the next leader. */
     boolean isOver(@Nullable Replica running) {
-        return running != replica || replica.snapshot().leaderEpoch() != epoch;
+        return running != replica || !replica.leads() || replica.snapshot().leaderEpoch() != epoch;
     }
 
     /** Whether responses may be sent at this moment. */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * Until it serves its state, requests get the errors in brackets. Then it responds only while the leader has a lease
- * (rule T2). Without a lease it refuses requests, but keeps its state until the epoch ends.
+ * (rule T2). Without a lease it refuses requests, but keeps its state until the replica steps down.
  */
 public final class PartitionCoordinator {
     /**

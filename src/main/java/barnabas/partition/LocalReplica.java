@@ -305,6 +305,11 @@ final class LocalReplica implements Replica {
     }
 
     @Override
+    public boolean leads() {
+        return !closed && published.leads();
+    }
+
+    @Override
     public boolean lacksLease() {
         Published now = published;
         return !closed && now.leads() && !serves(now);

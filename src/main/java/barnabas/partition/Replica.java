@@ -148,6 +148,9 @@ public interface Replica {
      */
     boolean isInSyncFollower();
 
+    /** Whether this replica leads, with a lease or without. After it has stepped down, it needs a new epoch for that. */
+    boolean leads();
+
     /** Whether this replica leads, but may not answer as the leader at this moment (rule T2). */
     boolean lacksLease();
 

@@ -162,6 +162,39 @@ class CoordinatorRuntimeTest {
         assertThat(result(held).error()).isEqualTo(Errors.NOT_COORDINATOR);
     }
 
+    /** A leader that is cut off learns of no later epoch. */
+    @Test
+    void waitingRequestsAreRefusedWhenTheLeaderStepsDown() {
+        log.mode(MemoryReplica.Mode.HOLD);
+        CompletionStage<Count> held = first.send("visits");
+        awaitAppends(1);
+        log.follow();
+        assertThat(result(held).error()).isEqualTo(Errors.NOT_COORDINATOR);
+    }
+
+    @Test
+    void aLeaderThatStepsDownWhileItLoadsSendsClientsAway() {
+        log.mode(MemoryReplica.Mode.HOLD);
+        first.send("visits");
+        awaitAppends(1);
+        log.lead(2);
+        Awaitility.await("it loads").until(() -> first.refusal() == Errors.COORDINATOR_LOAD_IN_PROGRESS);
+
+        log.follow();
+
+        assertThat(first.increment("visits").error()).isEqualTo(Errors.NOT_COORDINATOR);
+    }
+
+    @Test
+    void waitingRequestsOutlastALostLease() {
+        log.mode(MemoryReplica.Mode.HOLD);
+        CompletionStage<Count> held = first.send("visits");
+        awaitAppends(1);
+        log.loseLease();
+        log.commitHeld();
+        assertThat(result(held).value()).isEqualTo(1);
+    }
+
     @Test
     void aRefusedWriteChangesNothing() {
         log.refuseWith(Errors.NOT_ENOUGH_REPLICAS);

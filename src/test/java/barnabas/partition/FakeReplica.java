@@ -41,6 +41,11 @@ public interface FakeReplica extends Replica {
     }
 
     @Override
+    default boolean leads() {
+        return snapshot().leading();
+    }
+
+    @Override
     default boolean lacksLease() {
         return false;
     }

@@ -102,6 +102,11 @@ public class MemoryReplica implements FakeReplica {
     }
 
     @Override
+    public synchronized boolean leads() {
+        return snapshot().leading() || leaseLost;
+    }
+
+    @Override
     public synchronized boolean lacksLease() {
         return leaseLost && !leading;
     }

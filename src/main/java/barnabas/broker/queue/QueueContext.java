@@ -50,8 +50,7 @@ public record QueueContext(
             return LogState.refused(exists ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         Replica.Snapshot now = replica.snapshot();
-        // The lease may come back between the two questions. Then the second look finds it.
-        if (!now.leading() && !replica.lacksLease() && !replica.snapshot().leading()) {
+        if (!now.leading() && !replica.leads()) {
             return LogState.refused(Errors.NOT_LEADER_OR_FOLLOWER);
         }
         return new LogState(

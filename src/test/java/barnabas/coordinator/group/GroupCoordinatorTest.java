@@ -255,7 +255,6 @@ class GroupCoordinatorTest {
         log.follow();
 
         assertThat(error(commit(8))).isEqualTo(Errors.NOT_COORDINATOR);
-        log.lead(2).follow();
         assertThat(error(commit)).isEqualTo(Errors.NOT_COORDINATOR);
     }
 
@@ -264,7 +263,7 @@ class GroupCoordinatorTest {
         start();
         awaitServing();
         commit(7).join();
-        log.follow();
+        log.loseLease();
         assertThat(fetch().errorCode()).isEqualTo(Errors.NOT_COORDINATOR.code());
         log.lead(1);
 

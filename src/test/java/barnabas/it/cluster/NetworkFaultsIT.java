@@ -8,6 +8,11 @@ import barnabas.testkit.network.Channel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NetworkFaultsIT {
     private static final int PARTITIONS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL = Duration.ofMillis(50);
     private static final int LOG_SHOWN = 30_000;
 
     private static Cluster cluster;
@@ -93,6 +99,55 @@ class NetworkFaultsIT {
 
         members.awaitAllUp();
         assertThat(restarts()).isEqualTo(before);
+    }
+
+    /** Rule C7. Java's consumer would wait five minutes for the response to its JoinGroup. */
+    @Test
+    void aRebalanceEndsAlthoughItsCoordinatorIsCutOff() throws Exception {
+        String group = workload.topic();
+        try (Consumer<byte[], byte[]> first = member(group);
+                Consumer<byte[], byte[]> second = member(group)) {
+            pollUntil(
+                    "the first member has partitions", () -> !first.assignment().isEmpty(), first);
+            // The first member does not poll, so the second one waits at the coordinator.
+            pollUntil("the second member joins", () -> describe(group).members().size() == 2, second);
+            Node coordinator = cluster.node(describe(group).coordinator().id());
+            String address = members.address(coordinator);
+
+            new Faults(cluster, workload.topic()).isolate(coordinator, Channel.CLUSTER, Channel.LINK);
+            members.awaitUnreachable(cluster.node(coordinator.id() % 3 + 1), address);
+
+            pollUntil(
+                    "the second member has partitions",
+                    () -> !second.assignment().isEmpty(),
+                    first,
+                    second);
+        }
+    }
+
+    private Consumer<byte[], byte[]> member(String group) {
+        Consumer<byte[], byte[]> member = cluster.clients().consumer(Map.of("group.id", group));
+        member.subscribe(List.of(workload.topic()));
+        return member;
+    }
+
+    private static void pollUntil(String what, Callable<Boolean> condition, Consumer<?, ?>... consumers) {
+        await(what)
+                .pollInSameThread()
+                .atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(ExecutionException.class)
+                .until(() -> {
+                    Stream.of(consumers).forEach(consumer -> consumer.poll(POLL));
+                    return condition.call();
+                });
+    }
+
+    private static ConsumerGroupDescription describe(String group) throws Exception {
+        return cluster.admin()
+                .describeConsumerGroups(List.of(group))
+                .all()
+                .get()
+                .get(group);
     }
 
     /** Rules F2, F7 and F10. */
