@@ -92,7 +92,7 @@ public final class Controller {
         CHECK
     }
 
-    /** This broker's leadership of the metadata log. It ends when the replica or its epoch changes. */
+    /** This broker's leadership of the metadata log. It ends with the replica, its lease or its epoch. */
     private record Leadership(Replica replica, int epoch, long sinceNanos) {
         boolean isCurrent(@Nullable Replica current) {
             Replica.Snapshot snapshot = replica.snapshot();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param nanos a monotonic clock
  */
 public record Lead(Replica replica, int epoch, Work work, WallClock clock, LongSupplier nanos) {
-    /** A replica that is cut off steps down, but keeps its epoch until it hears of the next leader. */
+    /** Checks the role too, because a replica that is cut off steps down and keeps its epoch. */
     boolean isOver(@Nullable Replica running) {
         return running != replica || !replica.leads() || replica.snapshot().leaderEpoch() != epoch;
     }

@@ -148,7 +148,7 @@ public interface Replica {
      */
     boolean isInSyncFollower();
 
-    /** Whether this replica leads, with a lease or without. After it has stepped down, it needs a new epoch for that. */
+    /** Whether this replica leads, with a lease or without. After stepping down, it leads only in a later epoch. */
     boolean leads();
 
     /** Whether this replica leads, but may not answer as the leader at this moment (rule T2). */

@@ -162,18 +162,8 @@ class CoordinatorRuntimeTest {
         assertThat(result(held).error()).isEqualTo(Errors.NOT_COORDINATOR);
     }
 
-    /** A leader that is cut off learns of no later epoch. */
     @Test
-    void waitingRequestsAreRefusedWhenTheLeaderStepsDown() {
-        log.mode(MemoryReplica.Mode.HOLD);
-        CompletionStage<Count> held = first.send("visits");
-        awaitAppends(1);
-        log.follow();
-        assertThat(result(held).error()).isEqualTo(Errors.NOT_COORDINATOR);
-    }
-
-    @Test
-    void aLeaderThatStepsDownWhileItLoadsSendsClientsAway() {
+    void aLeaderThatStepsDownWhileItLoadsAnswersNotCoordinator() {
         log.mode(MemoryReplica.Mode.HOLD);
         first.send("visits");
         awaitAppends(1);
@@ -191,7 +181,11 @@ class CoordinatorRuntimeTest {
         CompletionStage<Count> held = first.send("visits");
         awaitAppends(1);
         log.loseLease();
-        log.commitHeld();
+        log.wakeAll();
+        assertThat(first.refusal()).isEqualTo(Errors.NOT_COORDINATOR);
+
+        log.lead(1).commitHeld();
+
         assertThat(result(held).value()).isEqualTo(1);
     }
 

@@ -270,7 +270,8 @@ public class MemoryReplica implements FakeReplica {
         return inStep;
     }
 
-    private void wakeAll() {
+    /** Lets the readers look at the replica again. */
+    public void wakeAll() {
         wake(wakes);
         wake(stableWakes);
     }

@@ -122,6 +122,17 @@ class GroupCoordinatorTest {
         return Errors.forCode(answer.topics().get(0).partitions().get(0).errorCode());
     }
 
+    private CompletableFuture<JoinGroupResponseData> join(@Nullable String instanceId) {
+        var join = new JoinGroupRequestData()
+                .setGroupId("castle")
+                .setProtocolType("consumer")
+                .setSessionTimeoutMs(45_000)
+                .setRebalanceTimeoutMs(300_000)
+                .setGroupInstanceId(instanceId);
+        join.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(new byte[] {1}));
+        return ask(new GroupRequest.Join(join)).thenApply(JoinGroupResponseData.class::cast);
+    }
+
     private OffsetFetchResponseGroup fetch() {
         return (OffsetFetchResponseGroup) ask(new GroupRequest.FetchOffsets(
                         new OffsetFetchRequestGroup().setGroupId("castle").setTopics(null), false))
@@ -258,6 +269,21 @@ class GroupCoordinatorTest {
         assertThat(error(commit)).isEqualTo(Errors.NOT_COORDINATOR);
     }
 
+    /** Rule C6. No append is under way that could fail, and a leader that is cut off keeps its epoch. */
+    @Test
+    void aWaitingJoinIsRefusedWhenTheLeaderStepsDown() throws Exception {
+        start();
+        awaitServing();
+        assertThat(join("i-1").get(10, TimeUnit.SECONDS).errorCode()).isZero();
+        var waiting = join("i-2");
+        fetch(); // returns after the earlier requests were handled
+        assertThat(waiting).isNotDone();
+
+        log.follow();
+
+        assertThat(waiting.get(10, TimeUnit.SECONDS).errorCode()).isEqualTo(Errors.NOT_COORDINATOR.code());
+    }
+
     @Test
     void aLeaderRefusesRequestsWhileItHasNoLease() {
         start();
@@ -361,12 +387,7 @@ class GroupCoordinatorTest {
     void refusedRequestsAreReportedAsEventsUnlessTheyArePartOfEveryRebalance() throws Exception {
         start();
         awaitServing();
-        var join = new JoinGroupRequestData()
-                .setGroupId("castle")
-                .setProtocolType("consumer")
-                .setSessionTimeoutMs(10_000);
-        join.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(new byte[] {1}));
-        var joined = (JoinGroupResponseData) ask(new GroupRequest.Join(join)).get(10, TimeUnit.SECONDS);
+        var joined = join(null).get(10, TimeUnit.SECONDS);
         assertThat(joined.errorCode()).isEqualTo(Errors.MEMBER_ID_REQUIRED.code());
         ask(new GroupRequest.Heartbeat(
                         new HeartbeatRequestData().setGroupId("castle").setMemberId("ghost"), false))
@@ -387,13 +408,7 @@ class GroupCoordinatorTest {
     void aGroupSurvivesAChangeOfItsCoordinator() throws Exception {
         start();
         awaitServing();
-        var join = new JoinGroupRequestData()
-                .setGroupId("castle")
-                .setProtocolType("consumer")
-                .setSessionTimeoutMs(10_000)
-                .setGroupInstanceId("i-1");
-        join.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(new byte[] {1}));
-        var joined = (JoinGroupResponseData) ask(new GroupRequest.Join(join)).get(10, TimeUnit.SECONDS);
+        var joined = join("i-1").get(10, TimeUnit.SECONDS);
         var sync = new SyncGroupRequestData()
                 .setGroupId("castle")
                 .setMemberId(joined.memberId())

@@ -101,7 +101,7 @@ class NetworkFaultsIT {
         assertThat(restarts()).isEqualTo(before);
     }
 
-    /** Rule C7. Java's consumer would wait five minutes for the response to its JoinGroup. */
+    /** Rule C6. Java's consumer would wait five minutes for the response to its JoinGroup. */
     @Test
     void aRebalanceEndsAlthoughItsCoordinatorIsCutOff() throws Exception {
         String group = workload.topic();
