@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -89,6 +90,13 @@ public record Clients(String bootstrap, Map<String, Object> access) {
                     .all()
                     .get(30, TimeUnit.SECONDS);
         }
+    }
+
+    public static ConsumerGroupDescription describeGroup(Admin admin, String group) throws Exception {
+        return admin.describeConsumerGroups(List.of(group))
+                .all()
+                .get(20, TimeUnit.SECONDS)
+                .get(group);
     }
 
     /** Writes m0, m1 and so on to each partition. */

@@ -1,5 +1,6 @@
 package barnabas.it;
 
+import static barnabas.it.Clients.describeGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -72,13 +73,6 @@ class ConsumerProtocolIT {
         return read[0];
     }
 
-    private static ConsumerGroupDescription describe(Admin admin, String group) throws Exception {
-        return admin.describeConsumerGroups(List.of(group))
-                .all()
-                .get(20, TimeUnit.SECONDS)
-                .get(group);
-    }
-
     @Test
     void twoMembersShareThePartitionsAndOneTakesOverFromTheOther() throws Exception {
         clients.createTopic("shared", 4, Map.of());
@@ -94,7 +88,7 @@ class ConsumerProtocolIT {
                 assertThat(read(two, 10)).isEqualTo(10);
                 one.commitSync();
                 two.commitSync();
-                ConsumerGroupDescription described = describe(admin, "sharing");
+                ConsumerGroupDescription described = describeGroup(admin, "sharing");
                 assertThat(described.type()).isEqualTo(GroupType.CONSUMER);
                 assertThat(described.groupState()).isEqualTo(GroupState.STABLE);
                 assertThat(described.partitionAssignor()).isEqualTo("uniform");
@@ -148,7 +142,7 @@ class ConsumerProtocolIT {
             clients.createTopic("pattern-b", 2, Map.of());
             awaitShares(List.of(3), one);
             try (Admin admin = clients.admin()) {
-                assertThat(describe(admin, "matching").partitionAssignor()).isEqualTo("range");
+                assertThat(describeGroup(admin, "matching").partitionAssignor()).isEqualTo("range");
             }
         }
     }
@@ -184,7 +178,7 @@ class ConsumerProtocolIT {
             try (Consumer<byte[], byte[]> first = classicMember("rolling")) {
                 first.subscribe(List.of("rolled"));
                 awaitShares(List.of(2, 2), stays, first);
-                assertThat(describe(admin, "rolling").type()).isEqualTo(GroupType.CLASSIC);
+                assertThat(describeGroup(admin, "rolling").type()).isEqualTo(GroupType.CLASSIC);
                 commitEnd(stays);
                 commitEnd(first);
             }
@@ -192,12 +186,12 @@ class ConsumerProtocolIT {
                 upgraded.subscribe(List.of("rolled"));
                 awaitShares(List.of(2, 2), stays, upgraded);
                 assertThat(stays.assignment()).doesNotContainAnyElementsOf(upgraded.assignment());
-                assertThat(describe(admin, "rolling").type()).isEqualTo(GroupType.CONSUMER);
+                assertThat(describeGroup(admin, "rolling").type()).isEqualTo(GroupType.CONSUMER);
                 commitEnd(stays);
                 commitEnd(upgraded);
             }
             awaitShares(List.of(4), stays);
-            assertThat(describe(admin, "rolling").type()).isEqualTo(GroupType.CLASSIC);
+            assertThat(describeGroup(admin, "rolling").type()).isEqualTo(GroupType.CLASSIC);
             clients.fill("rolled", 4, 1);
             assertThat(read(stays, 4)).isEqualTo(4);
             stays.commitSync();

@@ -1,5 +1,6 @@
 package barnabas.it.cluster;
 
+import static barnabas.it.Clients.describeGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -75,13 +76,7 @@ class GroupFailoverIT {
     }
 
     private Node coordinator() throws Exception {
-        return cluster.node(cluster.admin()
-                .describeConsumerGroups(List.of(GROUP))
-                .all()
-                .get(20, TimeUnit.SECONDS)
-                .get(GROUP)
-                .coordinator()
-                .id());
+        return cluster.node(describeGroup(cluster.admin(), GROUP).coordinator().id());
     }
 
     private void awaitAcks(long more) {

@@ -1,5 +1,6 @@
 package barnabas.it.cluster;
 
+import static barnabas.it.Clients.describeGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -110,8 +110,12 @@ class NetworkFaultsIT {
             pollUntil(
                     "the first member has partitions", () -> !first.assignment().isEmpty(), first);
             // The first member does not poll, so the second one waits at the coordinator.
-            pollUntil("the second member joins", () -> describe(group).members().size() == 2, second);
-            Node coordinator = cluster.node(describe(group).coordinator().id());
+            pollUntil(
+                    "the second member joins",
+                    () -> describeGroup(cluster.admin(), group).members().size() == 2,
+                    second);
+            Node coordinator = cluster.node(
+                    describeGroup(cluster.admin(), group).coordinator().id());
             String address = members.address(coordinator);
 
             new Faults(cluster, workload.topic()).isolate(coordinator, Channel.CLUSTER, Channel.LINK);
@@ -140,14 +144,6 @@ class NetworkFaultsIT {
                     Stream.of(consumers).forEach(consumer -> consumer.poll(POLL));
                     return condition.call();
                 });
-    }
-
-    private static ConsumerGroupDescription describe(String group) throws Exception {
-        return cluster.admin()
-                .describeConsumerGroups(List.of(group))
-                .all()
-                .get()
-                .get(group);
     }
 
     /** Rules F2, F7 and F10. */
