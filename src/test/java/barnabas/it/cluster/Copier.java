@@ -54,11 +54,12 @@ final class Copier extends TransactionalClient {
         ConsumerRecords<byte[], byte[]> inputs;
         try {
             rewind();
-            inputs = consumer.poll(POLL);
+            inputs = Polling.poll(consumer, POLL);
         } catch (InterruptException hurried) {
             throw hurried;
         } catch (KafkaException failed) {
             say("polls again after " + failed);
+            inPosition = false;
             return;
         }
         if (!inputs.isEmpty()) {
@@ -75,7 +76,7 @@ final class Copier extends TransactionalClient {
         }
     }
 
-    /** After a transaction that was not committed, its inputs are read again. */
+    /** After a failed poll, or a transaction that was not committed, the inputs are read again. */
     private void rewind() {
         if (!inPosition) {
             Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(consumer.assignment());

@@ -149,7 +149,7 @@ final class Reader implements AutoCloseable {
     /** Polls once. Returns false if there was nothing to read. */
     private boolean poll() {
         try {
-            ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+            ConsumerRecords<byte[], byte[]> records = Polling.poll(consumer, POLL);
             for (ConsumerRecord<byte[], byte[]> record : records) {
                 history.read(
                         name,
