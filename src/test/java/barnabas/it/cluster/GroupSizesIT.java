@@ -47,7 +47,7 @@ class GroupSizesIT {
     private static final int COMMITS_MIN = 10_000;
 
     private static final Pattern LOADED =
-            Pattern.compile("coordinator partition=\\S+ epoch=\\d+ groups=(\\d+) records=(\\d+) ms=(\\d+)");
+            Pattern.compile("coordinator partition=\\S+ epoch=\\d+ records=(\\d+) ms=(\\d+)");
 
     private static OffsetCommitRequestData commit(String group, String topic, int partitions, long offset) {
         OffsetCommitRequestTopic of = new OffsetCommitRequestTopic().setName(topic);
@@ -64,6 +64,13 @@ class GroupSizesIT {
 
     private static RawClient connection(Node node) {
         return new RawClient(Integer.parseInt(node.bootstrap().split(":")[1]));
+    }
+
+    /** A coordinator that has just started may refuse its first request. Admin repeats it, but RawClient does not. */
+    private static Node awaitCoordinator(Cluster cluster, String group) throws Exception {
+        cluster.admin().listConsumerGroupOffsets(group).all().get(20, TimeUnit.SECONDS);
+        int partitions = cluster.describe("__consumer_offsets").partitions().size();
+        return cluster.leader("__consumer_offsets", CoordinatorRequests.partitionOf(group, partitions));
     }
 
     /** Sends all requests at once, and checks that all succeed. */
@@ -88,7 +95,7 @@ class GroupSizesIT {
             cluster.start();
             cluster.createTopic("orders", partitions, Map.of());
             cluster.awaitInSync("__consumer_offsets", Duration.ofSeconds(60));
-            Node coordinator = cluster.leader("__consumer_offsets", 0);
+            Node coordinator = awaitCoordinator(cluster, "group-0");
             try (RawClient client = connection(coordinator)) {
                 for (int from = 0; from < groups; from += 50) {
                     commitAll(
@@ -117,8 +124,8 @@ class GroupSizesIT {
                     .as("the new coordinator logs the duration")
                     .isTrue();
             System.out.println("takeover: " + loaded.group() + ", served after its predecessor's death ms=" + served);
-            assertThat(Integer.parseInt(loaded.group(2))).isGreaterThanOrEqualTo(groups * partitions);
-            assertThat(Integer.parseInt(loaded.group(3))).isLessThan(1000);
+            assertThat(Integer.parseInt(loaded.group(1))).isGreaterThanOrEqualTo(groups * partitions);
+            assertThat(Integer.parseInt(loaded.group(2))).isLessThan(1000);
         }
     }
 
@@ -130,14 +137,12 @@ class GroupSizesIT {
             cluster.start();
             cluster.createTopic("orders", 1, Map.of());
             cluster.awaitInSync("__consumer_offsets", Duration.ofSeconds(60));
-            int offsets = cluster.describe("__consumer_offsets").partitions().size();
             long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
             long end = warm + TimeUnit.SECONDS.toNanos(MEASURED_SECONDS);
             List<Callable<Long>> work = new ArrayList<>();
             for (int i = 0; i < connections; i++) {
                 String group = "group-" + i;
-                Node coordinator =
-                        cluster.leader("__consumer_offsets", CoordinatorRequests.partitionOf(group, offsets));
+                Node coordinator = awaitCoordinator(cluster, group);
                 work.add(() -> commitUntil(coordinator, group, window, warm, end));
             }
             long commits = sum(work);
