@@ -179,7 +179,9 @@ class TieredIT {
     @Test
     @Order(4)
     void aWipedBrokerCopiesOnlyTheTailAndThenServesEverything() throws Exception {
-        Node wiped = cluster.leader(TOPIC, 0);
+        // Only the preferred replica gets the leadership back, and it may have lost the first election.
+        cluster.electPreferredLeaders();
+        Node wiped = cluster.replicas(TOPIC, 0).get(0);
         wiped.kill();
         write(3);
         cluster.awaitOnlyInStore(TOPIC);
