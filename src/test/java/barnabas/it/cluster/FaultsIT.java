@@ -43,6 +43,12 @@ class FaultsIT {
         }
     }
 
+    /**
+     * For a consumer whose only connection is to a leader that gets killed. With a growing back-off, it can exceed the
+     * limit of a kill before it sends its first request to another broker (rule C8).
+     */
+    private static final Map<String, Object> CONSTANT_BACKOFF = Map.of("retry.backoff.max.ms", 100);
+
     private static final int LOG_SHOWN = 12_000;
     private static final long SEED = Long.getLong("faults.seed", 1);
 
@@ -162,7 +168,7 @@ class FaultsIT {
         busy.write("default", Workload.DEFAULTS, load.busyRecordsPerSecond)
                 .write("impatient", Workload.IMPATIENT, load.busyRecordsPerSecond)
                 .writeEachPartitionAlone(10)
-                .readEachPartitionAlone()
+                .readEachPartitionAlone(CONSTANT_BACKOFF)
                 .read("live");
         busy.awaitAcks();
         busy.awaitReads();

@@ -59,7 +59,7 @@ class NetworkFaultsIT {
         workload = new Workload(cluster, topic, PARTITIONS)
                 .write("default", Workload.DEFAULTS, 60)
                 .writeEachPartitionAlone(20)
-                .readEachPartitionAlone()
+                .readEachPartitionAlone(Map.of())
                 .read("live");
         workload.awaitAcks();
         workload.awaitReads();
@@ -90,7 +90,7 @@ class NetworkFaultsIT {
         List<Long> before = restarts();
         // By chance, a consumer may have an idle connection to another broker, which makes it easy to leave.
         for (int i = 0; i < 12; i++) {
-            workload.readAlone(0);
+            workload.readAlone(0, Map.of());
         }
         workload.awaitReads();
         availability = workload.availability();

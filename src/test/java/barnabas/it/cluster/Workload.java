@@ -6,6 +6,7 @@ import barnabas.it.cluster.history.History;
 import barnabas.it.cluster.history.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -65,8 +66,8 @@ public final class Workload implements AutoCloseable {
     }
 
     /** Adds a reader for each partition. */
-    Workload readEachPartitionAlone() {
-        IntStream.range(0, partitions).forEach(this::readAlone);
+    Workload readEachPartitionAlone(Map<String, Object> settings) {
+        IntStream.range(0, partitions).forEach(partition -> readAlone(partition, settings));
         return this;
     }
 
@@ -74,12 +75,13 @@ public final class Workload implements AutoCloseable {
      * Adds a reader that needs a connection only to this partition's leader. Such readers take turns in using Kafka's
      * two implementations of the consumer.
      */
-    void readAlone(int partition) {
+    void readAlone(int partition, Map<String, Object> settings) {
         String protocol = readers.size() % 2 == 0 ? "classic" : "consumer";
         String name = "only-" + partition + "-" + protocol + "-" + readers.size();
         List<TopicPartition> only = List.of(new TopicPartition(topic, partition));
-        readers.add(
-                new Reader(name, cluster.clients(), Map.of("group.protocol", protocol), history, only, none -> false));
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("group.protocol", protocol);
+        readers.add(new Reader(name, cluster.clients(), all, history, only, none -> false));
     }
 
     /** Waits until each reader gets records from all its partitions. */
