@@ -13,11 +13,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SynchronizedHistogram;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Kafka's producer with its default settings. It sends records with random keys on a schedule that does not wait. */
 public final class SteadyProducer implements AutoCloseable {
     private static final int RECORD_BYTES = 1024;
+
+    /** The other clients of the tests reconnect sooner. */
+    private static final Map<String, Object> DEFAULT_RECONNECTS = Map.of(
+            ProducerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG,
+            ProducerConfig.configDef().defaultValues().get(ProducerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG));
 
     private final Producer<byte[], byte[]> producer;
     private final Thread sender;
@@ -27,7 +33,7 @@ public final class SteadyProducer implements AutoCloseable {
     private volatile boolean stopping;
 
     public SteadyProducer(Clients clients, String topic, int perSecond) {
-        this.producer = clients.producer(Map.of());
+        this.producer = clients.producer(DEFAULT_RECONNECTS);
         this.sender = new Thread(() -> send(topic, TimeUnit.SECONDS.toNanos(1) / perSecond), "steady-producer");
         sender.setUncaughtExceptionHandler((thread, thrown) -> failure.set(new IllegalStateException(thrown)));
         sender.start();
