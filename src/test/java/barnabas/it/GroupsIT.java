@@ -139,10 +139,7 @@ class GroupsIT {
                 consumer.subscribe(List.of("administered"));
                 read(consumer, 10);
                 consumer.commitSync();
-                var description = admin.describeConsumerGroups(List.of("seen"))
-                        .all()
-                        .get(20, TimeUnit.SECONDS)
-                        .get("seen");
+                var description = Clients.describeGroup(admin, "seen");
                 assertThat(description.groupState()).isEqualTo(GroupState.STABLE);
                 assertThat(description.members())
                         .singleElement()
