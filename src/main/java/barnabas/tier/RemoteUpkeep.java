@@ -64,8 +64,8 @@ final class RemoteUpkeep {
     }
 
     /**
-     * Rule U8: the last local copy goes only if the store has shown the object just before. Returns the highest end of
-     * a remote segment up to which that holds, {@code due} at most.
+     * Rule U8: the last local copy goes only if the store has returned the object's footer just before. Returns the
+     * highest end of a remote segment up to which that holds, {@code due} at most.
      *
      * @param replicas the brokers with a replica
      */
@@ -74,21 +74,28 @@ final class RemoteUpkeep {
         if (!shared.presence().isSharedBy(replicas)) {
             return confirmed;
         }
-        for (RemoteSegment segment : list.load().from(confirmed).segments()) {
+        for (RemoteSegment segment : list.current().from(confirmed).segments()) {
             if (segment.baseOffset() > confirmed || segment.endOffset() > due) {
                 break;
             }
             try {
                 reader.footer(segment);
             } catch (RemoteDamageException damage) {
-                shared.reportDamage(partition, damage);
-                list.reject(segment);
-                list.load();
+                prepareRepeatedUpload(segment, damage);
                 break;
             }
             confirmed = segment.endOffset();
         }
         return confirmed;
+    }
+
+    /** An object that the store no longer lists is not reported, because a later leader may have deleted it. */
+    private void prepareRepeatedUpload(RemoteSegment unreadable, RemoteDamageException damage) throws IOException {
+        if (list.load().segments().stream().anyMatch(each -> each.name().equals(unreadable.name()))) {
+            shared.reportDamage(partition, damage);
+            list.reject(unreadable);
+            list.load();
+        }
     }
 
     /** Rule U16: the start is written BEFORE objects are deleted, so that a restore does not take them for lost. */

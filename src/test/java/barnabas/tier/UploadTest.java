@@ -3,6 +3,8 @@ package barnabas.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.events.Event;
+import barnabas.events.EventKind;
 import barnabas.log.Batches;
 import barnabas.log.ClosedSegment;
 import barnabas.log.DamagedLogException;
@@ -15,15 +17,19 @@ import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.store.DirectoryStore;
 import barnabas.store.ObjectStore;
+import barnabas.store.StoreException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -47,6 +53,9 @@ class UploadTest {
     @TempDir
     Path root;
 
+    private final List<Event> events = new CopyOnWriteArrayList<>();
+    private final List<String> listedFolders = new CopyOnWriteArrayList<>();
+
     private PartitionLog log;
     private ObjectStore store;
 
@@ -67,13 +76,13 @@ class UploadTest {
     /** Blocks have three batches. */
     private RemotePartition lead(int epoch, int batchesPerSegment) {
         TieredStorage storage = new TieredStorage(
-                store,
+                new ObservedStore(store, listedFolders),
                 new TieredStorage.Broker(
                         new BrokerId(1),
                         () -> "cluster",
                         List::of,
                         topic -> new CompletableFuture<>(),
-                        event -> {},
+                        events::add,
                         Instant::now),
                 0,
                 new Upload.Sizes(batchesPerSegment * BATCH_BYTES, 3 * BATCH_BYTES));
@@ -83,6 +92,10 @@ class UploadTest {
 
     private long upload(RemotePartition leader, long lastStableOffset) {
         return leader.upload(log.view(), lastStableOffset).toCompletableFuture().join();
+    }
+
+    private static long confirmAll(RemotePartition leader) {
+        return leader.confirmBelow(END, Set.of()).toCompletableFuture().join();
     }
 
     private StoredPartition stored() throws IOException {
@@ -147,6 +160,46 @@ class UploadTest {
         assertThat(store.list("")).isEmpty();
     }
 
+    /** Rule U8. */
+    @Test
+    void movingTheLocalStartNeedsNoFurtherListingOfThePartition() {
+        RemotePartition leader = lead(EPOCH, 100);
+        upload(leader, END);
+        upload(leader, END);
+
+        assertThat(confirmAll(leader)).isEqualTo(40);
+        assertThat(listedFolders).containsOnlyOnce(new StoreKeys("cluster").folder(ORDERS));
+    }
+
+    /** Rule U8. */
+    @Test
+    void aMissingObjectHoldsTheLocalStartUntilItIsUploadedAgain() throws IOException {
+        RemotePartition leader = lead(EPOCH, 100);
+        upload(leader, END);
+        upload(leader, END);
+        Files.delete(object(stored().log().segments().get(1)));
+
+        assertThat(confirmAll(leader)).isEqualTo(20);
+        assertThat(upload(leader, END)).isEqualTo(40);
+        assertThat(confirmAll(leader)).isEqualTo(40);
+        assertThat(events).isEmpty();
+    }
+
+    /** Rule U8. */
+    @Test
+    void aDamagedFooterIsReportedAndHoldsTheLocalStartUntilItIsUploadedAgain() throws IOException {
+        RemotePartition leader = lead(EPOCH, 100);
+        upload(leader, END);
+        upload(leader, END);
+        RemoteSegment second = stored().log().segments().get(1);
+        damage(object(second), second.batchBytes());
+
+        assertThat(confirmAll(leader)).isEqualTo(20);
+        assertThat(upload(leader, END)).isEqualTo(40);
+        assertThat(confirmAll(leader)).isEqualTo(40);
+        assertThat(events).extracting(Event::kind).containsExactly(EventKind.REMOTE_DAMAGED);
+    }
+
     /** Rule U16. */
     @Test
     void deletedRecordsAreNeitherRestoredNorReportedAsLost() throws IOException {
@@ -198,5 +251,34 @@ class UploadTest {
         byte[] bytes = Files.readAllBytes(file);
         bytes[position] ^= 1;
         Files.write(file, bytes);
+    }
+
+    private record ObservedStore(ObjectStore store, List<String> listedFolders) implements ObjectStore {
+        @Override
+        public void put(String key, Content content) throws IOException {
+            store.put(key, content);
+        }
+
+        @Override
+        public ByteBuffer get(String key, long position, int length) throws IOException {
+            return store.get(key, position, length);
+        }
+
+        @Override
+        public List<Listed> list(String folder) throws StoreException {
+            listedFolders.add(folder);
+            return store.list(folder);
+        }
+
+        @Override
+        public Children children(String folder) throws StoreException {
+            listedFolders.add(folder);
+            return store.children(folder);
+        }
+
+        @Override
+        public void delete(String key) throws StoreException {
+            store.delete(key);
+        }
     }
 }
