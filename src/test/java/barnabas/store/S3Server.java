@@ -33,11 +33,14 @@ public final class S3Server implements AutoCloseable {
     private static final String ADMIN = "admin";
     private static final List<String> PARTS = List.of("s3", "master", "volume", "filer");
 
+    /** Gives a thread a tenth of the usual share. With less, requests could run into their timeouts. */
+    private static final int LOW_PRIORITY_NICENESS = 10;
+
     private final Path folder = Files.createTempDirectory("s3-");
     private final List<Integer> ports = FreePorts.take(2 * PARTS.size());
     private final Process process;
 
-    private S3Server() throws IOException {
+    private S3Server(int niceness) throws IOException {
         Files.writeString(
                 folder.resolve("identities.json"),
                 new ObjectMapper()
@@ -48,6 +51,8 @@ public final class S3Server implements AutoCloseable {
                                         identity(BROKER, "Read", "Write", "List"),
                                         identity(ONLY_READS, "Read", "List")))));
         List<String> command = new ArrayList<>(List.of(
+                "nice",
+                "--adjustment=" + niceness,
                 "weed",
                 "server",
                 "-dir=.",
@@ -88,9 +93,21 @@ public final class S3Server implements AutoCloseable {
 
     /** Skips the test if SeaweedFS is not installed. {@code .ci/run} installs it. */
     public static S3Server start() throws IOException {
+        return start(0);
+    }
+
+    /**
+     * The server answers slowly while the processors are busy. A real one has processors of its own, and takes none
+     * from brokers that elect leaders.
+     */
+    public static S3Server startWithLowPriority() throws IOException {
+        return start(LOW_PRIORITY_NICENESS);
+    }
+
+    private static S3Server start(int niceness) throws IOException {
         Assumptions.assumeTrue(
                 Installed.has("weed"), "SeaweedFS is not installed: its program weed is not in the PATH");
-        S3Server server = new S3Server();
+        S3Server server = new S3Server(niceness);
         try (var admin = S3Clients.create(server.bucket(BUCKET, "", ADMIN, SECRET))) {
             await("SeaweedFS has a bucket")
                     .ignoreExceptions()

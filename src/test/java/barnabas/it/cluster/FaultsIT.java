@@ -96,7 +96,7 @@ class FaultsIT {
     @Timeout(10_800)
     void longFaultsCauseNoAnomaliesInATieredTopic() throws Exception {
         FaultPlan plan = plan(FaultPlan.selected(), FaultPlan.LONGEST_IN_SOAK, Duration.ofSeconds(4));
-        try (S3Server s3 = S3Server.start();
+        try (S3Server s3 = S3Server.startWithLowPriority();
                 Cluster cluster = Cluster.proxied(s3.settings("faults"), "log.retention-check-interval = 1s")) {
             cluster.start().createTopic("faults", PARTITIONS, Map.of());
             cluster.tier("faults", Duration.ofSeconds(1));
