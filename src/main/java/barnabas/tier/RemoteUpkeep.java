@@ -94,6 +94,7 @@ final class RemoteUpkeep {
         if (list.load().segments().stream().anyMatch(each -> each.name().equals(unreadable.name()))) {
             shared.reportDamage(partition, damage);
             list.reject(unreadable);
+            // Only a new listing leaves the rejected object out.
             list.load();
         }
     }

@@ -33,7 +33,7 @@ public final class S3Server implements AutoCloseable {
     private static final String ADMIN = "admin";
     private static final List<String> PARTS = List.of("s3", "master", "volume", "filer");
 
-    /** Gives a thread a tenth of the usual share. With less, requests could run into their timeouts. */
+    /** Gives a thread about a tenth of the usual share of a processor. */
     private static final int LOW_PRIORITY_NICENESS = 10;
 
     private final Path folder = Files.createTempDirectory("s3-");
