@@ -154,8 +154,10 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private MetadataResponseData answerAll(MetadataImage image, ApiRequest<MetadataRequestData> request) {
         PartitionStatuses statuses = answer.statuses(image);
         MetadataResponseData response = answer.responseWithBrokers(image, statuses, request);
+        // Tools in Java need the whole list: `cluster drain` would take a broker with an unlisted topic for empty.
+        boolean isJava = request.software().equals(MetadataAnswer.JAVA);
         image.topics().values().stream()
-                .filter(topic -> isListed(topic, statuses))
+                .filter(topic -> isListed(topic, statuses) || isJava)
                 .forEach(topic -> answer.add(response, statuses, topic, request.body()));
         return response;
     }

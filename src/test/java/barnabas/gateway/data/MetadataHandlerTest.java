@@ -89,6 +89,7 @@ class MetadataHandlerTest {
 
     @Test
     void aNewTopicEntersTheListOfAllWithItsLeadersAndStaysThere() {
+        software = ""; // kafkajs sends no name
         MetadataHandler handler = handler();
         metadata.publish(image, List.of(ORDERS));
         ask(handler, null);
@@ -101,7 +102,16 @@ class MetadataHandlerTest {
     }
 
     @Test
+    void javaClientsGetANewTopicInTheListOfAllWithoutALeader() {
+        MetadataHandler handler = handler();
+        metadata.publish(image, List.of(ORDERS));
+        ask(handler, null);
+        assertThat(answered).containsExactly(-1);
+    }
+
+    @Test
     void aTopicThatTheStartHasReplayedIsListedWithoutALeader() {
+        software = "";
         metadata.publish(image, List.of(ORDERS));
         ask(null);
         assertThat(answered).containsExactly(-1);
