@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the parts of a Metadata response. Thread-safe. */
 public final class MetadataAnswer {
     private static final int NONE = -1;
-    static final String JAVA = "apache-kafka-java";
+    private static final String JAVA = "apache-kafka-java";
 
     /** Long enough for a client's back-off of 100 ms, and for a new connection to another broker. */
     private static final int REFERRAL_THROTTLE_MS = 500;

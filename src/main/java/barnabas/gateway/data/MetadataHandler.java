@@ -154,19 +154,17 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private MetadataResponseData answerAll(MetadataImage image, ApiRequest<MetadataRequestData> request) {
         PartitionStatuses statuses = answer.statuses(image);
         MetadataResponseData response = answer.responseWithBrokers(image, statuses, request);
-        // Tools in Java need the whole list: `cluster drain` would take a broker with an unlisted topic for empty.
-        boolean isJava = request.software().equals(MetadataAnswer.JAVA);
+        // kafkajs sends no name, and throws at a partition without a leader, also if it has no use for the topic. All
+        // other clients get the whole list, or a tool would take a broker with an unlisted topic for empty.
+        boolean mayBeKafkaJs = request.software().isEmpty();
         image.topics().values().stream()
-                .filter(topic -> isListed(topic, statuses) || isJava)
+                .filter(topic -> isPastFirstElections(topic, statuses) || !mayBeKafkaJs)
                 .forEach(topic -> answer.add(response, statuses, topic, request.body()));
         return response;
     }
 
-    /**
-     * A new topic enters the list of all when it has leaders. In Kafka it has them from the beginning, and kafkajs
-     * throws at a partition without one, also if its program has no use for the topic.
-     */
-    private boolean isListed(TopicImage topic, PartitionStatuses statuses) {
+    /** Remembers a new topic whose partitions all have leaders, so that it stays listed when one of them is lost. */
+    private boolean isPastFirstElections(TopicImage topic, PartitionStatuses statuses) {
         if (!metadata.awaitsFirstLeaders(topic.id(), startedNanos)) {
             return true;
         }

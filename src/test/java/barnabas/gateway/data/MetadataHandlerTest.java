@@ -101,8 +101,10 @@ class MetadataHandlerTest {
         assertThat(answered).containsExactly(1, -1);
     }
 
-    @Test
-    void javaClientsGetANewTopicInTheListOfAllWithoutALeader() {
+    @ParameterizedTest
+    @ValueSource(strings = {"apache-kafka-java", "librdkafka", "kgo"})
+    void aClientWithANameGetsANewTopicInTheListOfAllWithoutALeader(String name) {
+        software = name;
         MetadataHandler handler = handler();
         metadata.publish(image, List.of(ORDERS));
         ask(handler, null);
