@@ -70,6 +70,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the client writes.
  */
 public abstract class ClientContract {
+    /** For records with a timestamp of 1970, which the next check of retention would delete before they are read. */
+    private static final Map<String, String> NO_RETENTION_LIMIT = Map.of("retention.ms", "-1");
+
     static ActorSystem system;
 
     @BeforeAll
@@ -323,7 +326,7 @@ public abstract class ClientContract {
     }
 
     private void fill(String topic, int partitions, int count) throws Exception {
-        clients().createTopic(topic, partitions, Map.of());
+        clients().createTopic(topic, partitions, NO_RETENTION_LIMIT);
         got(Source.range(0, count - 1)
                 .map(i -> new ProducerRecord<>(
                         topic,
@@ -339,7 +342,7 @@ public abstract class ClientContract {
     @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
     void plainSourceEmitsRecordsAsTheyWereWritten(String codec) throws Exception {
         String topic = "read-" + codec;
-        clients().createTopic(topic, 1, Map.of());
+        clients().createTopic(topic, 1, NO_RETENTION_LIMIT);
         fillExisting(topic, 3000, producer().withProperty("compression.type", codec));
         List<ConsumerRecord<String, String>> records =
                 got(Consumer.plainSource(consumer(), Subscriptions.assignment(partition(topic, 0)))
@@ -588,7 +591,7 @@ public abstract class ClientContract {
 
     @Test
     void offsetsForATimestampLeaveOutPartitionsWithoutOne() throws Exception {
-        clients().createTopic("times", 2, Map.of());
+        clients().createTopic("times", 2, NO_RETENTION_LIMIT);
         got(Source.range(0, 9)
                 .map(i -> new ProducerRecord<>("times", 0, 1000L + i, "k", "value " + i))
                 .runWith(Producer.plainSink(producer()), system));
