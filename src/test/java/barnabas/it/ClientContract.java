@@ -327,6 +327,11 @@ public abstract class ClientContract {
 
     private void fill(String topic, int partitions, int count) throws Exception {
         clients().createTopic(topic, partitions, NO_RETENTION_LIMIT);
+        fillExisting(topic, partitions, count, producer());
+    }
+
+    private void fillExisting(String topic, int partitions, int count, ProducerSettings<String, String> settings)
+            throws Exception {
         got(Source.range(0, count - 1)
                 .map(i -> new ProducerRecord<>(
                         topic,
@@ -335,7 +340,7 @@ public abstract class ClientContract {
                         "key " + i,
                         "value " + i,
                         List.<Header>of(new RecordHeader("h", new byte[] {i.byteValue()}))))
-                .runWith(Producer.plainSink(producer()), system));
+                .runWith(Producer.plainSink(settings), system));
     }
 
     @ParameterizedTest
@@ -343,7 +348,7 @@ public abstract class ClientContract {
     void plainSourceEmitsRecordsAsTheyWereWritten(String codec) throws Exception {
         String topic = "read-" + codec;
         clients().createTopic(topic, 1, NO_RETENTION_LIMIT);
-        fillExisting(topic, 3000, producer().withProperty("compression.type", codec));
+        fillExisting(topic, 1, 3000, producer().withProperty("compression.type", codec));
         List<ConsumerRecord<String, String>> records =
                 got(Consumer.plainSource(consumer(), Subscriptions.assignment(partition(topic, 0)))
                         .take(3000)
@@ -356,18 +361,6 @@ public abstract class ClientContract {
             assertThat(record.value()).isEqualTo("value " + i);
             assertThat(record.headers().lastHeader("h").value()).containsExactly((byte) i);
         }
-    }
-
-    private void fillExisting(String topic, int count, ProducerSettings<String, String> settings) throws Exception {
-        got(Source.range(0, count - 1)
-                .map(i -> new ProducerRecord<>(
-                        topic,
-                        0,
-                        1_000_000L + i,
-                        "key " + i,
-                        "value " + i,
-                        List.<Header>of(new RecordHeader("h", new byte[] {i.byteValue()}))))
-                .runWith(Producer.plainSink(settings), system));
     }
 
     private List<String> first(Subscription subscription, int count) throws Exception {
@@ -449,7 +442,7 @@ public abstract class ClientContract {
                         message.committableOffset()))
                 .runWith(Producer.committableSink(producer(), CommitterSettings.create(system)), system));
         assertThat(values("out")).hasSize(500);
-        fillExisting("in", 1, producer());
+        fillExisting("in", 1, 1, producer());
         assertThat(got(Consumer.plainSource(settings, subscription).runWith(Sink.head(), system))
                         .offset())
                 .isEqualTo(500);
