@@ -90,9 +90,8 @@ final class Proposer {
         joins.joined(joined);
     }
 
-    /** Another leader has to ask the coordinators again. */
     void leadershipLost() {
-        joins.permissions().clear();
+        selection.leadershipLost();
     }
 
     private void refuse() {
@@ -117,6 +116,7 @@ final class Proposer {
                 proposal,
                 appender.producers(),
                 minInsyncError(),
+                nowMs(),
                 (request, original) -> await(
                         request,
                         original.baseOffset(),

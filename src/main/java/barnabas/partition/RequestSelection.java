@@ -20,10 +20,17 @@ final class RequestSelection {
 
     private final ClientRequests requests;
     private final TransactionJoins joins;
+    private final FirstSequenceCheck firstSequence = new FirstSequenceCheck();
 
     RequestSelection(ClientRequests requests, TransactionJoins joins) {
         this.requests = requests;
         this.joins = joins;
+    }
+
+    /** Forgets permissions and refusals, which hold for one leadership only. */
+    void leadershipLost() {
+        joins.permissions().clear();
+        firstSequence.clear();
     }
 
     /**
@@ -61,7 +68,7 @@ final class RequestSelection {
      * @param producers the producers in the leader's log
      * @param tooFew why no batch with {@code acks=all} can be appended now; empty if it can
      */
-    void chooseBatches(Proposal proposal, ProducerStates producers, String tooFew, Duplicates duplicates) {
+    void chooseBatches(Proposal proposal, ProducerStates producers, String tooFew, long nowMs, Duplicates duplicates) {
         for (Produce next = requests.next(); next != null; next = requests.next()) {
             if (next.acks() == -1 && !tooFew.isEmpty()) {
                 requests.removeNext();
@@ -77,10 +84,10 @@ final class RequestSelection {
             if (check == null) {
                 return;
             }
-            if (by != null
-                    && check == Accepted.ACCEPTED
-                    && !proposal.contains(next.header().producerId())) {
-                check = joins.check(next, by, producers);
+            if (check == Accepted.ACCEPTED && !proposal.contains(next.header().producerId())) {
+                check = by == null
+                        ? firstSequence.check(next.header(), producers, nowMs)
+                        : joins.check(next, by, producers);
                 if (check == null) {
                     requests.holdNext();
                     continue;

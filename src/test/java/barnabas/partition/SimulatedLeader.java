@@ -112,6 +112,7 @@ public final class SimulatedLeader {
                     proposal,
                     host.producers(),
                     "",
+                    host.nowMs(),
                     (request, original) -> await(request, original.baseOffset(), original.lastOffset() + 1));
             write(proposal);
         }
@@ -164,7 +165,7 @@ public final class SimulatedLeader {
     /** Another replica leads from now on. */
     public void resign() {
         isOver = true;
-        joins.permissions().clear();
+        selection.leadershipLost();
         propose();
     }
 }

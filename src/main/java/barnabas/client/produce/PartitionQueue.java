@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * sequence number of the oldest batch, because then no later batch can have been written either. The producer uses its
  * next epoch from there on (KIP-360).
  *
- * <p>A leader accepts any sequence number from a producer that it does not know. If the first batch had to be sent
+ * <p>A leader may accept any sequence number from a producer that it does not know. If the first batch had to be sent
  * again, the second would overtake it. So only one batch is in flight until one is acknowledged. No clock, no I/O.
  */
 final class PartitionQueue {

@@ -29,7 +29,7 @@ class BusyMachineIT {
     void busyProcessorsDoNotCauseElections() throws Exception {
         try (Cluster cluster = Cluster.barnabas().start()) {
             cluster.createTopic("busy", PARTITIONS, Map.of());
-            cluster.electPreferredLeaders();
+            cluster.electPreferredLeaders(); // or else a later hand-over would count as an election
             try (Workload workload = new Workload(cluster, "busy", PARTITIONS)) {
                 workload.write("default", Workload.DEFAULTS, 500).read("live");
                 long begun = System.nanoTime();

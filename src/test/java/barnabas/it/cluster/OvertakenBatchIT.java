@@ -36,24 +36,13 @@ class OvertakenBatchIT {
                 send(producer, 2).get();
                 long offset = send(producer, 0).get().offset() + 1;
                 Node former = cluster.leader(TOPIC, 0);
-                Node other = cluster.leader(TOPIC, 1);
 
                 cluster.network().hold(former.id(), Way.CLIENTS, Channel.KAFKA);
                 Future<RecordMetadata> overtaken = send(producer, 0);
                 await().untilAsserted(
                                 () -> assertThat(cluster.broker(former.id()).get("/api/topics/" + TOPIC))
                                         .contains("\"highWatermark\":" + (offset + 1)));
-                former.kill();
-                await("the producer knows the next leader")
-                        .pollInterval(Duration.ofMillis(500))
-                        .until(() -> {
-                            // A lost connection makes the producer ask for metadata.
-                            send(producer, 1).get();
-                            cluster.network().reset(Way.CLIENTS, other.id(), Channel.KAFKA);
-                            return producer.partitionsFor(TOPIC).stream()
-                                    .allMatch(partition -> partition.leader() != null
-                                            && partition.leader().id() != former.id());
-                        });
+                killLeader(cluster, former, producer);
                 for (int i = 0; i < LATER_BATCHES; i++) {
                     send(producer, 0).get();
                 }
@@ -70,8 +59,67 @@ class OvertakenBatchIT {
         }
     }
 
+    @Test
+    void theSecondBatchOfANewProducerIsNotWrittenBeforeItsFirst() throws Exception {
+        try (Cluster cluster = Cluster.proxied().start()) {
+            cluster.createTopic(TOPIC, 2 * PARTITIONS, Map.of());
+            spreadLeaders(cluster);
+            Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("request.timeout.ms", 100_000));
+            try {
+                for (int other = 1; other < 2 * PARTITIONS; other++) {
+                    send(producer, other).get();
+                }
+                Node former = cluster.leader(TOPIC, 0);
+
+                cluster.network().holdBoth(former.id(), Way.CLIENTS, Channel.KAFKA);
+                Future<RecordMetadata> first = send(producer, 0);
+                await().until(() -> metric(producer, "requests-in-flight") > 0);
+                killLeader(cluster, former, producer);
+                double retries = metric(producer, "record-retry-total");
+                Future<RecordMetadata> second = send(producer, 0);
+                await("the next leader has answered")
+                        .until(() -> second.isDone() || metric(producer, "record-retry-total") > retries);
+                assertThat(first).isNotDone();
+
+                cluster.network().reset(Way.CLIENTS, former.id(), Channel.KAFKA);
+                cluster.network().heal();
+
+                assertThat(first.get(20, TimeUnit.SECONDS).offset())
+                        .isLessThan(second.get(20, TimeUnit.SECONDS).offset());
+                assertThat(cluster.clients().readAll(TOPIC).get(0)).hasSize(2);
+            } finally {
+                producer.close(Duration.ZERO);
+            }
+        }
+    }
+
+    /** Kills the leader of partition 0, and waits until the producer knows the next one. */
+    private static void killLeader(Cluster cluster, Node former, Producer<byte[], byte[]> producer) throws Exception {
+        Node other = cluster.leader(TOPIC, 1);
+        former.kill();
+        await("the producer knows the next leader")
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> {
+                    // A lost connection makes the producer ask for metadata.
+                    send(producer, 1).get();
+                    cluster.network().reset(Way.CLIENTS, other.id(), Channel.KAFKA);
+                    return producer.partitionsFor(TOPIC).stream()
+                            .allMatch(partition -> partition.leader() != null
+                                    && partition.leader().id() != former.id());
+                });
+    }
+
+    private static double metric(Producer<byte[], byte[]> producer, String name) {
+        return producer.metrics().entrySet().stream()
+                .filter(metric -> metric.getKey().group().equals("producer-metrics")
+                        && metric.getKey().name().equals(name))
+                .mapToDouble(metric -> (double) metric.getValue().metricValue())
+                .findAny()
+                .orElseThrow();
+    }
+
     private static void spreadLeaders(Cluster cluster) {
-        await("each broker leads one partition").untilAsserted(() -> {
+        await("each broker leads one of the first partitions").untilAsserted(() -> {
             cluster.electPreferredLeaders();
             assertThat(IntStream.range(0, PARTITIONS)
                             .map(partition -> cluster.leader(TOPIC, partition).id()))

@@ -3,14 +3,15 @@ package barnabas.log.producer;
 import barnabas.records.BatchHeader;
 
 /** Batch headers for tests. */
-final class Headers {
+public final class Headers {
     private static final short TRANSACTIONAL = 0x10;
     private static final short TRANSACTIONAL_CONTROL = 0x30;
 
     private Headers() {}
 
     /** The header of a batch from an idempotent producer. */
-    static BatchHeader of(long producerId, int epoch, int baseSequence, int count, long baseOffset, long timestamp) {
+    public static BatchHeader of(
+            long producerId, int epoch, int baseSequence, int count, long baseOffset, long timestamp) {
         return inLeaderEpoch(0, producerId, epoch, baseSequence, count, baseOffset, timestamp);
     }
 
@@ -33,7 +34,7 @@ final class Headers {
     }
 
     /** The header of a batch that belongs to a transaction. */
-    static BatchHeader transactional(long producerId, int epoch, int baseSequence, int count, long baseOffset) {
+    public static BatchHeader transactional(long producerId, int epoch, int baseSequence, int count, long baseOffset) {
         return new BatchHeader(
                 baseOffset,
                 BatchHeader.SIZE + count,

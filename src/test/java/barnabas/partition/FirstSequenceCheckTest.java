@@ -1,0 +1,78 @@
+package barnabas.partition;
+
+import static barnabas.log.producer.ProducerStates.Accepted.ACCEPTED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import barnabas.log.producer.Headers;
+import barnabas.log.producer.ProducerLimits;
+import barnabas.log.producer.ProducerMemory;
+import barnabas.log.producer.ProducerStates;
+import barnabas.log.producer.ProducerStates.Check;
+import barnabas.log.producer.ProducerStates.Rejected;
+import barnabas.records.BatchHeader;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class FirstSequenceCheckTest {
+    private final ProducerStates producers =
+            new ProducerLimits(1000, Duration.ofDays(1), new ProducerMemory(1 << 20)).createUncounted();
+    private final FirstSequenceCheck firstSequence = new FirstSequenceCheck();
+    private long nowMs;
+
+    @Test
+    void aNewProducerBeginsWithItsFirstBatch() {
+        assertThat(check(7, 1)).isInstanceOf(Rejected.class);
+        assertThat(check(7, 0)).isEqualTo(ACCEPTED);
+        producers.replay(batch(7, 0));
+
+        assertThat(check(7, 1)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void aForgottenProducerBeginsWithTheLowestBatchThatWasRefused() {
+        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
+        assertThat(check(7, 10)).isInstanceOf(Rejected.class);
+        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
+        assertThat(check(8, 10)).isInstanceOf(Rejected.class);
+
+        assertThat(check(7, 10)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void aProducerThatHasGivenUpABatchIsNotRefusedForEver() {
+        assertThat(check(7, 10)).isInstanceOf(Rejected.class);
+        nowMs += FirstSequenceCheck.REPEAT_WAIT_MS - 1;
+        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
+        nowMs++;
+
+        assertThat(check(7, 20)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void batchesOfTransactionsAndWithoutAProducerAreAccepted() {
+        assertThat(firstSequence.check(Headers.transactional(7, 0, 10, 1, 0), producers, nowMs))
+                .isEqualTo(ACCEPTED);
+        assertThat(check(-1, -1)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void atTheLimitOnlyFurtherProducersGoUnchecked() {
+        for (int producerId = 0; producerId < FirstSequenceCheck.PRODUCERS_MAX; producerId++) {
+            assertThat(check(producerId, 10)).isInstanceOf(Rejected.class);
+        }
+        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
+        assertThat(check(1000, 10)).isEqualTo(ACCEPTED);
+
+        nowMs += FirstSequenceCheck.REPEAT_WAIT_MS;
+
+        assertThat(check(1001, 10)).isInstanceOf(Rejected.class);
+    }
+
+    private Check check(long producerId, int sequence) {
+        return firstSequence.check(batch(producerId, sequence), producers, nowMs);
+    }
+
+    private static BatchHeader batch(long producerId, int sequence) {
+        return Headers.of(producerId, 0, sequence, 1, 0, 0);
+    }
+}
