@@ -18,7 +18,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of all files in jars and packages, so that two builds of one commit are identical. It changes with
          each release: Java compares it to find out whether its class archive still matches the jars. -->
-    <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
     <scala.binary>2.13</scala.binary>
     <akka.version>2.8.5</akka.version>
