@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(900)
 class RollingUpgradeIT {
     private static final String OLDEST = "6219a62";
-    private static final String NEWEST = "d53f39e9";
+    private static final String NEWEST = "0.2.0";
     private static final int LOG_SHOWN = 12_000;
 
     /** What happens to the brokers while clients work. */
