@@ -32,6 +32,16 @@ public record ApiRequest<Q extends ApiMessage>(
         Usage usage,
         CheckedCodecs codecs,
         Q body) {
+    /** The {@link #software} of Kafka's own clients. */
+    public static final String JAVA_CLIENTS = "apache-kafka-java";
+
+    /** The {@link #software} of {@code barnabas.client}. */
+    public static final String STREAMS_CLIENT = "barnabas-client";
+
+    public boolean isFromJavaClient() {
+        return software.equals(JAVA_CLIENTS);
+    }
+
     /** The authentication of the connection. */
     public Login login() {
         return session.login();

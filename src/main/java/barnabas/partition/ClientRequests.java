@@ -106,8 +106,9 @@ final class ClientRequests {
         release(producerId);
         waiting.removeIf(next -> {
             BatchHeader header = next.request().header();
-            boolean belongs =
-                    next.request().by() != null && header.producerId() == producerId && header.producerEpoch() == epoch;
+            boolean belongs = next.request().by() instanceof TransactionalSender
+                    && header.producerId() == producerId
+                    && header.producerEpoch() == epoch;
             if (belongs) {
                 refuse(next.request(), error, message);
             }

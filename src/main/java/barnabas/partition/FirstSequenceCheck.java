@@ -10,15 +10,23 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Keeps the second batch of a new producer from being written before its first (rule A5). An unknown producer whose
- * sequence is not 0 may be new or forgotten. So its batches are refused until it sends sequence 0, or repeats the lowest
- * one that was refused.
+ * Keeps the second batch of Java's producer from being written before its first, which may still be on its way to the
+ * former leader (rule A5). An unknown producer whose sequence is not 0 may be new or forgotten. So shortly after a change
+ * of the leader, its batches are refused until it sends sequence 0, or repeats the lowest one that was refused.
+ *
+ * <p>Other clients are never refused, because some of them lose or reorder records when they repeat a batch.
  */
 final class FirstSequenceCheck {
     static final int PRODUCERS_MAX = 256;
 
+    /** The default of {@code delivery.timeout.ms}. After this time, no batch waits for the former leader. */
+    static final long AFTER_ELECTION_MS = 120_000;
+
     /** After this time, the producer has probably given up the batch. */
     static final long REPEAT_WAIT_MS = 60_000;
+
+    /** No leader can have come before the one with this epoch. */
+    private static final int FIRST_EPOCH = 1;
 
     private record Producer(long id, short epoch) {}
 
@@ -29,14 +37,21 @@ final class FirstSequenceCheck {
     }
 
     private final Map<Producer, Refusal> lowestRefused = new HashMap<>();
+    private long refusesUntilMs = Long.MIN_VALUE;
+
+    void elected(int leaderEpoch, long nowMs) {
+        refusesUntilMs = leaderEpoch > FIRST_EPOCH ? nowMs + AFTER_ELECTION_MS : Long.MIN_VALUE;
+    }
 
     /**
      * Checks a batch that would otherwise be appended.
      *
      * @param producers the producers in the leader's log
      */
-    Check check(BatchHeader header, ProducerStates producers, long nowMs) {
-        if (!header.hasProducerId() || header.isTransactional() || producers.knows(header.producerId())) {
+    Check check(BatchHeader header, Sender by, ProducerStates producers, long nowMs) {
+        if (by != Sender.WithoutTransactions.JAVA_PRODUCER
+                || !header.hasProducerId()
+                || producers.knows(header.producerId())) {
             return Accepted.ACCEPTED;
         }
         Producer producer = new Producer(header.producerId(), header.producerEpoch());
@@ -49,7 +64,7 @@ final class FirstSequenceCheck {
                 producer,
                 new Refusal(sequence, nowMs),
                 (earlier, next) -> next.sequence() < earlier.sequence() ? next : earlier);
-        // Clients try again after this error, and keep their producer epoch.
+        // The producer tries again after this error, and keeps its epoch.
         return new Rejected(
                 Errors.NOT_ENOUGH_REPLICAS,
                 "no replica is missing, but producerId=" + producer.id() + " is unknown and begins with sequence="
@@ -59,7 +74,11 @@ final class FirstSequenceCheck {
     private boolean mustWait(Producer producer, int sequence, long nowMs) {
         Refusal lowest = lowestRefused.get(producer);
         if (lowest != null) {
+            // Also when the time after the election is over, or else the next batch would overtake the refused one.
             return sequence != lowest.sequence() && !lowest.isOutdated(nowMs);
+        }
+        if (nowMs >= refusesUntilMs) {
+            return false;
         }
         if (lowestRefused.size() == PRODUCERS_MAX) {
             lowestRefused.values().removeIf(refusal -> refusal.isOutdated(nowMs));

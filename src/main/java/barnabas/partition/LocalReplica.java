@@ -1,5 +1,7 @@
 package barnabas.partition;
 
+import static barnabas.partition.Sender.WithoutTransactions.OTHER;
+
 import akka.actor.typed.ActorRef;
 import barnabas.config.TopicSettings;
 import barnabas.consensus.LeaseCondition;
@@ -169,8 +171,7 @@ final class LocalReplica implements Replica {
     }
 
     @Override
-    public CompletionStage<ProduceResult> produce(
-            ByteBuffer records, short acks, int timeoutMs, @Nullable TransactionalSender by) {
+    public CompletionStage<ProduceResult> produce(ByteBuffer records, short acks, int timeoutMs, Sender by) {
         TopicSettings settings = published.settings();
         if (closed) {
             return refused(Errors.NOT_LEADER_OR_FOLLOWER, "the replica is closed");
@@ -181,23 +182,23 @@ final class LocalReplica implements Replica {
             return CompletableFuture.completedFuture(ProduceResult.refused(verdict));
         }
         if (!BatchHeader.isTransactional(records)) {
-            return send(records, settings, acks, timeoutMs, null);
+            return send(records, settings, acks, timeoutMs, by instanceof TransactionalSender ? OTHER : by);
         }
         // Rule X22: the transaction must not be committed without a batch that only this leader has.
-        return by == null
-                ? refused(Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id")
-                : send(records, settings, ACKS_ALL, timeoutMs, by);
+        return by instanceof TransactionalSender
+                ? send(records, settings, ACKS_ALL, timeoutMs, by)
+                : refused(Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id");
     }
 
     @Override
     public CompletionStage<ProduceResult> append(ByteBuffer batch, int timeoutMs) {
         return closed
                 ? refused(Errors.NOT_LEADER_OR_FOLLOWER, "the replica is closed")
-                : send(batch, published.settings(), ACKS_ALL, timeoutMs, null);
+                : send(batch, published.settings(), ACKS_ALL, timeoutMs, OTHER);
     }
 
     private CompletionStage<ProduceResult> send(
-            ByteBuffer records, TopicSettings settings, short acks, int timeoutMs, @Nullable TransactionalSender by) {
+            ByteBuffer records, TopicSettings settings, short acks, int timeoutMs, Sender by) {
         ByteBuffer batch;
         try {
             batch = compressed(records, settings.compression());

@@ -90,6 +90,10 @@ final class Proposer {
         joins.joined(joined);
     }
 
+    void elected() {
+        selection.elected(node.term(), nowMs());
+    }
+
     void leadershipLost() {
         selection.leadershipLost();
     }

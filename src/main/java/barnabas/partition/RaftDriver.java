@@ -93,6 +93,7 @@ final class RaftDriver {
         boolean led = leads();
         loop.input(input, batches);
         if (!led && leads()) {
+            proposer.elected();
             loop.input(tombstones());
         }
         processPending();

@@ -78,17 +78,15 @@ public interface Replica {
      * @param acks 0, 1 or -1, as in the request. With 0, the stage completes when the batch is written. The client does
      *     not learn of that, but it is slowed down if it is faster than the disk, and loses its connection after an
      *     error. Transactional batches are always acknowledged as with -1 (rule X22)
-     * @param by the sender of a transactional batch; null if the request names no transactional id
      * @return never fails. REQUEST_TIMED_OUT means that the batch was not safe within {@code timeoutMs}; it may still
      *     be committed later. If a transactional batch is refused, the error is that for a producer with the newest
      *     protocol
      */
-    CompletionStage<ProduceResult> produce(
-            ByteBuffer records, short acks, int timeoutMs, @Nullable TransactionalSender by);
+    CompletionStage<ProduceResult> produce(ByteBuffer records, short acks, int timeoutMs, Sender by);
 
     /** Appends a batch that does not belong to a transaction. */
     default CompletionStage<ProduceResult> produce(ByteBuffer records, short acks, int timeoutMs) {
-        return produce(records, acks, timeoutMs, null);
+        return produce(records, acks, timeoutMs, Sender.WithoutTransactions.OTHER);
     }
 
     /**

@@ -27,6 +27,10 @@ final class RequestSelection {
         this.joins = joins;
     }
 
+    void elected(int leaderEpoch, long nowMs) {
+        firstSequence.elected(leaderEpoch, nowMs);
+    }
+
     /** Forgets permissions and refusals, which hold for one leadership only. */
     void leadershipLost() {
         joins.permissions().clear();
@@ -75,8 +79,8 @@ final class RequestSelection {
                 ClientRequests.refuse(next, Errors.NOT_ENOUGH_REPLICAS, tooFew);
                 continue;
             }
-            TransactionalSender by = next.by();
-            if (by != null && joins.permissions().isAsking(next.header().producerId())) {
+            if (next.by() instanceof TransactionalSender
+                    && joins.permissions().isAsking(next.header().producerId())) {
                 requests.holdNext();
                 continue;
             }
@@ -85,9 +89,9 @@ final class RequestSelection {
                 return;
             }
             if (check == Accepted.ACCEPTED && !proposal.contains(next.header().producerId())) {
-                check = by == null
-                        ? firstSequence.check(next.header(), producers, nowMs)
-                        : joins.check(next, by, producers);
+                check = next.by() instanceof TransactionalSender by
+                        ? joins.check(next, by, producers)
+                        : firstSequence.check(next.header(), next.by(), producers, nowMs);
                 if (check == null) {
                     requests.holdNext();
                     continue;

@@ -6,7 +6,7 @@ import barnabas.partition.FakeReplica;
 import barnabas.partition.FetchResult;
 import barnabas.partition.OffsetAndTimestamp;
 import barnabas.partition.ProduceResult;
-import barnabas.partition.TransactionalSender;
+import barnabas.partition.Sender;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,14 +14,12 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.jspecify.annotations.Nullable;
 
 /** A replica with fixed state. It cannot be written to or read from. The timestamp of each record equals its offset. */
 public record FixedReplica(TopicPartition topicPartition, Uuid topicId, Snapshot snapshot, long sizeBytes)
         implements FakeReplica {
     @Override
-    public CompletionStage<ProduceResult> produce(
-            ByteBuffer records, short acks, int timeoutMs, @Nullable TransactionalSender by) {
+    public CompletionStage<ProduceResult> produce(ByteBuffer records, short acks, int timeoutMs, Sender by) {
         throw new UnsupportedOperationException();
     }
 

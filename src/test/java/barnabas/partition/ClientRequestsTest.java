@@ -16,7 +16,13 @@ class ClientRequestsTest {
 
     private static Produce produce(int acks) {
         ByteBuffer batch = Batches.of("value");
-        return new Produce(batch, BatchHeader.read(batch, 0), (short) acks, 1_000, null, new CompletableFuture<>());
+        return new Produce(
+                batch,
+                BatchHeader.read(batch, 0),
+                (short) acks,
+                1_000,
+                Sender.WithoutTransactions.OTHER,
+                new CompletableFuture<>());
     }
 
     private CompletableFuture<ProduceResult> await(int acks, long baseOffset) {

@@ -232,10 +232,6 @@ class DeletedBatchesTest {
         deleteBelow(5);
         crash();
         assertNoTransactionIsOpen();
-        assertThat(produce(replica, -1, Batches.idempotent(IDEMPOTENT, 0, 2, "third"))
-                        .error())
-                .as("a forgotten producer has to repeat its batch")
-                .isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
         assertThat(append(Batches.idempotent(IDEMPOTENT, 0, 2, "third"))).isEqualTo(6);
     }
 }

@@ -11,6 +11,7 @@ import barnabas.log.producer.ProducerStates.Check;
 import barnabas.log.producer.ProducerStates.Rejected;
 import barnabas.records.BatchHeader;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FirstSequenceCheckTest {
@@ -18,6 +19,11 @@ class FirstSequenceCheckTest {
             new ProducerLimits(1000, Duration.ofDays(1), new ProducerMemory(1 << 20)).createUncounted();
     private final FirstSequenceCheck firstSequence = new FirstSequenceCheck();
     private long nowMs;
+
+    @BeforeEach
+    void changeTheLeader() {
+        firstSequence.elected(2, nowMs);
+    }
 
     @Test
     void aNewProducerBeginsWithItsFirstBatch() {
@@ -49,10 +55,28 @@ class FirstSequenceCheckTest {
     }
 
     @Test
-    void batchesOfTransactionsAndWithoutAProducerAreAccepted() {
-        assertThat(firstSequence.check(Headers.transactional(7, 0, 10, 1, 0), producers, nowMs))
+    void batchesOfOtherClientsAndWithoutAProducerAreAccepted() {
+        assertThat(firstSequence.check(batch(7, 10), Sender.WithoutTransactions.OTHER, producers, nowMs))
                 .isEqualTo(ACCEPTED);
         assertThat(check(-1, -1)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void theFirstLeaderOfAPartitionRefusesNothing() {
+        firstSequence.elected(1, nowMs);
+
+        assertThat(check(7, 10)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void refusalsEndTwoMinutesAfterTheElectionButNoBatchOvertakesARefusedOne() {
+        nowMs += 119_999;
+        assertThat(check(7, 10)).isInstanceOf(Rejected.class);
+        nowMs++;
+
+        assertThat(check(8, 10)).isEqualTo(ACCEPTED);
+        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
+        assertThat(check(7, 10)).isEqualTo(ACCEPTED);
     }
 
     @Test
@@ -69,7 +93,8 @@ class FirstSequenceCheckTest {
     }
 
     private Check check(long producerId, int sequence) {
-        return firstSequence.check(batch(producerId, sequence), producers, nowMs);
+        return firstSequence.check(
+                batch(producerId, sequence), Sender.WithoutTransactions.JAVA_PRODUCER, producers, nowMs);
     }
 
     private static BatchHeader batch(long producerId, int sequence) {

@@ -185,11 +185,10 @@ public class MemoryReplica implements FakeReplica {
     }
 
     @Override
-    public CompletionStage<ProduceResult> produce(
-            ByteBuffer records, short acks, int timeoutMs, @Nullable TransactionalSender by) {
+    public CompletionStage<ProduceResult> produce(ByteBuffer records, short acks, int timeoutMs, Sender by) {
         CompletableFuture<ProduceResult> answer = new CompletableFuture<>();
         synchronized (this) {
-            lastSender = by;
+            lastSender = by instanceof TransactionalSender sender ? sender : null;
             if (mode == Mode.REFUSE || !leading) {
                 return CompletableFuture.completedFuture(leading ? refusal : ProduceResult.NOT_WRITTEN);
             }

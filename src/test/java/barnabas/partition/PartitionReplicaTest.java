@@ -322,7 +322,8 @@ class PartitionReplicaTest {
     private static CompletableFuture<ProduceResult> crash(ActorRef<ReplicaCommand> actor) {
         CompletableFuture<ProduceResult> reply = new CompletableFuture<>();
         BatchHeader header = BatchHeader.read(Batches.of("x"), 0);
-        actor.tell(new Produce(ByteBuffer.allocate(0), header, (short) 1, 1000, null, reply));
+        actor.tell(
+                new Produce(ByteBuffer.allocate(0), header, (short) 1, 1000, Sender.WithoutTransactions.OTHER, reply));
         return reply;
     }
 

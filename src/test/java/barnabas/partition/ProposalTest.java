@@ -23,7 +23,13 @@ class ProposalTest {
 
     private static Produce request(long producerId, int sequence, String... values) {
         ByteBuffer batch = Batches.idempotent(producerId, 0, sequence, values);
-        return new Produce(batch, BatchHeader.read(batch, 0), (short) 1, 1_000, null, new CompletableFuture<>());
+        return new Produce(
+                batch,
+                BatchHeader.read(batch, 0),
+                (short) 1,
+                1_000,
+                Sender.WithoutTransactions.OTHER,
+                new CompletableFuture<>());
     }
 
     /** Rule A5. */

@@ -82,8 +82,9 @@ public final class SimulatedLeader {
      */
     public CompletableFuture<ProduceResult> produce(ByteBuffer batch, @Nullable TransactionalSender by, int timeoutMs) {
         CompletableFuture<ProduceResult> reply = new CompletableFuture<>();
+        Sender sender = by == null ? Sender.WithoutTransactions.OTHER : by;
         requests.add(
-                new Produce(batch, BatchHeader.read(batch, batch.position()), (short) -1, timeoutMs, by, reply),
+                new Produce(batch, BatchHeader.read(batch, batch.position()), (short) -1, timeoutMs, sender, reply),
                 host.nowMs());
         propose();
         return reply;

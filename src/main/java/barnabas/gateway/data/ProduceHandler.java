@@ -13,6 +13,7 @@ import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import barnabas.metrics.TopicMeter;
 import barnabas.partition.ProduceResult;
+import barnabas.partition.Sender;
 import barnabas.partition.TransactionalSender;
 import barnabas.records.BatchHeader;
 import barnabas.records.RecordBatches;
@@ -168,11 +169,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                                 .allow(ApiKeys.PRODUCE.name, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, id));
     }
 
-    private static @Nullable TransactionalSender sender(ApiRequest<ProduceRequestData> request) {
+    private static Sender sender(ApiRequest<ProduceRequestData> request) {
         String id = request.body().transactionalId();
-        return id == null
-                ? null
-                : new TransactionalSender(id, request.version() >= TransactionErrors.ADDS_PARTITIONS_SINCE);
+        if (id != null) {
+            return new TransactionalSender(id, request.version() >= TransactionErrors.ADDS_PARTITIONS_SINCE);
+        }
+        return request.isFromJavaClient() ? Sender.WithoutTransactions.JAVA_PRODUCER : Sender.WithoutTransactions.OTHER;
     }
 
     private static void recordMetrics(TopicMeter meter, ByteBuffer batches, ProduceResult outcome) {

@@ -61,6 +61,17 @@ class OvertakenBatchIT {
 
     @Test
     void theSecondBatchOfANewProducerIsNotWrittenBeforeItsFirst() throws Exception {
+        sendSecondBatchAfterElection(Duration.ZERO);
+    }
+
+    /** With the default {@code request.timeout.ms}, the first batch waits 30 s for the former leader. */
+    @Test
+    @Tag("system")
+    void theSecondBatchAlsoWaitsIfItComesLongAfterTheElection() throws Exception {
+        sendSecondBatchAfterElection(Duration.ofSeconds(25));
+    }
+
+    private static void sendSecondBatchAfterElection(Duration delay) throws Exception {
         try (Cluster cluster = Cluster.proxied().start()) {
             cluster.createTopic(TOPIC, 2 * PARTITIONS, Map.of());
             spreadLeaders(cluster);
@@ -75,6 +86,7 @@ class OvertakenBatchIT {
                 Future<RecordMetadata> first = send(producer, 0);
                 await().until(() -> metric(producer, "requests-in-flight") > 0);
                 killLeader(cluster, former, producer);
+                Thread.sleep(delay.toMillis());
                 double retries = metric(producer, "record-retry-total");
                 Future<RecordMetadata> second = send(producer, 0);
                 await("the next leader has answered")

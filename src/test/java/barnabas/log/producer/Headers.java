@@ -34,7 +34,7 @@ public final class Headers {
     }
 
     /** The header of a batch that belongs to a transaction. */
-    public static BatchHeader transactional(long producerId, int epoch, int baseSequence, int count, long baseOffset) {
+    static BatchHeader transactional(long producerId, int epoch, int baseSequence, int count, long baseOffset) {
         return new BatchHeader(
                 baseOffset,
                 BatchHeader.SIZE + count,
